@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.quorate.ringsource.etcd</module.name>
+    <maven.javadoc.skip>${internal.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -159,7 +159,7 @@
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
                     <argument>--target_class=io.quorate.transport.grpc.CredentialFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.grpc.**</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/CredentialFuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
@@ -182,7 +182,7 @@
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
                     <argument>--target_class=io.quorate.transport.grpc.GuardedNodeFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.grpc.**</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/GuardedNodeFuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
@@ -205,7 +205,7 @@
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
                     <argument>--target_class=io.quorate.transport.grpc.Pkcs12Fuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.grpc.**</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/Pkcs12Fuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>

@@ -186,6 +186,22 @@ public final class RingSnapshot {
         return preferences[slot * room + i];
     }
 
+    /**
+     * Finds a node among the replicas of a slot.
+     *
+     * @param slot the slot
+     * @param nodeIndex the node
+     * @return its rank, or -1 if it is no replica
+     */
+    public int rankOf(final int slot, final int nodeIndex) {
+        for (int i = 0; i < replicaCount(slot); i++) {
+            if (replica(slot, i) == nodeIndex) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
     /** {@return the number of members, at least 1; those before a change that is under way count too} */
     public int nodeCount() {
         return nodes.length;

@@ -20,9 +20,8 @@ import org.slf4j.LoggerFactory;
 final class KeySweep {
     private static final Logger LOG = LoggerFactory.getLogger(KeySweep.class);
     private static final int PAGE_KEYS = 1_000;
-    private static final long PAUSE_NS = 50_000_000;
-    /** After a page with nothing to ask for. */
-    private static final long SHORT_PAUSE_NS = 1_000_000;
+    private static final long PAUSE_PER_KEY_NS = 50_000;
+    private static final long PAUSE_PER_PAGE_NS = 1_000_000;
 
     static final long TRY_AGAIN_NS = 10_000_000_000L;
     private static final byte[] NO_END = new byte[0];
@@ -38,6 +37,11 @@ final class KeySweep {
 
         /** Whether a member does not mind that a key goes. {@code held} is what it holds, or null for nothing. */
         boolean agrees(PeerEntry own, @Nullable PeerEntry held, String member, int slot);
+
+        /** Whether the word of a member counts at all. If not, the sweep ends. */
+        default boolean trusts(final PeerAnswer answer) {
+            return true;
+        }
 
         /** These keys go now: nobody minds. */
         void going(List<PeerEntry> keys, int slot);
@@ -158,6 +162,10 @@ final class KeySweep {
                     onFailure("cannot tell now");
                     return;
                 }
+                if (!rules.trusts(answer)) {
+                    end();
+                    return;
+                }
                 final Map<ByteBuffer, PeerEntry> held = new TreeMap<>();
                 answer.entries().forEach(entry -> held.put(ByteBuffer.wrap(entry.key()), entry));
                 keys.removeIf(own -> !rules.agrees(own, held.get(ByteBuffer.wrap(own.key())), member, slot()));
@@ -181,7 +189,8 @@ final class KeySweep {
         }
         isForgetting = true;
         node.forget(
-                keys, gone -> network.after(keys.isEmpty() ? SHORT_PAUSE_NS : PAUSE_NS, () -> forgotten(gone, next)));
+                keys,
+                gone -> network.after(PAUSE_PER_PAGE_NS + keys.size() * PAUSE_PER_KEY_NS, () -> forgotten(gone, next)));
     }
 
     private void forgotten(final int count, final byte @Nullable [] next) {

@@ -38,7 +38,7 @@ public final class MemoryEngine implements StorageEngine {
      * Point lookups use striped open-addressing tables. They need no key object, and their hash is keyed with random bits of this instance, so
      * attackers cannot choose colliding keys. Scans need order, and sorting a snapshot for each page would make a full scan quadratic. So a skip
      * list orders the same entries. It shares their arrays and costs one node of about 40 bytes per key, which ENTRY_OVERHEAD_BYTES
-     * includes. It changes only when a key is first seen: keys are never removed, because tombstones are kept.
+     * includes. It changes only when a key is first seen or forgotten, under the monitor of its stripe.
      */
     private static final int STRIPES = 64;
 
@@ -131,15 +131,14 @@ public final class MemoryEngine implements StorageEngine {
         final long keyHash = hash.hash(key, 0, length);
         final KeyTable stripe = stripe(keyHash);
         final MemoryEntry present = stripe.find(slotHash(keyHash), key, length);
-        if (present == null && MemoryEntry.isForget(request)) {
-            reply.setHeld(ReplicaReply.KEPT_NEWER, 0, 0);
-            reply.complete();
+        if ((request.flags() & FLAG_FORGET) != 0) {
+            forget(stripe, present, request, reply);
         } else if (present == null && (request.flags() & FLAG_IF_HELD) != 0) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
         } else if (present == null) {
             storeNew(stripe, slotHash(keyHash), key, request, reply);
         } else {
-            overwrite(present, request, reply);
+            overwrite(stripe, present, request, reply);
         }
     }
 
@@ -191,11 +190,29 @@ public final class MemoryEngine implements StorageEngine {
     @Override
     public void close() {}
 
-    private void overwrite(final MemoryEntry entry, final ReplicaRequest request, final NodeReply reply) {
+    private void forget(
+            final KeyTable stripe,
+            final @Nullable MemoryEntry entry,
+            final ReplicaRequest request,
+            final NodeReply reply) {
+        reply.setHeld(ReplicaReply.KEPT_NEWER, 0, 0);
+        synchronized (stripe) {
+            if (entry != null && entry.forget(request, reply, capacity)) {
+                stripe.remove(entry);
+                index.remove(entry.place());
+            }
+        }
+        reply.complete();
+    }
+
+    private void overwrite(
+            final KeyTable stripe, final MemoryEntry entry, final ReplicaRequest request, final NodeReply reply) {
         if (entry.store(request, reply, capacity)) {
             reply.complete();
         } else if ((request.flags() & FLAG_IF_HELD) != 0) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
+        } else if (entry.isForgotten()) {
+            storeNew(stripe, entry.hash(), keyOf(request, reply), request, reply);
         } else {
             capacity.refuse(reply);
         }
@@ -221,7 +238,7 @@ public final class MemoryEngine implements StorageEngine {
             }
         }
         if (present != null) {
-            overwrite(present, request, reply);
+            overwrite(stripe, present, request, reply);
         } else if (fits) {
             // What was stored, not what the entry holds by now: others can see it already.
             final boolean isPurge = MemoryEntry.isPurge(request);

@@ -41,6 +41,9 @@ final class MemoryEntry {
     private static final int TOMBSTONE_LENGTH = -1;
     /** The key is absent, because its version was purged. */
     private static final int ABSENT_LENGTH = -2;
+    /** The key is absent, and this entry is leaving its table: it takes no more stores. */
+    private static final int FORGOTTEN_LENGTH = -3;
+
     /** The bytes that a remembered purged version takes. */
     private static final int PURGED_BYTES = 32;
 
@@ -98,9 +101,13 @@ final class MemoryEntry {
         return hash == otherHash && Arrays.equals(place, Long.BYTES, place.length, otherKey, 0, length);
     }
 
-    /** The bytes that a new entry takes. */
+    /** The bytes that it takes; for a new entry, or under the monitor. */
     long usedBytes() {
-        return (long) MemoryEngine.ENTRY_OVERHEAD_BYTES + place.length - Long.BYTES + value.length;
+        long bytes = (long) MemoryEngine.ENTRY_OVERHEAD_BYTES + place.length - Long.BYTES + value.length;
+        for (Purged at = purged; at != null; at = at.earlier()) {
+            bytes += PURGED_BYTES;
+        }
+        return bytes;
     }
 
     void read(final NodeReply reply, final boolean wantValue) {
@@ -122,16 +129,15 @@ final class MemoryEntry {
 
     /** Stores a version if it is newer, and sets the outcome in the reply. Returns false, with nothing changed, if it must not, or if there is no space. */
     synchronized boolean store(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
+        if (valueLength == FORGOTTEN_LENGTH) {
+            return false;
+        }
         final long newTimestamp = request.timestamp();
         final long newWriterId = request.writerId();
         final int order =
                 valueLength == ABSENT_LENGTH ? 1 : Versions.compare(newTimestamp, newWriterId, timestamp, writerId);
         if (isPurge(request)) {
             return purge(newTimestamp, newWriterId, order == 0, reply, capacity);
-        }
-        if (isForget(request)) {
-            forget(order == 0, reply, capacity);
-            return true;
         }
         if (valueLength == ABSENT_LENGTH && (request.flags() & StorageEngine.FLAG_IF_HELD) != 0) {
             return false;
@@ -173,14 +179,21 @@ final class MemoryEntry {
         return true;
     }
 
-    /** Frees the value. The key stays in its table, which never loses one. */
-    private void forget(final boolean isHeld, final NodeReply reply, final Capacity capacity) {
+    /** Ends this entry if it holds the request's version, and sets the outcome in the reply. Returns whether the caller has to remove it. */
+    synchronized boolean forget(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
+        final boolean isHeld = stateOf(valueLength) != ReplicaReply.ABSENT
+                && request.timestamp() == timestamp
+                && request.writerId() == writerId;
         if (isHeld) {
-            capacity.tryResize(-value.length);
-            final int before = beginChange();
-            endChange(before, NO_VALUE, ABSENT_LENGTH, 0, 0);
+            capacity.removeEntry(usedBytes());
+            endChange(beginChange(), NO_VALUE, FORGOTTEN_LENGTH, 0, 0);
         }
         reply.setHeld(isHeld ? ReplicaReply.STORED : ReplicaReply.KEPT_NEWER, timestamp, writerId);
+        return isHeld;
+    }
+
+    synchronized boolean isForgotten() {
+        return valueLength == FORGOTTEN_LENGTH;
     }
 
     private boolean isPurged(final long otherTimestamp, final long otherWriterId) {
@@ -260,10 +273,6 @@ final class MemoryEntry {
 
     static boolean isPurge(final ReplicaRequest request) {
         return (request.flags() & ReplicaRequest.FLAG_PURGE) != 0;
-    }
-
-    static boolean isForget(final ReplicaRequest request) {
-        return (request.flags() & StorageEngine.FLAG_FORGET) != 0;
     }
 
     private static boolean isTombstone(final ReplicaRequest request) {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param next start of the next page, or null at the end of the range
  * @param checksum {@link #checksumOf} the entries, made where they were read
  * @param equalParts a bit for each of the {@link PeerCall#digests} that is the same here
+ * @param tombstoneGraceMs as in its {@link NodeConfig}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerAnswer(
@@ -39,7 +40,8 @@ public record PeerAnswer(
         List<PeerEntry> entries,
         byte @Nullable [] next,
         int checksum,
-        long equalParts) {
+        long equalParts,
+        long tombstoneGraceMs) {
     private static final int FIXED_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES + 1;
 
     /**

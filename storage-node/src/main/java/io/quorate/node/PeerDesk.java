@@ -5,6 +5,7 @@ import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Answers what other members ask of a node.
@@ -30,17 +31,21 @@ final class PeerDesk {
         } else if (call.votes()) {
             roster.learn(List.of(from));
         }
-        final Standing standing = node.standing();
+        final ServedRing served = node.served();
+        final Standing standing = served.hasLeft ? Standing.ASKING : served.standing;
         final boolean votes = standing == Standing.VOTES;
         final StoreRecord known = roster.of(from.member());
         final boolean knowsAsker = known != null && known.isSameStore(from);
-        final long epoch = node.ringState().epoch();
+        final long epoch = served.epoch;
         final List<PeerEntry> entries = new ArrayList<>();
         // In an older ring, this node may still acknowledge writes that the asking one would miss.
         final boolean serves = call.ringEpoch() == 0 || call.ringEpoch() == epoch;
         final boolean asksForKeys = call.limitCount() > 0;
         // What it pulls may be older than what it would tell or forget.
-        final boolean isHelped = votes && knowsAsker && serves && (call.keys().isEmpty() || !node.isPulling());
+        final boolean isHelped = votes
+                && knowsAsker
+                && serves
+                && (call.keys().isEmpty() || !node.pulls().isPulling());
         final byte[] next =
                 isHelped && asksForKeys ? node.page(call.start(), call.end(), call.limitCount(), true, entries) : null;
         if (isHelped && call.forgets()) {
@@ -53,6 +58,7 @@ final class PeerDesk {
             node.lookUp(call.keys(), entries);
         }
         final RangeDigests digests = call.digests();
+        final OptionalLong equalParts = isHelped && digests != null ? compare(digests, call) : OptionalLong.of(0);
         final Phase phase = roster.phase();
         return new PeerAnswer(
                 roster.self(),
@@ -63,10 +69,20 @@ final class PeerDesk {
                 knowsAsker,
                 asksForKeys || digests != null || !call.keys().isEmpty() ? List.of() : roster.others(),
                 epoch,
-                isHelped,
+                isHelped && equalParts.isPresent(),
                 entries,
                 next,
                 PeerAnswer.checksumOf(entries),
-                isHelped && digests != null ? digests.equalIn(node, call.start(), call.end()) : 0);
+                equalParts.orElse(0),
+                node.config().tombstoneGraceMs());
+    }
+
+    /** Empty if the digests are of a tree, and this store has none. */
+    private OptionalLong compare(final RangeDigests digests, final PeerCall call) {
+        if (!digests.ofTree()) {
+            return OptionalLong.of(digests.equalIn(node, call.start(), call.end()));
+        }
+        final HashTree tree = node.engine().hashTree();
+        return tree == null ? OptionalLong.empty() : OptionalLong.of(digests.equalIn(tree, call.start(), call.end()));
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.node;
 
 import io.quorate.ring.RingSnapshot;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,18 +18,34 @@ final class PullPlan {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Range(byte[] start, byte[] end) {
 
-        /** How many tokens lie between a place in this range and its end. */
-        double tokensFrom(final byte[] place) {
-            return (end.length == 0 ? ALL_TOKENS : tokenOf(end)) - tokenOf(place);
+        static final Range ALL = of(0, -1);
+
+        /** The range from one token to another one, both included and unsigned. */
+        static Range of(final long firstToken, final long lastToken) {
+            return new Range(RingPlace.of(firstToken), lastToken == -1 ? new byte[0] : RingPlace.of(lastToken + 1));
         }
 
-        private static double tokenOf(final byte[] place) {
-            return 2.0 * (ByteBuffer.wrap(place).getLong() >>> 1);
+        long firstToken() {
+            return RingPlace.tokenOf(start);
+        }
+
+        long lastToken() {
+            return end.length == 0 ? -1 : RingPlace.tokenOf(end) - 1;
+        }
+
+        /** About how many tokens it has. */
+        double tokenCount() {
+            return 2.0 * ((lastToken() - firstToken()) >>> 1);
+        }
+
+        /** The two halves of a range of whole tokens; itself if it has only one. */
+        List<Range> halves() {
+            final long middle = firstToken() + ((lastToken() - firstToken()) >>> 1);
+            return middle == lastToken()
+                    ? List.of(this)
+                    : List.of(of(firstToken(), middle), of(middle + 1, lastToken()));
         }
     }
-
-    private static final byte[] NO_END = new byte[0];
-    private static final double ALL_TOKENS = 0x1.0p64;
 
     private final RingSnapshot ring;
     private final int self;
@@ -163,19 +178,19 @@ final class PullPlan {
             open = shared;
         }
         if (open) {
-            ranges.add(new Range(RingPlace.of(from), NO_END));
+            ranges.add(Range.of(from, -1));
         }
         return ranges;
     }
 
     private boolean lacks(final int slot) {
-        final int rank = rankOf(slot, self);
+        final int rank = ring.rankOf(slot, self);
         return rank >= 0 && (lacksAll || !isFormer(slot, rank));
     }
 
     /** New replicas are never enough, but if too many old ones are lost for good, they may have the only copies that are left. */
     private boolean canGive(final int slot, final int node) {
-        return hasKeptData ? hadBefore(slot, node) : rankOf(slot, node) >= 0;
+        return hasKeptData ? hadBefore(slot, node) : ring.rankOf(slot, node) >= 0;
     }
 
     private boolean hadBefore(final int slot) {
@@ -183,18 +198,8 @@ final class PullPlan {
     }
 
     private boolean hadBefore(final int slot, final int node) {
-        final int rank = rankOf(slot, node);
+        final int rank = ring.rankOf(slot, node);
         return rank >= 0 && isFormer(slot, rank);
-    }
-
-    /** A node's rank among the replicas of a slot, or -1. */
-    private int rankOf(final int slot, final int node) {
-        for (int i = 0; i < ring.replicaCount(slot); i++) {
-            if (ring.replica(slot, i) == node) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     /** Whether a replica was one before the change; true if there is no change. */

@@ -25,4 +25,9 @@ interface Puller {
 
     /** The pull has gone on. */
     void tell();
+
+    /** Some keys cannot be stored, because their records are damaged. Returns whether the pull may go on without them. */
+    default boolean skipsDamaged(final int keyCount) {
+        return false;
+    }
 }

@@ -41,7 +41,9 @@ final class Pulls {
         final StorePull before = byMember.get(member);
         if (before == null || !before.isOf(source)) {
             ended.remove(member);
-            byMember.put(member, new StorePull(puller, node, network, source, plan.sharedWith(member), bytesPerSecond));
+            byMember.put(
+                    member,
+                    new StorePull(puller, node, network, source, plan.sharedWith(member), null, bytesPerSecond));
         }
     }
 
@@ -51,7 +53,7 @@ final class Pulls {
             final StorePull next = byMember.get(member);
             if (current == null && next != null && !ended.contains(member)) {
                 current = next;
-                next.next();
+                next.resume();
                 return true;
             }
         }

@@ -7,13 +7,26 @@ import java.util.List;
  *
  * @param endedCount repairs that have ended since the node started
  * @param isRunning whether one is under way
- * @param missedCount writes that the last one has brought
+ * @param scope what the last one that has ended compared
+ * @param missedCount writes that it has brought
  * @param byteCount what it has sent and received for that, in bytes of keys, values and digests
+ * @param damagedCount how often it met a record of this node that is damaged, and so cannot be replaced
  * @param skipped members that it could not compare with
  */
-public record RepairState(long endedCount, boolean isRunning, long missedCount, long byteCount, List<String> skipped) {
+public record RepairState(
+        long endedCount,
+        boolean isRunning,
+        RepairScope scope,
+        long missedCount,
+        long byteCount,
+        long damagedCount,
+        List<String> skipped) {
     /** Copies the list. */
     public RepairState {
         skipped = List.copyOf(skipped);
+    }
+
+    RepairState running(final boolean runs) {
+        return new RepairState(endedCount, runs, scope, missedCount, byteCount, damagedCount, skipped);
     }
 }

@@ -35,12 +35,16 @@ final class ReplicaRepair implements Puller {
     private final List<String> skipped = new ArrayList<>();
 
     private @Nullable StorePull pull;
-    private long missedCount;
-    private long byteCount;
+    private RepairScope scope = RepairScope.DEFAULT;
+    private long writesBefore;
+    private long bytesBefore;
+    private long damagedCount;
+    /** When the next repair of the whole ring is due. */
+    private long dueNs;
     /** Timers of earlier plans do nothing. */
     private int plan;
 
-    private volatile RepairState state = new RepairState(0, false, 0, 0, List.of());
+    private volatile RepairState state = new RepairState(0, false, scope, 0, 0, 0, List.of());
 
     ReplicaRepair(
             final StorageNode node,
@@ -53,6 +57,7 @@ final class ReplicaRepair implements Puller {
         this.ring = ring;
         this.network = network;
         this.options = options;
+        this.dueNs = node.nowNs();
         this.purge = new TombstonePurge(node, roster, ring, network);
     }
 
@@ -61,10 +66,10 @@ final class ReplicaRepair implements Puller {
     }
 
     /** Repairs now, unless it is doing so. */
-    void beginNow() {
+    void beginNow(final RepairScope wanted) {
         if (!state.isRunning() && !ring.isChanging()) {
             stop();
-            begin(0);
+            run(wanted);
         }
     }
 
@@ -80,47 +85,45 @@ final class ReplicaRepair implements Puller {
         plan++;
         purge.stop();
         pull(null);
-        tell(state.endedCount(), false);
-    }
-
-    private void tell(final long endedCount, final boolean isRunning) {
-        state = new RepairState(endedCount, isRunning, missedCount, byteCount, skipped);
+        state = state.running(false);
     }
 
     /** Counts as long as there is a pull, because a page of it may be under way. */
     private void pull(final @Nullable StorePull next) {
         if (next != null && pull == null) {
-            node.beginPull();
+            node.pulls().begin();
         } else if (next == null && pull != null) {
-            node.endPull();
+            node.pulls().end();
         }
         pull = next;
     }
 
     private void begin(final long afterNs) {
         final int begun = plan;
-        if (options.repairEveryNs() == SyncOptions.NEVER && afterNs > 0) {
+        if (options.repairEveryNs() == SyncOptions.NEVER) {
             return;
         }
+        dueNs = node.nowNs() + afterNs;
         network.after(afterNs, () -> {
             if (begun == plan) {
-                members.clear();
-                members.addAll(ring.others());
-                skipped.clear();
-                missedCount = 0;
-                byteCount = 0;
-                tell(state.endedCount(), true);
-                nextMember();
+                run(RepairScope.DEFAULT);
             }
         });
     }
 
+    private void run(final RepairScope wanted) {
+        scope = wanted;
+        members.clear();
+        members.addAll(ring.others());
+        skipped.clear();
+        damagedCount = 0;
+        writesBefore = node.pulls().writeCount();
+        bytesBefore = node.pulls().byteCount();
+        state = state.running(true);
+        nextMember();
+    }
+
     private void nextMember() {
-        final StorePull last = pull;
-        if (last != null) {
-            missedCount += last.missedCount();
-            byteCount += last.byteCount();
-        }
         StorePull next = null;
         while (next == null && !members.isEmpty()) {
             final String member = members.remove();
@@ -131,7 +134,8 @@ final class ReplicaRepair implements Puller {
                         node,
                         network,
                         source,
-                        ring.planForAllKeys().sharedWith(member),
+                        scope.clip(ring.planForAllKeys().sharedWith(member)),
+                        scope.readsAll() ? null : node.engine().hashTree(),
                         options.bytesPerSecond());
             } else {
                 skipped.add(member);
@@ -139,10 +143,24 @@ final class ReplicaRepair implements Puller {
         }
         pull(next);
         if (next != null) {
-            next.next();
+            next.resume();
             return;
         }
-        tell(state.endedCount() + 1, false);
+        state = new RepairState(
+                state.endedCount() + 1,
+                false,
+                scope,
+                node.pulls().writeCount() - writesBefore,
+                node.pulls().byteCount() - bytesBefore,
+                damagedCount,
+                skipped);
+        if (!scope.isWholeRing()) {
+            // Not at once, so that whoever asked for this one sees how it ended.
+            begin(Math.max(Math.min(options.repairEveryNs(), FIRST_AFTER_NS), dueNs - node.nowNs()));
+            return;
+        }
+        // Due until the tombstones are done too.
+        dueNs = node.nowNs();
         // Not at the same time, because what is pulled may be older than a tombstone that goes.
         final int begun = plan;
         purge.run(options.repairEveryNs() / PURGE_SHARE, () -> {
@@ -204,5 +222,11 @@ final class ReplicaRepair implements Puller {
     @Override
     public void tell() {
         // The node has all that it needs to vote.
+    }
+
+    @Override
+    public boolean skipsDamaged(final int keyCount) {
+        damagedCount += keyCount;
+        return true;
     }
 }

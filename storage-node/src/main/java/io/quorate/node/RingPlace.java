@@ -47,4 +47,8 @@ public final class RingPlace {
     public static byte[] keyOf(final byte[] place) {
         return Arrays.copyOfRange(place, Long.BYTES, place.length);
     }
+
+    static long tokenOf(final byte[] place) {
+        return ByteBuffer.wrap(place).getLong();
+    }
 }

@@ -91,6 +91,15 @@ public interface StorageEngine extends AutoCloseable {
     byte @Nullable [] scan(byte[] start, byte[] end, int limitCount, boolean wantValues, Visitor visitor);
 
     /**
+     * The digests of all that the store holds, which spare repairs the scans. It includes every acknowledged store.
+     *
+     * @return the tree; null if the engine keeps none, or has not built it yet
+     */
+    default @Nullable HashTree hashTree() {
+        return null;
+    }
+
+    /**
      * The number of keys, tombstones included.
      *
      * @return the count

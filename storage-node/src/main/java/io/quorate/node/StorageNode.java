@@ -1,7 +1,6 @@
 package io.quorate.node;
 
 import io.quorate.ring.RingState;
-import io.quorate.ring.RingStateCodec;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.time.Env;
@@ -10,11 +9,8 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +48,7 @@ public final class StorageNode implements AutoCloseable {
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable StoreSync sync;
     private volatile Consumer<Standing> onStanding = standing -> {};
-    private final AtomicInteger pulls = new AtomicInteger();
+    private final PullCounts pulls = new PullCounts();
     private volatile boolean closed;
 
     /**
@@ -171,18 +167,8 @@ public final class StorageNode implements AutoCloseable {
         return endsTombstones() && ageMs(timestamp) > config.tombstoneGraceMs();
     }
 
-    /** A pull begins, or a page of one is being stored. */
-    void beginPull() {
-        pulls.incrementAndGet();
-    }
-
-    void endPull() {
-        pulls.decrementAndGet();
-    }
-
-    /** Whether old versions may be on their way into this store. */
-    boolean isPulling() {
-        return pulls.get() > 0;
+    PullCounts pulls() {
+        return pulls;
     }
 
     /**
@@ -226,19 +212,19 @@ public final class StorageNode implements AutoCloseable {
     /**
      * Tells how far this node is with comparing its keys with the other replicas, for a node with a {@link StoreSync}.
      *
-     * @param begins whether to begin now if it does not compare them
+     * @param begins what to compare now, unless it is comparing already; null to begin nothing
      * @return the state before that
      * @throws IllegalStateException if the node cannot begin, with the reason
      */
-    public RepairState repair(final boolean begins) {
+    public RepairState repair(final @Nullable RepairScope begins) {
         final StoreSync repairing = sync;
         if (repairing == null || closed) {
             throw new IllegalStateException("does not talk to other members");
         }
-        if (begins && standing() != Standing.VOTES) {
+        if (begins != null && standing() != Standing.VOTES) {
             throw new IllegalStateException("lacks data, and gets it back now");
         }
-        if (begins && !ringState().former().isEmpty()) {
+        if (begins != null && !ringState().former().isEmpty()) {
             throw new IllegalStateException("gets the keys of a change of members: repair when that has ended");
         }
         return repairing.repair(begins);
@@ -292,30 +278,7 @@ public final class StorageNode implements AutoCloseable {
 
     /** Forgets keys, unless they have other versions by now, and then tells how many are gone, on any thread. */
     void forget(final List<PeerEntry> keys, final IntConsumer then) {
-        final AtomicInteger left = new AtomicInteger(keys.size() + 1);
-        final AtomicInteger gone = new AtomicInteger();
-        final ReplySink sink = new ReplySink() {
-            @Override
-            public void onReply(final NodeReply reply) {
-                gone.addAndGet(reply.result() == ReplicaReply.STORED ? 1 : 0);
-                ended();
-            }
-
-            @Override
-            public void onFailure(
-                    final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
-                ended();
-            }
-
-            private void ended() {
-                if (left.decrementAndGet() == 0) {
-                    then.accept(gone.get());
-                }
-            }
-        };
-        keys.forEach(key -> forget(key, sink));
-        // Counted last, so that it cannot end before all of it is under way.
-        sink.onReply(new NodeReply());
+        StoreTally.run(keys, this::forget, tally -> then.accept(tally.changedCount()));
     }
 
     private void store(final PeerEntry entry, final int flags, final ReplySink taker) {
@@ -331,6 +294,10 @@ public final class StorageNode implements AutoCloseable {
         } catch (final RuntimeException e) {
             reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, e.toString());
         }
+    }
+
+    ServedRing served() {
+        return ring;
     }
 
     StorageEngine engine() {
@@ -430,7 +397,11 @@ public final class StorageNode implements AutoCloseable {
 
     /** {@return why clients should not rely on this node now, or null if they can} */
     public @Nullable String notReady() {
-        return closed ? "the node is closed" : null;
+        if (closed) {
+            return "the node is closed";
+        }
+        final ServedRing current = ring;
+        return current.votes() ? null : current.whyNoVote();
     }
 
     /** {@return what the node can tell about itself at any time} */
@@ -442,6 +413,16 @@ public final class StorageNode implements AutoCloseable {
                         "bytes",
                         "Space in use, as the limit of the storage engine counts it.",
                         engine::usedBytes),
+                NodeMeter.counter(
+                        "quorate.node.pulled.writes",
+                        "Writes that the node lacked and has pulled: in repairs, rebuilds and changes of members.",
+                        pulls::writeCount),
+                new NodeMeter(
+                        "quorate.node.pulled",
+                        true,
+                        "bytes",
+                        "Keys, versions, values and digests that it has exchanged for that.",
+                        pulls::byteCount),
                 NodeMeter.gauge(
                         "quorate.node.ring.epoch", null, "Epoch of the ring that the node reports.", () -> ring.epoch),
                 NodeMeter.gauge("quorate.node.ring.members", null, "Members of that ring.", () -> ring.state
@@ -458,57 +439,5 @@ public final class StorageNode implements AutoCloseable {
             ending.close();
         }
         engine.close();
-    }
-
-    /** A ring with everything that replies need from it, precomputed. */
-    private static final class ServedRing {
-        private final RingState state;
-        private final long epoch;
-        private final ByteBuffer encoded;
-        private final int rosterNumber;
-        private final Standing standing;
-
-        ServedRing(final RingState state) {
-            this.state = state;
-            this.epoch = state.epoch();
-            this.encoded = RingStateCodec.encode(state);
-            final Roster roster = state.roster();
-            this.rosterNumber = roster == null ? 0 : roster.number();
-            this.standing = roster == null ? Standing.VOTES : roster.standing();
-        }
-
-        /** Refuses what a store without its data cannot serve, and senders that may count on a lost store. */
-        boolean admits(final ReplicaRequest request, final Refusals reply, final boolean isStore) {
-            if (request.roster() != rosterNumber && request.ringEpoch() != 0) {
-                reply.fail(
-                        ReplicaListener.STALE_EPOCH,
-                        ReplicaListener.CODE_STALE_ROSTER,
-                        "a store has been replaced since the sender asked for the ring");
-                return false;
-            }
-            if (standing != Standing.VOTES && (standing != Standing.JOINING || !isStore)) {
-                reply.fail(
-                        ReplicaListener.OVERLOADED,
-                        ReplicaListener.CODE_NO_VOTE,
-                        "this node lacks data, it "
-                                + Objects.requireNonNull(state.roster()).progress());
-                return false;
-            }
-            return true;
-        }
-
-        void checkSuccessor(final RingState next) {
-            if (next.epoch() < epoch || (next.epoch() == epoch && !samePlacement(next))) {
-                throw new IllegalArgumentException("ring of epoch " + next.epoch() + " with members " + next.nodes()
-                        + " cannot follow epoch " + epoch + " with members " + state.nodes()
-                        + ": give the changed ring a higher epoch");
-            }
-        }
-
-        private boolean samePlacement(final RingState next) {
-            return next.nodes().equals(state.nodes())
-                    && next.former().equals(state.former())
-                    && Objects.equals(next.fingerprintText(), state.fingerprintText());
-        }
     }
 }

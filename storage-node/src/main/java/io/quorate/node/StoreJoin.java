@@ -85,9 +85,14 @@ final class StoreJoin implements Puller {
         reset();
     }
 
-    /** Where to begin to forget; null to keep what is there, which may be all that is left if the operator accepts a loss. */
+    /** Where to begin to forget; null to keep what is there, which may be all that is left if the operator accepts a loss, or keys have one replica. */
     private byte @Nullable [] firstToForget() {
-        return sync.hasBeenAway() || (node.endsTombstones() && !sync.acceptsLoss()) ? NOWHERE : null;
+        return sync.hasBeenAway()
+                        || (node.endsTombstones()
+                                && !sync.acceptsLoss()
+                                && ring.snapshot().formerReplicaCount() > 1)
+                ? NOWHERE
+                : null;
     }
 
     /** Forgets everything, because it could bring back what has been deleted since, and the tombstones may be gone. Nobody counts on the store now. */

@@ -6,6 +6,7 @@ import io.quorate.ring.StoreRecord;
 import io.quorate.time.Env;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,11 +112,11 @@ public final class StoreSync {
     }
 
     /** Tells how it goes with repairs, and then begins one if that is wanted and none is under way. Called on any thread. */
-    RepairState repair(final boolean begins) {
+    RepairState repair(final @Nullable RepairScope begins) {
         // Before it begins: whoever asks waits for one that begins later than that.
         final RepairState before = repair.state();
-        if (begins) {
-            network.after(0, repair::beginNow);
+        if (begins != null) {
+            network.after(0, () -> repair.beginNow(begins));
         }
         return before;
     }
@@ -322,6 +323,9 @@ public final class StoreSync {
     // ---- results
 
     private void vote(final String why) {
+        if (ring.isNewMember() && isLossAccepted()) {
+            roster.complete(ring.snapshot().epoch());
+        }
         roster.vote();
         roster.stand(Standing.VOTES, "");
         LOG.info("{} votes: {}", selfName, why);

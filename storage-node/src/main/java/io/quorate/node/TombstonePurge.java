@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>A late message of a client. Nodes refuse versions that are older than half of the grace for keys that they do not hold
  *       ({@link StorageNode#handle}).
- *   <li>A page that a node has pulled before. A node that pulls confirms and forgets nothing ({@link StorageNode#isPulling}).
+ *   <li>A page that a node has pulled before. A node that pulls confirms and forgets nothing ({@link PullCounts#isPulling}).
  *   <li>A store that went back in time, or that was a member before. It counts as empty, and forgets what it has ({@link StoreJoin}).
  * </ul>
  *
@@ -70,13 +70,7 @@ final class TombstonePurge implements KeySweep.Rules {
 
     private boolean isReplica(final String member, final int slot) {
         final RingSnapshot places = ring.snapshot();
-        final int index = places.indexOf(member);
-        for (int i = 0; i < places.replicaCount(); i++) {
-            if (places.replica(slot, i) == index) {
-                return true;
-            }
-        }
-        return false;
+        return places.rankOf(slot, places.indexOf(member)) >= 0;
     }
 
     @Override
@@ -89,6 +83,18 @@ final class TombstonePurge implements KeySweep.Rules {
         return held == null
                 ? !isReplica(member, slot)
                 : Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
+    }
+
+    /** A member with a longer grace takes late writes, and one without any keeps the keys of an old backup. */
+    @Override
+    public boolean trusts(final PeerAnswer answer) {
+        final boolean isSame = answer.tombstoneGraceMs() == node.config().tombstoneGraceMs();
+        if (!isSame) {
+            LOG.warn(
+                    "deleted keys keep their space, because {} has another tombstone grace: give all nodes the same",
+                    answer.self().member());
+        }
+        return isSame;
     }
 
     @Override

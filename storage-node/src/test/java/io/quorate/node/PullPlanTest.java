@@ -47,10 +47,15 @@ class PullPlanTest {
         final PullPlan.Range all = new PullPlan.Range(RingPlace.of(0), new byte[0]);
         final PullPlan.Range first = new PullPlan.Range(RingPlace.of(0), middle);
 
-        assertEquals(0x1.0p64, all.tokensFrom(all.start()));
-        assertEquals(0x1.0p63, all.tokensFrom(middle));
-        assertEquals(0x1.0p63, first.tokensFrom(first.start()));
-        assertEquals(0, first.tokensFrom(middle));
+        assertEquals(0x1.0p64, all.tokenCount());
+        assertEquals(0x1.0p63, first.tokenCount());
+        assertEquals(
+                List.of(0L, 1L << 63),
+                all.halves().stream().map(PullPlan.Range::firstToken).toList());
+        assertEquals(
+                List.of(Long.MAX_VALUE, -1L),
+                all.halves().stream().map(PullPlan.Range::lastToken).toList());
+        assertEquals(1, PullPlan.Range.of(-1, -1).halves().size());
     }
 
     @Test

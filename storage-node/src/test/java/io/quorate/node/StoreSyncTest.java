@@ -1,6 +1,8 @@
 package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.NodeDescriptor;
@@ -18,14 +20,20 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some nodes on one thread, with a clock that goes on when nothing else happens. */
 class StoreSyncTest {
@@ -402,6 +410,105 @@ class StoreSyncTest {
         assertTrue(callCount < 2 * 3 * 2 * 5, callCount + " calls");
     }
 
+    @Test
+    void shouldReadNoKeyWhenHashTreesAreTheSame() {
+        missEvery(Integer.MAX_VALUE, 3);
+
+        assertEquals(0, repair(RepairScope.DEFAULT).missedCount());
+        assertEquals(0, disks[0].scanCount + disks[1].scanCount);
+        repair(new RepairScope(0, -1, true));
+        assertTrue(disks[1].scanCount > 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 3", "1, 3", "1000, 1"})
+    void shouldPullAllThatItHasMissedWhenItComparesByItsTree(final int every, final int treeCount) {
+        missEvery(every, treeCount);
+
+        assertEquals(3_000 / every, repair(RepairScope.DEFAULT).missedCount());
+        assertEquals(3_000, keyCount(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void shouldRepairOnlyARangeWhenItIsToldToAndTheRestOnTime(final int treeCount) {
+        missEvery(100, treeCount);
+        final List<Long> missed = IntStream.rangeClosed(1, 30)
+                .mapToObj(i -> bytes("key-" + 100 * i))
+                .map(key -> placement.hash().hash(key, 0, key.length))
+                .sorted(Long::compareUnsigned)
+                .toList();
+
+        assertEquals(
+                9,
+                repair(new RepairScope(missed.get(10) + 1, missed.get(20) - 1, false))
+                        .missedCount());
+        assertEquals(
+                2,
+                repair(new RepairScope(missed.get(10), missed.get(20), false)).missedCount());
+        assertEquals(
+                1, repair(new RepairScope(missed.get(0), missed.get(0), false)).missedCount());
+        run(60 * SECOND_NS);
+        assertEquals(3_000, keyCount(0));
+    }
+
+    /** The first node misses some of 3,000 keys. The first so many nodes have a tree. */
+    private void missEvery(final int every, final int treeCount) {
+        startAll();
+        run(SECOND_NS);
+        for (int i = 1; i <= 3_000; i++) {
+            for (int number = i % every == 0 ? 1 : 0; number < 3; number++) {
+                store(number, "key-" + i, i);
+            }
+        }
+        Arrays.stream(disks, 0, treeCount).forEach(Disk::plantTree);
+    }
+
+    private RepairState repair(final RepairScope scope) {
+        final long before = node(0).repair(scope).endedCount();
+        for (int second = 0; second < 50 && node(0).repair(null).endedCount() == before; second++) {
+            run(SECOND_NS);
+        }
+        assertEquals(before + 1, node(0).repair(null).endedCount());
+        return node(0).repair(null);
+    }
+
+    @Test
+    void shouldNotBeReadyAndSayHowLongWhenItPullsSeveralRangesAtTheThrottle() {
+        startAll();
+        run(SECOND_NS);
+        for (int i = 0; i < 40_000; i++) {
+            store(0, "key-" + (10_000 + i), 1);
+        }
+        final List<Long> pagesAtNs = new ArrayList<>();
+        fails = call -> call.limitCount() > 0 && !pagesAtNs.add(nowNs);
+        // A thousand keys a second.
+        start(2, new SyncOptions(0, 46_000, SyncOptions.NEVER));
+        assertNotNull(node(2).notReady());
+        run(20 * SECOND_NS);
+        assertEquals(StorePull.LANES, Collections.frequency(pagesAtNs, pagesAtNs.get(0)));
+        assertTrue(
+                String.valueOf(node(2).notReady()).matches(".* about (1[6-9]|2[0-3]) s left there"),
+                node(2).notReady());
+        run(19 * SECOND_NS);
+        assertNotNull(node(2).notReady());
+        run(3 * SECOND_NS);
+
+        assertNull(node(2).notReady());
+    }
+
+    @Test
+    void shouldRepairAllOtherKeysWhenOneRecordIsDamaged() {
+        missEvery(1, 0);
+        disks[0].damagedTimestamp = 7;
+
+        final RepairState state = repair(RepairScope.DEFAULT);
+
+        assertEquals(2_999, state.missedCount());
+        assertEquals(List.of(), state.skipped());
+        assertTrue(state.damagedCount() > 0);
+    }
+
     // ---- tombstones that end
 
     @Test
@@ -422,6 +529,58 @@ class StoreSyncTest {
         env.setWallMs(TestEnv.START_WALL_MS + tombstoneGraceMs + 10);
         run(2 * 86_400 * SECOND_NS);
         assertEquals(List.of(1, 1, 1), List.of(keyCount(0), keyCount(1), keyCount(2)));
+    }
+
+    @Test
+    void shouldKeepATombstoneWhenOneMemberKeepsThemForEver() {
+        start(2, SyncOptions.DEFAULT);
+        tombstoneGraceMs = 3_600_000;
+        start(0, SyncOptions.DEFAULT);
+        start(1, SyncOptions.DEFAULT);
+        run(SECOND_NS);
+        IntStream.range(0, 3).forEach(number -> delete(number, "deleted", timestamp(1)));
+        env.setWallMs(TestEnv.START_WALL_MS + 2 * tombstoneGraceMs);
+        run(120 * SECOND_NS);
+
+        assertEquals(List.of(1, 1, 1), List.of(keyCount(0), keyCount(1), keyCount(2)));
+    }
+
+    @Test
+    void shouldKeepTheKeysOfABackupWhenTheyHaveNoOtherReplica() {
+        tombstoneGraceMs = 3_600_000;
+        placement = placement.withReplicationFactor(1);
+        startAll();
+        run(SECOND_NS);
+        store(2, "key", timestamp(0));
+        final String stores = disks[2].facts.recall("stores");
+        startAgain(2);
+        run(SECOND_NS);
+        disks[2].facts.remember("stores", stores);
+        restart(2);
+        run(10 * SECOND_NS);
+
+        assertEquals(2, ownStore(2).generation());
+        assertEquals(Standing.VOTES, node(2).standing());
+        assertEquals(1, keyCount(2));
+    }
+
+    @Test
+    void shouldShowNoOldKeyWhenItWasRemovedAndIsAddedAgain() {
+        startAll();
+        run(SECOND_NS);
+        final RingState without =
+                MemberChange.finish(MemberChange.begin(node(0).ringState(), MEMBERS.subList(0, 2), 0), 0);
+        final RingState adding = MemberChange.begin(without, MEMBERS, 0);
+        final NodeRequest read = new NodeRequest()
+                .begin(ReplicaRequest.READ)
+                .key(bytes("k"))
+                .origin(1, adding.epoch())
+                .roster(roster(2).number());
+
+        follow(without, 2);
+        assertEquals(ReplicaListener.CODE_NO_VOTE, codeOf(2, read), "the client has heard of it first");
+        follow(adding, 2);
+        assertEquals(ReplicaListener.CODE_NO_VOTE, codeOf(2, read), "it has not begun to join");
     }
 
     @Test
@@ -875,6 +1034,9 @@ class StoreSyncTest {
         private final StoreFacts facts;
         private long boots = 1;
         private boolean isFull;
+        private @Nullable HashTree tree;
+        private int scanCount;
+        private long damagedTimestamp = -1;
 
         Disk(final StorageEngine keys) {
             this.keys = keys;
@@ -885,7 +1047,27 @@ class StoreSyncTest {
             return (StorageEngine) Proxy.newProxyInstance(
                     StorageEngine.class.getClassLoader(),
                     new Class<?>[] {StorageEngine.class},
-                    (proxy, method, args) -> method.getName().equals("facts") ? this : method.invoke(keys, args));
+                    (proxy, method, args) -> {
+                        if (method.getName().equals("store")
+                                && ((ReplicaRequest) args[0]).timestamp() == damagedTimestamp) {
+                            ((NodeReply) args[1])
+                                    .fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, "damaged");
+                            return null;
+                        }
+                        scanCount += method.getName().equals("scan") ? 1 : 0;
+                        return switch (method.getName()) {
+                            case "facts" -> this;
+                            case "hashTree" -> tree;
+                            default -> method.invoke(keys, args);
+                        };
+                    });
+        }
+
+        /** Gives it a tree of what it holds now. */
+        void plantTree() {
+            final HashTree planted = new HashTree();
+            keys.scan(new byte[0], new byte[0], Integer.MAX_VALUE, false, planted.adder(RingConfig.DEFAULT.hash()));
+            tree = planted;
         }
 
         @Override

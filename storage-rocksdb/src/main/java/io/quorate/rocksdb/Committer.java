@@ -1,5 +1,6 @@
 package io.quorate.rocksdb;
 
+import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncMode;
@@ -10,6 +11,7 @@ import io.quorate.version.Versions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.rocksdb.RocksDBException;
@@ -51,6 +53,12 @@ final class Committer implements Runnable {
     private int[] changed = new int[1 << 6];
 
     private int mask;
+    private final HashTree tree = new HashTree();
+    /** What each store of the batch does to the tree, once it is written. */
+    private final long[] treeChanges = new long[StoreBatch.MAX_STORES];
+
+    private final AtomicLong forgottenCount = new AtomicLong();
+
     private final long bootCount;
     private volatile long keyCount;
     private long commits;
@@ -113,6 +121,16 @@ final class Committer implements Runnable {
     /** {@return how many batches were written; in the mode that always syncs, the number of syncs} */
     long commitCount() {
         return commitCount;
+    }
+
+    /** Has all stores since the start; {@link TreeBuilder} adds what was there before. */
+    HashTree tree() {
+        return tree;
+    }
+
+    /** About how many keys were forgotten since the start. */
+    long forgottenCount() {
+        return forgottenCount.get();
     }
 
     boolean isFailed() {
@@ -191,6 +209,9 @@ final class Committer implements Runnable {
                 return;
             }
             keyCount = keys;
+            for (int store = 0; store < count; store++) {
+                tree.toggle(batch.token(store), treeChanges[store]);
+            }
             space.written(writes.getDataSize());
             commits++;
             commitCount = commits;
@@ -224,6 +245,7 @@ final class Committer implements Runnable {
         startTable(batch.count());
         writes.clear();
         for (int store = 0; store < batch.count(); store++) {
+            treeChanges[store] = 0;
             keys += decide(batch, store);
         }
         if (keys != before) {
@@ -268,6 +290,8 @@ final class Committer implements Runnable {
         if (!replaces(batch, store, held, reply)) {
             return 0;
         }
+        treeChanges[store] =
+                held.digest(batch.token(store)) ^ batch.record(store, sent).digest(batch.token(store));
         batch.write(store, writes);
         changed[slot] = store + 1;
         return isNewKey ? 1 : 0;
@@ -283,6 +307,8 @@ final class Committer implements Runnable {
             reply.setHeld(ReplicaReply.KEPT_NEWER, held.timestamp(), held.writerId());
             return 0;
         }
+        treeChanges[store] = held.digest(batch.token(store));
+        forgottenCount.incrementAndGet();
         batch.forget(store, writes);
         changed[slot] = store + 1;
         reply.setHeld(ReplicaReply.STORED, 0, 0);

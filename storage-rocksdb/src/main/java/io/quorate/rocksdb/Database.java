@@ -208,7 +208,8 @@ final class Database implements AutoCloseable {
         }
     }
 
-    private <T extends AutoCloseable> T own(final T created) {
+    /** Closes something native together with the database. One thread at a time. */
+    <T extends AutoCloseable> T own(final T created) {
         natives.push(created);
         return created;
     }

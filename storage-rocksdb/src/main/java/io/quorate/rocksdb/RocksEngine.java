@@ -1,19 +1,19 @@
 package io.quorate.rocksdb;
 
 import io.quorate.node.DiskOptions;
+import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
-import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.SyncMode;
 import io.quorate.ring.KeyHash;
+import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
-import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,9 +22,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +50,9 @@ final class RocksEngine implements StorageEngine {
     private final Damages damages = new Damages();
     private final ThreadPoolExecutor diskReaders;
     private final ScheduledExecutorService keeper;
+    private final TreeBuilder treeBuilder;
+    private final Compactor compactor;
+    private final CountDownLatch closing = new CountDownLatch(1);
 
     /** Takes over an accepted folder and its open database, and closes both in the end. */
     @SuppressWarnings("FutureReturnValueIgnored") // repeated tasks report their failures themselves
@@ -61,6 +62,7 @@ final class RocksEngine implements StorageEngine {
             final StoreSummary summary,
             final KeyHash ringHash,
             final DiskOptions options,
+            final Env env,
             final IntFunction<ByteBuffer> allocator)
             throws IOException {
         this.folder = folder;
@@ -89,6 +91,11 @@ final class RocksEngine implements StorageEngine {
         diskReaders.allowCoreThreadTimeOut(true);
         // Two: a long copy must not keep the other from syncing.
         this.keeper = Executors.newScheduledThreadPool(2, threads("quorate-store"));
+        this.compactor =
+                new Compactor(database, committer, () -> folder.path().toFile().getUsableSpace() - reserveBytes);
+        this.treeBuilder = new TreeBuilder(database, committer.tree().adder(ringHash));
+        users.enter();
+        threads("quorate-upkeep").newThread(() -> keepUp(env)).start();
         users.enter();
         committing.start();
         if (!options.sync().equals(SyncMode.ALWAYS) && !options.sync().equals(SyncMode.NONE)) {
@@ -125,7 +132,9 @@ final class RocksEngine implements StorageEngine {
         try {
             final Lookup lookup = lookups.take();
             try {
-                fill(reply, lookup.aimAt(ringHash, request, reply).read(database.db(), database.cached()), wantValue);
+                lookup.aimAt(ringHash, request, reply)
+                        .read(database.db(), database.cached())
+                        .showIn(reply, wantValue);
             } catch (final RocksDBException e) {
                 if (isNotCached(e)) {
                     uncached = lookup.place();
@@ -163,7 +172,7 @@ final class RocksEngine implements StorageEngine {
         try {
             final Lookup lookup = lookups.take();
             lookup.aimAt(ByteBuffer.wrap(place), 0, place.length);
-            fill(reply, lookup.read(database.db(), database.everywhere()), wantValue);
+            lookup.read(database.db(), database.everywhere()).showIn(reply, wantValue);
             lookups.giveBack(lookup);
         } catch (final RocksDBException | DamagedRecordException e) {
             problem = e;
@@ -183,13 +192,6 @@ final class RocksEngine implements StorageEngine {
             reply.complete();
         } else {
             reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, damages.tell(problem));
-        }
-    }
-
-    private static void fill(final NodeReply reply, final StoredRecord held, final boolean wantValue) {
-        reply.setHeld(held.state(), held.timestamp(), held.writerId());
-        if (wantValue && held.state() == ReplicaReply.VALUE) {
-            reply.setValue(held.bytes(), held.valueAt(), held.valueLength());
         }
     }
 
@@ -214,49 +216,16 @@ final class RocksEngine implements StorageEngine {
         if (!users.enter()) {
             throw new IllegalStateException("the store is closed");
         }
-        try (ReadOptions options = new ReadOptions().setFillCache(false);
-                RocksIterator at = database.db().newIterator(options)) {
-            at.seek(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
-            return page(at, end, limitCount, wantValues, visitor);
-        } catch (final RocksDBException | DamagedRecordException e) {
-            throw new IllegalStateException("the scan meets a damaged record: " + e.getMessage(), e);
+        try {
+            return RangeScan.run(database, null, start, end, limitCount, wantValues, visitor);
         } finally {
             users.leave();
         }
     }
 
-    private static byte @Nullable [] page(
-            final RocksIterator at,
-            final byte[] end,
-            final int limitCount,
-            final boolean wantValues,
-            final Visitor visitor)
-            throws RocksDBException, DamagedRecordException {
-        final NodeReply shown = new NodeReply();
-        final StoredRecord record = new StoredRecord();
-        int visited = 0;
-        for (; at.isValid(); at.next()) {
-            final byte[] place = at.key();
-            if (end.length > 0 && Arrays.compareUnsigned(place, end) >= 0) {
-                return null;
-            }
-            if (visited == limitCount) {
-                return place;
-            }
-            record.check(ByteBuffer.wrap(place), ByteBuffer.wrap(at.value()));
-            if (record.state() == ReplicaReply.ABSENT) {
-                continue;
-            }
-            shown.setValue(place, 0, 0);
-            fill(shown, record, wantValues);
-            if (!visitor.visit(RingPlace.keyOf(place), shown)) {
-                return place;
-            }
-            visited++;
-        }
-        // An iterator that meets damage ends as if there were no more keys.
-        at.status();
-        return null;
+    @Override
+    public @Nullable HashTree hashTree() {
+        return treeBuilder.isDone() ? committer.tree() : null;
     }
 
     @Override
@@ -287,6 +256,11 @@ final class RocksEngine implements StorageEngine {
 
     @Override
     public void close() {
+        closing.countDown();
+        if (users.enter()) {
+            compactor.cancel();
+            users.leave();
+        }
         committer.finish();
         keeper.shutdown();
         diskReaders.shutdown();
@@ -301,6 +275,20 @@ final class RocksEngine implements StorageEngine {
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** In this order, since the snapshot for the tree keeps forgotten keys on disk. */
+    private void keepUp(final Env env) {
+        try {
+            treeBuilder.run(env, closing);
+            if (treeBuilder.isDone()) {
+                compactor.run(closing);
+            }
+        } catch (final InterruptedException e) {
+            LOG.warn("the upkeep of a store is not to be interrupted: close the engine instead", e);
+        } finally {
+            users.leave();
         }
     }
 

@@ -45,7 +45,7 @@ public final class RocksEngines implements DiskEngines {
             final StoreSummary summary =
                     opened.countBoot(database, options.sync().equals(SyncMode.ALWAYS));
             final RocksEngine engine = new RocksEngine(
-                    opened, database, summary, config.placement().hash(), options, allocator);
+                    opened, database, summary, config.placement().hash(), options, env, allocator);
             ok = true;
             return engine;
         } finally {

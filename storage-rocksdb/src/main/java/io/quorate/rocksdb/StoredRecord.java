@@ -1,5 +1,7 @@
 package io.quorate.rocksdb;
 
+import io.quorate.node.HashTree;
+import io.quorate.node.NodeReply;
 import io.quorate.transport.ReplicaReply;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -162,5 +164,17 @@ final class StoredRecord {
 
     private int purgedBytes() {
         return purgedCount == 0 ? 0 : Integer.BYTES + purgedCount * VERSION_BYTES;
+    }
+
+    /** What it adds to a hash tree. */
+    long digest(final long token) {
+        return HashTree.digestOf(token, state(), timestamp(), writerId());
+    }
+
+    void showIn(final NodeReply reply, final boolean wantValue) {
+        reply.setHeld(state(), timestamp(), writerId());
+        if (wantValue && state() == ReplicaReply.VALUE) {
+            reply.setValue(bytes, valueAt(), valueLength());
+        }
     }
 }

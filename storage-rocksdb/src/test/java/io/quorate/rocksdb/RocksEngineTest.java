@@ -1,19 +1,29 @@
 package io.quorate.rocksdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StoreRefusedException;
 import io.quorate.node.SyncMode;
+import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.TestRequest;
+import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,5 +85,80 @@ class RocksEngineTest {
         final StoreRefusedException refusal = assertThrows(StoreRefusedException.class, () -> Stores.open(data));
 
         assertTrue(refusal.getMessage().contains("in use"), refusal::getMessage);
+    }
+
+    @Test
+    void shouldKeepItsHashTreeRightWhenKeysChangeWhileItIsBuilt() throws Exception {
+        final SeededRandom random = new SeededRandom(1);
+        for (int start = 0; start < 3; start++) {
+            try (Stores store = Stores.open(temp.resolve("data"))) {
+                for (int i = 0; i < 10_000; i++) {
+                    // Some keys change several times in one batch.
+                    final byte[] key = Stores.bytes("k" + random.below(i % 2 == 0 ? 10_000 : 1 + i / 100));
+                    final int flags = List.of(0, 0, ReplicaRequest.FLAG_TOMBSTONE, ReplicaRequest.FLAG_PURGE)
+                            .get(random.below(4));
+                    final var unused =
+                            store.send(TestRequest.store(key, new byte[0], new Version(start + random.below(4), 1))
+                                    .withFlags(flags));
+                    if (i % 3 == 0) {
+                        final var unusedToo = store.forget(key, start + random.below(4));
+                    }
+                }
+                store.store("last", "v", start);
+                final HashTree scanned = new HashTree();
+                store.engine.scan(
+                        new byte[0],
+                        new byte[0],
+                        Integer.MAX_VALUE,
+                        false,
+                        scanned.adder(Stores.CONFIG.placement().hash()));
+                await(() -> store.engine.hashTree() != null);
+
+                assertNotEquals(0, scanned.root());
+                assertEquals(
+                        scanned.root(),
+                        Objects.requireNonNull(store.engine.hashTree()).root());
+            }
+        }
+    }
+
+    @Test
+    void shouldGiveSpaceBackWhenKeysWereForgottenBeforeARestart() throws Exception {
+        final Path data = temp.resolve("data");
+        final Random random = new Random(1);
+        try (Stores store = Stores.open(data)) {
+            for (int i = 0; i < 100; i++) {
+                store.store("k" + i, new BigInteger(40_000, random).toString(16), 1);
+            }
+        }
+        final long fullBytes;
+        try (Stores store = Stores.open(data)) {
+            fullBytes = store.engine.usedBytes();
+            for (int i = 1; i < 100; i++) {
+                store.forget(Stores.bytes("k" + i), 1).get(60, TimeUnit.SECONDS);
+            }
+        }
+        try (Stores store = Stores.open(data)) {
+            await(() -> store.engine.usedBytes() < fullBytes / 10);
+            assertEquals(1, store.engine.entryCount());
+        }
+    }
+
+    @Test
+    void shouldLeaveNoLogToReplayWhenItIsClosed() throws Exception {
+        final Path data = temp.resolve("data");
+        try (Stores store = Stores.open(data)) {
+            store.store("k", "v", 1);
+        }
+        Stores.contentOf(data)
+                .forEach((name, content) -> assertTrue(!name.endsWith(".log") || content.isEmpty(), name));
+    }
+
+    private static void await(final BooleanSupplier condition) {
+        final long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() - endNs < 0, "the store's upkeep does not get there");
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
     }
 }

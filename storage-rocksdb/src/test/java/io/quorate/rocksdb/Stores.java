@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
+import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
@@ -71,7 +72,18 @@ final class Stores implements AutoCloseable {
     /** Sends a request; the answer comes later, as a {@link TestReply} or as the words of a failure. */
     CompletableFuture<Object> send(final TestRequest request) {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
-        node.handle(request, new NodeReply(), new ReplySink() {
+        node.handle(request, new NodeReply(), sinkOf(answer));
+        return answer;
+    }
+
+    CompletableFuture<Object> forget(final byte[] key, final long timestamp) {
+        final CompletableFuture<Object> answer = new CompletableFuture<>();
+        node.forget(new PeerEntry(key, false, timestamp, 1, new byte[0]), sinkOf(answer));
+        return answer;
+    }
+
+    private static ReplySink sinkOf(final CompletableFuture<Object> answer) {
+        return new ReplySink() {
             @Override
             public void onReply(final NodeReply reply) {
                 answer.complete(TestReply.copyOf(reply));
@@ -82,8 +94,7 @@ final class Stores implements AutoCloseable {
                     final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
                 answer.complete("fate " + fate + ", code " + code + ": " + detail);
             }
-        });
-        return answer;
+        };
     }
 
     Object ask(final TestRequest request) throws Exception {

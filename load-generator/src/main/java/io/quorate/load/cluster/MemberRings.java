@@ -27,8 +27,16 @@ public final class MemberRings {
      *
      * @param ring the ring that it serves, or null if it did not answer
      * @param problem why it did not, for people
+     * @param otherName the name of the node that answered in its place, or null
      */
-    public record Answer(@Nullable RingState ring, @Nullable String problem) {}
+    public record Answer(
+            @Nullable RingState ring,
+            @Nullable String problem,
+            @Nullable String otherName) {
+        Answer(final @Nullable RingState ring, final @Nullable String problem) {
+            this(ring, problem, null);
+        }
+    }
 
     private MemberRings() {}
 
@@ -93,7 +101,7 @@ public final class MemberRings {
                 if (member.equals(ring.selfName())) {
                     answer.complete(new Answer(ring, null));
                 } else {
-                    fail("at its address answers " + ring.selfName());
+                    answer.complete(new Answer(null, "at its address answers " + ring.selfName(), ring.selfName()));
                 }
             } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
                 fail(e.getMessage());

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -159,9 +160,36 @@ public abstract class StorageEngineContract {
                 ReplicaReply.STORED,
                 caller().store(key, bytes("older"), new Version(1, 1)).result());
         forget(key, new Version(1, 1));
+        assertEquals(0, engine().entryCount());
         reopen();
         assertEquals(ReplicaReply.ABSENT, caller().read(key).result());
         assertEquals(0, engine().entryCount());
+    }
+
+    @Test
+    void shouldKeepANewerVersionWhenAnOlderOneIsForgottenAtTheSameTime() throws Exception {
+        final int keyCount = 500;
+        for (int i = 0; i < keyCount; i++) {
+            caller().store(bytes("k" + i), bytes("old"), new Version(1, 1));
+        }
+        final CyclicBarrier together = new CyclicBarrier(WRITERS);
+        inParallel(number -> {
+            for (int i = 0; i < keyCount; i++) {
+                together.await(1, TimeUnit.MINUTES);
+                if (number == 0) {
+                    caller().store(bytes("k" + i), bytes("new"), new Version(2, 1));
+                } else {
+                    forget(bytes("k" + i), new Version(1, 1));
+                }
+            }
+            return number;
+        });
+
+        for (int i = 0; i < keyCount; i++) {
+            assertHeld(caller(), bytes("k" + i), new Version(2, 1), bytes("new"));
+        }
+        assertEquals(keyCount, engine().entryCount());
+        assertEquals(keyCount, scanned(SCAN_ALL).size());
     }
 
     private void forget(final byte[] key, final Version version) {

@@ -92,6 +92,9 @@ final class SimulatedPeers implements PeerNetwork {
             if (before != null) {
                 sink.accept(with(before, before.remembered(), true, before.entries(), before.next()));
             }
+        } else if (bug == PlantedBug.FENCE_AFTER_PULL && call.digests() != null) {
+            // Everything differs, so that everything is read.
+            serve(other, PeerCallOf.fence(call), sink);
         } else if (bug == PlantedBug.FENCE_AFTER_PULL && call.limitCount() > 0) {
             final List<PeerEntry> entries = new ArrayList<>(other.entries(call));
             after(TIMEOUT_NS / 10, () -> {
@@ -134,7 +137,8 @@ final class SimulatedPeers implements PeerNetwork {
                 entries,
                 next,
                 PeerAnswer.checksumOf(entries),
-                answer.equalParts());
+                answer.equalParts(),
+                answer.tombstoneGraceMs());
     }
 
     /** The parts of a call, one by one. */

@@ -28,12 +28,8 @@ class PlantedBugTest {
     private static final Set<Rule> OF_HISTORIES = EnumSet.of(
             Rule.NOT_LINEARIZABLE, Rule.VERSION_ORDER, Rule.LOST_WRITE, Rule.PHANTOM_READ, Rule.VERSION_MISMATCH);
 
-    /** A fence after the pull needs an order that chance seldom finds: {@code RebuildSearchTest} goes through all of them. */
     @ParameterizedTest
-    @EnumSource(
-            value = PlantedBug.class,
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "FENCE_AFTER_PULL"})
+    @EnumSource(value = PlantedBug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void shouldFindBug(final PlantedBug bug) {
         for (long seed = 0; seed < SEEDS; seed++) {
             final Set<Rule> rules = rulesBroken(seed, bug);

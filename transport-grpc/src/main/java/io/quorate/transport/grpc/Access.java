@@ -13,13 +13,13 @@ import io.grpc.health.v1.HealthGrpc;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.ring.HostPort;
-import io.quorate.ring.RingMember;
+import io.quorate.ring.RingState;
 import io.quorate.transport.ReplicaListener;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,17 +52,17 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
     private final AccessLog log = new AccessLog();
     private final AddressLimits addresses;
     private final NodeHandler node;
-    private final Supplier<List<RingMember>> members;
+    private final Supplier<RingState> ring;
 
     Access(
             final AccessFile file,
             final AddressLimits addresses,
             final NodeHandler node,
-            final Supplier<List<RingMember>> members) {
+            final Supplier<RingState> ring) {
         this.file = file;
         this.addresses = addresses;
         this.node = node;
-        this.members = members;
+        this.ring = ring;
     }
 
     /** The node for the requests of a call: as the caller may see it, if there are rights. */
@@ -109,7 +109,7 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
         }
         final String token = headers.get(AUTHORIZATION);
         final Role needed = CHECKED_INSIDE.contains(method) ? Role.READ : Role.ADMIN;
-        final Principal known = token == null ? ofCertificate(peer) : ofToken(token);
+        final Principal known = token == null ? ofCertificate(peer) : ofToken(file, token);
         final Principal principal =
                 token == null && (known == null || !known.grant().includes(needed)) && isMember(peer) ? member : known;
         if (principal == null) {
@@ -127,7 +127,10 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
             log.denied(why);
             return refuse(call, ReplicaListener.CODE_PERMISSION_DENIED, why);
         }
-        if (needed == Role.ADMIN && principal != member) {
+        // Members scan each other all the time, but start no repairs.
+        if (needed == Role.ADMIN
+                && (principal != member
+                        || !method.equals(ReplicaGrpc.getScanMethod().getFullMethodName()))) {
             log.admin(principal.name(), address.toString(), method);
         }
         final GuardedNode guarded = new GuardedNode(node, principal, address.toString(), log);
@@ -152,7 +155,7 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
         return peer.name() == null ? null : file.ofCertificate(peer.name());
     }
 
-    private @Nullable Principal ofToken(final String authorization) {
+    static @Nullable Principal ofToken(final AccessFile file, final String authorization) {
         return authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
                 ? file.ofToken(authorization.substring(BEARER.length()))
                 : null;
@@ -162,12 +165,10 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
         if (peer.hosts().isEmpty()) {
             return false;
         }
-        for (final RingMember member : members.get()) {
-            if (peer.hosts().contains(HostPort.parse(member.node().name()).host())) {
-                return true;
-            }
-        }
-        return false;
+        final RingState state = ring.get();
+        // Those that leave are needed until the change has ended.
+        return Stream.concat(state.nodes().stream(), state.former().stream()).anyMatch(other -> peer.hosts()
+                .contains(HostPort.parse(other.name()).host()));
     }
 
     private static <Q> ServerCall.Listener<Q> refuse(final ServerCall<Q, ?> call, final int code, final String why) {

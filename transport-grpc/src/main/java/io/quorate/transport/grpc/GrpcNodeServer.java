@@ -288,8 +288,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         }
         boolean isRead = false;
         try {
-            final Access access = new Access(new AccessFile(rules), addresses, handler, () -> node.ringState()
-                    .members());
+            final Access access = new Access(new AccessFile(rules), addresses, handler, node::ringState);
             isRead = true;
             return access;
         } finally {

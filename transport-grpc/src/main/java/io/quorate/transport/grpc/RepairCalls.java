@@ -3,6 +3,7 @@ package io.quorate.transport.grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
 import io.quorate.proto.v1.RepairRequest;
 import io.quorate.proto.v1.RepairResponse;
@@ -11,6 +12,7 @@ import io.quorate.ring.NodeDescriptor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells one node to compare its keys with the other replicas, and hears how that goes.
@@ -33,21 +35,28 @@ public final class RepairCalls implements AutoCloseable {
     /**
      * Asks for the state of the node's repairs.
      *
-     * @param begins whether the node is to begin one, unless it has
+     * @param begins what the node is to repair now, unless a repair is under way; null to begin nothing
      * @param limit the longest wait
      * @return the state before that
      * @throws IOException if the node does not answer, or cannot begin
      */
-    public RepairState ask(final boolean begins, final Duration limit) throws IOException {
+    public RepairState ask(final @Nullable RepairScope begins, final Duration limit) throws IOException {
         try {
             final RepairResponse state = ReplicaGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)
-                    .repair(RepairRequest.newBuilder().setBegin(begins).build());
+                    .repair(
+                            begins == null
+                                    ? RepairRequest.getDefaultInstance()
+                                    : RepairRequest.newBuilder()
+                                            .setBegin(StoreMessages.of(begins))
+                                            .build());
             return new RepairState(
                     state.getEndedCount(),
                     state.getRunning(),
+                    StoreMessages.of(state.getRange()),
                     state.getMissedCount(),
                     state.getByteCount(),
+                    state.getDamagedCount(),
                     state.getSkippedList());
         } catch (final StatusRuntimeException e) {
             final Status status = e.getStatus();

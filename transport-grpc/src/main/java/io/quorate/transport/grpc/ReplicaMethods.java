@@ -42,8 +42,8 @@ final class ReplicaMethods {
             final StorageNode node, final RepairRequest request, final StreamObserver<RepairResponse> observer) {
         final RepairState state;
         try {
-            state = node.repair(request.getBegin());
-        } catch (final IllegalStateException e) {
+            state = node.repair(request.hasBegin() ? StoreMessages.of(request.getBegin()) : null);
+        } catch (final IllegalStateException | IllegalArgumentException e) {
             observer.onError(
                     Status.FAILED_PRECONDITION.withDescription(e.getMessage()).asRuntimeException());
             return;
@@ -51,8 +51,10 @@ final class ReplicaMethods {
         observer.onNext(RepairResponse.newBuilder()
                 .setEndedCount(state.endedCount())
                 .setRunning(state.isRunning())
+                .setRange(StoreMessages.of(state.scope()))
                 .setMissedCount(state.missedCount())
                 .setByteCount(state.byteCount())
+                .setDamagedCount(state.damagedCount())
                 .addAllSkipped(state.skipped())
                 .build());
         observer.onCompleted();

@@ -10,7 +10,7 @@ enum Role {
     READ,
     /** Put and delete keys. */
     WRITE,
-    /** Scan all keys, purge versions, and change the cluster. */
+    /** Scan all keys, purge versions, and start repairs. */
     ADMIN;
 
     static Role parse(final String name) {

@@ -31,7 +31,9 @@ final class ScanService implements AutoCloseable {
     static final int MAX_PAGE_ENTRIES = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ScanService.class);
-    private static final int MAX_WAITING = 16;
+    /** A member that pulls has four questions under way, and many pull when one leaves. */
+    private static final int MAX_WAITING = 64;
+
     private static final long THREAD_IDLE_SECONDS = 10;
 
     private final StorageNode node;

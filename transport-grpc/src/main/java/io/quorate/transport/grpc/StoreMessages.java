@@ -6,7 +6,9 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RangeDigests;
+import io.quorate.node.RepairScope;
 import io.quorate.proto.v1.PeerInfo;
+import io.quorate.proto.v1.RepairedRange;
 import io.quorate.proto.v1.ScanEntry;
 import io.quorate.proto.v1.ScanRequest;
 import io.quorate.proto.v1.ScanResponse;
@@ -113,6 +115,7 @@ final class StoreMessages {
         if (digests != null) {
             Arrays.stream(digests.bounds()).forEach(out::addDigestBounds);
             Arrays.stream(digests.digests()).forEach(out::addDigests);
+            out.setDigestsOfTree(digests.ofTree());
         }
         return out.build();
     }
@@ -136,7 +139,8 @@ final class StoreMessages {
                                         .toArray(),
                                 request.getDigestsList().stream()
                                         .mapToLong(Long::longValue)
-                                        .toArray()));
+                                        .toArray(),
+                                request.getDigestsOfTree()));
     }
 
     static ScanResponse.Builder of(final PeerAnswer answer) {
@@ -149,6 +153,7 @@ final class StoreMessages {
                 .setRingEpoch(answer.ringEpoch())
                 .setChecksum(answer.checksum())
                 .setEqualParts(answer.equalParts())
+                .setTombstoneGraceMs(answer.tombstoneGraceMs())
                 .setHelp(answer.isHelp());
         final StoreRecord remembered = answer.remembered();
         if (remembered != null) {
@@ -180,6 +185,19 @@ final class StoreMessages {
                 response.getEntriesList().stream().map(StoreMessages::of).toList(),
                 response.getNextKey().isEmpty() ? null : response.getNextKey().toByteArray(),
                 peer.getChecksum(),
-                peer.getEqualParts());
+                peer.getEqualParts(),
+                peer.getTombstoneGraceMs());
+    }
+
+    static RepairedRange of(final RepairScope scope) {
+        return RepairedRange.newBuilder()
+                .setFirstToken(scope.firstToken())
+                .setLastToken(scope.lastToken())
+                .setReadAll(scope.readsAll())
+                .build();
+    }
+
+    static RepairScope of(final RepairedRange range) {
+        return new RepairScope(range.getFirstToken(), range.getLastToken(), range.getReadAll());
     }
 }

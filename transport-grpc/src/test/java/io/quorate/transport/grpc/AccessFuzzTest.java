@@ -63,6 +63,7 @@ class AccessFuzzTest {
         Files.writeString(
                 Files.createDirectories(Path.of(args[0], "CredentialFuzz")).resolve("rules"),
                 "a read prefix=x\nb write token=" + "0f".repeat(32) + "\nspiffe://c/d admin # e\n");
+        Files.writeString(Path.of(args[0], "CredentialFuzz", "header"), Access.BEARER + CredentialFuzz.TOKEN);
         // Without checksum and encryption, so that the fuzzer's changes reach the content.
         System.setProperty("keystore.pkcs12.macAlgorithm", "NONE");
         System.setProperty("keystore.pkcs12.certProtectionAlgorithm", "NONE");

@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.quorate.node.MemberChange;
+import io.quorate.node.RepairScope;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ScanRequest;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.contract.NodeBehaviour;
@@ -27,7 +30,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +100,7 @@ class AccessTest {
         node.close();
     }
 
-    private static String hashOf(final String token) {
+    static String hashOf(final String token) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Wire.ascii(token)));
         } catch (final NoSuchAlgorithmException e) {
@@ -287,6 +294,45 @@ class AccessTest {
         assertEquals(Status.Code.OK, scan(member));
         assertEquals(Status.Code.PERMISSION_DENIED, scan(writer));
         assertEquals(Status.Code.UNAUTHENTICATED, scan(stranger));
+    }
+
+    @Test
+    void shouldAuditARepairWhenAnAdministratorOrAMemberAsksAndRefuseOthers() throws IOException {
+        final Logger audit = Logger.getLogger("io.quorate.audit");
+        final List<String> lines = new CopyOnWriteArrayList<>();
+        audit.setLevel(Level.INFO);
+        audit.setFilter(line -> !lines.add(line.getMessage()));
+        try {
+            assertTrue(repair(writer).contains("may not call"));
+            assertEquals(List.of(), lines);
+            assertEquals("does not talk to other members", repair(operator));
+            assertEquals("does not talk to other members", repair(member));
+        } finally {
+            audit.setFilter(null);
+            audit.setLevel(null);
+        }
+        assertEquals(2, lines.size(), lines::toString);
+        assertTrue(lines.get(0).contains("operator.example") && lines.get(0).contains("Repair"), lines::toString);
+    }
+
+    /** Why this node, which has no others, does not repair. */
+    private String repair(final TestCertificate certificate) throws IOException {
+        try (GrpcTransport transport = transport(GrpcWire.STREAM, certificate, null);
+                RepairCalls calls = new RepairCalls(transport, NodeDescriptor.of(node.address()))) {
+            return String.valueOf(
+                    assertThrows(IOException.class, () -> calls.ask(RepairScope.DEFAULT, Duration.ofSeconds(60)))
+                            .getMessage());
+        }
+    }
+
+    @Test
+    void shouldScanForAMemberThatLeavesUntilTheChangeHasEnded() throws IOException {
+        final RingState first = node.node().ringState();
+        final RingState changing = MemberChange.begin(first, List.of(NodeDescriptor.of("other.example:1")), 0);
+        node.node().updateRing(changing.reportedBy(first.selfName()));
+        assertEquals(Status.Code.OK, scan(member));
+        node.node().updateRing(MemberChange.finish(changing, 0).reportedBy(first.selfName()));
+        assertEquals(Status.Code.UNAUTHENTICATED, scan(member));
     }
 
     private Status.Code scan(final TestCertificate certificate) throws IOException {

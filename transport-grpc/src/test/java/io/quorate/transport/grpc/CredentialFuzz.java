@@ -1,14 +1,26 @@
 package io.quorate.transport.grpc;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/** Fuzz target: any text is refused as an access file, or gives nobody more than it says; any names in a certificate give an identity or none. */
+/**
+ * Fuzz target: any text is refused as an access file, or gives nobody more than it says; any names in a certificate give an identity or none; only
+ * the right token logs in.
+ */
 public final class CredentialFuzz {
+    static final String TOKEN = "secret?";
+
     private static final int KINDS = 9;
+    private static final AccessFile ONE_TOKEN = oneToken();
 
     private CredentialFuzz() {}
 
@@ -17,6 +29,26 @@ public final class CredentialFuzz {
         final String text = new String(data, StandardCharsets.UTF_8);
         rules(text);
         names(data, text);
+        // gRPC hands a header over as ASCII.
+        final String header = new String(data, StandardCharsets.US_ASCII);
+        assertEquals(
+                header.matches("(?i:bearer) " + Pattern.quote(TOKEN)),
+                Access.ofToken(ONE_TOKEN, header) != null,
+                header);
+    }
+
+    private static AccessFile oneToken() {
+        try {
+            final Path rules = Files.writeString(
+                    Files.createTempFile("quorate", ".access"), "owner read token=" + AccessTest.hashOf(TOKEN));
+            try (AccessFile file = new AccessFile(rules)) {
+                return file;
+            } finally {
+                Files.delete(rules);
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void rules(final String text) {

@@ -31,7 +31,9 @@ abstract class ChangeCommand implements Callable<Integer> {
     @Mixin
     private TlsOptions tls;
 
-    @Option(names = "--dry-run", description = "Say what would change, and change nothing.")
+    @Option(
+            names = "--dry-run",
+            description = "Say what would change and how many keys would move, and change nothing.")
     private boolean dryRun;
 
     @Option(

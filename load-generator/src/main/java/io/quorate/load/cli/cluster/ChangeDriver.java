@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a change of members from its first step to its last. All that it knows is in the ring's source and in the nodes. So it can be killed anywhere
@@ -52,7 +54,7 @@ final class ChangeDriver {
         RingState step = null;
         while (true) {
             final RingState ring = read();
-            if (step != null && ring.epoch() > step.epoch()) {
+            if (step != null && ring.epoch() > step.epoch() && !step.nodes().equals(ring.nodes())) {
                 checkOutcome(step.nodes(), ring);
             }
             final boolean isUnderWay = !ring.former().isEmpty();
@@ -88,15 +90,21 @@ final class ChangeDriver {
     }
 
     private RingState begin(final RingState ring, final List<NodeDescriptor> members) throws InterruptedException {
-        final RingState changing;
-        try {
-            changing = MemberChange.begin(ring, members, System.currentTimeMillis());
-        } catch (final IllegalArgumentException e) {
-            throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-        }
+        final RingState changing = changing(ring, members);
+        // Fails if the nodes have left this ring behind.
+        served(ring);
         tell(MemberChange.describe(ring.nodes(), members));
         publish(changing);
         return changing;
+    }
+
+    /** The ring that begins a change; a usage error if there can be none. */
+    static RingState changing(final RingState ring, final List<NodeDescriptor> members) {
+        try {
+            return MemberChange.begin(ring, members, System.currentTimeMillis());
+        } catch (final IllegalArgumentException e) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Waits for a change that is under way, and ends it. */
@@ -135,7 +143,7 @@ final class ChangeDriver {
 
     /** Another driver may have ended the change in the other way. Who relies on this one must not, for example, wipe a node that is still a member. */
     private static void checkOutcome(final List<NodeDescriptor> wanted, final RingState ring) {
-        if (!wanted.equals(ring.nodes()) && !wanted.equals(ring.former())) {
+        if (!wanted.equals(ring.former().isEmpty() ? ring.nodes() : ring.former())) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "somebody else has changed the members too, and this change is not in force: "
@@ -170,7 +178,31 @@ final class ChangeDriver {
                 served.put(name, answer.ring());
             }
         });
+        for (final RingState other : served.values()) {
+            // The source is read again, since somebody else may just have published that ring.
+            if (contradicts(other, ring) && contradicts(other, read())) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        other.selfName() + " serves a ring that " + source + " does not know (" + ClusterText.of(other)
+                                + "). Either the node belongs to another cluster, or the source has gone back in time: then delete its ring, and create it again with"
+                                + " 'quorate cluster init' and a higher --epoch");
+            }
+        }
         return served;
+    }
+
+    private static boolean contradicts(final RingState served, final RingState kept) {
+        return served.epoch() > kept.epoch()
+                || (served.epoch() == kept.epoch()
+                        && !Objects.equals(served.fingerprintText(), kept.fingerprintText()));
+    }
+
+    /** The other name of the node at an address; null if it has none, or does not answer. */
+    @Nullable
+    String otherNameOf(final NodeDescriptor node) throws InterruptedException {
+        return Objects.requireNonNull(
+                        MemberRings.ask(List.of(node), transport, ANSWER_LIMIT).get(node.name()))
+                .otherName();
     }
 
     /** Publishes a ring, unless somebody else has published one meanwhile: the next look tells. */

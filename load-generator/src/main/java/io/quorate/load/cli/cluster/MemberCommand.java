@@ -18,9 +18,20 @@ abstract class MemberCommand extends ChangeCommand {
     abstract List<NodeDescriptor> after(List<NodeDescriptor> members);
 
     @Override
-    final void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
+    void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
         if (isDryRun()) {
-            say(MemberChange.describe(ring.nodes(), after(ring.nodes())));
+            final List<NodeDescriptor> after = after(ring.nodes());
+            if (ring.former().isEmpty()) {
+                // Refuses what the real command would.
+                ChangeDriver.changing(ring, MemberChange.step(ring, after));
+            } else {
+                say("after the change that is under way, which " + MemberChange.describe(ring.former(), ring.nodes())
+                        + ":");
+            }
+            say(MemberChange.describe(ring.nodes(), after));
+            if (!after.isEmpty()) {
+                KeyShares.moved(ring, after).forEach(this::say);
+            }
         } else {
             driver.change(this::after);
         }

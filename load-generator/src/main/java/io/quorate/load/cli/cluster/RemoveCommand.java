@@ -1,6 +1,9 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.option.ServerList;
+import io.quorate.load.cli.program.UsageError;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -24,8 +27,30 @@ public final class RemoveCommand extends MemberCommand {
         final List<NodeDescriptor> after = new ArrayList<>(members);
         for (final String name : names) {
             // One that was removed before need not be found, so that the command can be repeated.
-            after.removeIf(member -> member.name().equals(name));
+            after.removeIf(member -> member.name().equals(parse(name).name()));
         }
         return after;
+    }
+
+    /** Success lets the operator wipe the node, so a member under another spelling must not pass for one that is gone. */
+    @Override
+    void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
+        for (final String name : names) {
+            final NodeDescriptor node = parse(name);
+            if (indexOf(ring.nodes(), node.name()) < 0 && indexOf(ring.former(), node.name()) < 0) {
+                final String member = driver.otherNameOf(node);
+                if (member != null) {
+                    throw new UsageError(
+                            spec,
+                            name + " is not a member, but the node there is called " + member + ": use that name");
+                }
+                say(name + " is not a member");
+            }
+        }
+        super.run(ring, driver);
+    }
+
+    private NodeDescriptor parse(final String name) {
+        return ServerList.parseOne(spec, "HOST:PORT", name);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.cluster;
 
 import io.quorate.load.cli.option.ServerList;
+import io.quorate.load.cli.program.UsageError;
 import io.quorate.ring.NodeDescriptor;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,10 @@ public final class ReplaceCommand extends MemberCommand {
         final boolean isDone = indexOf(after, added.name()) >= 0 && indexOf(after, old) < 0;
         if (!isDone) {
             final int index = find(after, old);
+            if (indexOf(after, added.name()) >= 0) {
+                throw new UsageError(
+                        spec, added.name() + " is a member already: name a new node, or use 'quorate cluster remove'");
+            }
             final NodeDescriptor leaves = after.get(index);
             after.set(index, checked(() -> added.withWeight(leaves.weight())
                     .withZone(zone == null ? leaves.zone() : zone)));

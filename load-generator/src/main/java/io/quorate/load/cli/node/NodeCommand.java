@@ -169,7 +169,9 @@ public final class NodeCommand implements Callable<Integer> {
                             + running.node().config().selfName() + ", epoch "
                             + running.node().config().epoch() + ", "
                             + Numbers.counted(running.node().config().members().size(), "member")
-                            + (data.folder() == null ? ", data in memory" : ", data in " + data.folder())
+                            + (data.folder() == null
+                                    ? ", data in memory: keeps nothing when it stops"
+                                    : ", data in " + data.folder())
                             + metrics.text());
             if (spec.commandLine().getOut().checkError()) {
                 throw new CommandFailure(ExitCode.FAILED, "the node stopped, because it could not print its address");

@@ -16,6 +16,10 @@ public final class VoteOptions {
     /** Long enough for members that are starting too. */
     private static final long ACCEPT_LOSS_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A pull takes processor time from the clients of its source, which is usually a machine like this one. */
+    private static final double RATE_PER_PROCESSOR = 2e6;
+
+    private static final double HIGHEST_DEFAULT_RATE = 64e6;
     private static final Duration DEFAULT_GRACE = Duration.ofDays(10);
     private static final Duration SHORTEST_GRACE = Duration.ofMinutes(1);
     /** So that a node that has missed a write hears of it while it is not late. */
@@ -37,7 +41,8 @@ public final class VoteOptions {
             names = "--pull-rate",
             paramLabel = "BYTES",
             converter = Numbers.Real.class,
-            description = "Most bytes per second that the node pulls from the others (default: 16.8M).")
+            description =
+                    "Most bytes per second that the node pulls from the others (default: 2M for each processor, at most 64M).")
     private @Nullable Double pullRate;
 
     @Option(
@@ -109,7 +114,11 @@ public final class VoteOptions {
 
     /** {@return the options of the sync} */
     public SyncOptions options() {
-        final double rate = pullRate == null ? SyncOptions.DEFAULT_BYTES_PER_SECOND : pullRate;
+        final double rate = pullRate == null
+                ? Math.min(
+                        HIGHEST_DEFAULT_RATE,
+                        RATE_PER_PROCESSOR * Runtime.getRuntime().availableProcessors())
+                : pullRate;
         if (rate < 1) {
             throw new UsageError(spec, "--pull-rate=" + rate + " must be 1 or more");
         }

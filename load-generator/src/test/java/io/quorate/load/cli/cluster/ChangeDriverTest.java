@@ -80,6 +80,13 @@ class ChangeDriverTest {
         assertEquals("nothing to change", out.toString().lines().findFirst().orElse(""));
     }
 
+    @Test
+    void shouldFailToResumeWhenTheChangeWasTakenBackAndHasBegunAgain() {
+        final ChangeDriver driver = driver(MemberChange.begin(MemberChange.undo(CHANGING, 0), CHANGING.nodes(), 0));
+
+        assertThrows(CommandFailure.class, () -> driver.finish(CHANGING));
+    }
+
     private static List<NodeDescriptor> add(final List<NodeDescriptor> members) {
         final List<NodeDescriptor> after = new ArrayList<>(members);
         if (!after.contains(D)) {

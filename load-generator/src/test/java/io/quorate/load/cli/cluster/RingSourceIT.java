@@ -1,5 +1,6 @@
 package io.quorate.load.cli.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -13,6 +14,7 @@ import io.quorate.ringsource.RingSource;
 import io.quorate.ringsource.RingSources;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,5 +110,29 @@ class RingSourceIT {
             result = Program.run(temp, args.toArray(String[]::new));
         }
         return result;
+    }
+
+    @Test
+    void shouldChangeNothingWhenTheSourceHasGoneBackOrAMemberIsMisspelt() throws Exception {
+        final Path file = temp.resolve("ring.json");
+        final String ring = "file:" + file;
+        final int port = FreePorts.find("127.0.0.1", 1).get(0);
+        final String name = "127.0.0.1:" + port;
+        cluster("init", ring, "--members", name, "--epoch=5");
+        try (Program node = Program.start(temp, "node", "--ring", ring, "--listen", name)) {
+            node.awaitOut("listening on ");
+            assertTrue(Program.eventually(60, () -> says("use that name", "remove", ring, "localhost:" + port)));
+            Files.delete(file);
+            cluster("init", ring, "--members", name);
+
+            final Cli.Result refused = cluster("reweight", ring, name, "2");
+
+            assertEquals(ExitCode.FAILED, refused.exitCode(), refused::toString);
+            assertTrue(refused.err().contains("gone back in time"), refused::toString);
+        }
+    }
+
+    private boolean says(final String error, final String command, final String ring, final String name) {
+        return assertDoesNotThrow(() -> cluster(command, ring, name)).err().contains(error);
     }
 }

@@ -202,8 +202,8 @@ class ClusterIT {
     @Test
     void shouldListenOnAnyFreePort() throws Exception {
         try (Program node = Program.start(temp, "node", "--listen", "127.0.0.1:0")) {
-            final var ready =
-                    node.awaitOut("listening on (127\\.0\\.0\\.1:[0-9]+) as \\1, epoch 1, 1 member, data in memory\\R");
+            final var ready = node.awaitOut(
+                    "listening on (127\\.0\\.0\\.1:[0-9]+) as \\1, epoch 1, 1 member, data in memory: keeps nothing when it stops\\R");
             final String address = ready.group(1);
             final Cli.Result put =
                     Program.run(temp, with(address, "put", "--write-quorum=1", "--read-quorum=1", "user/1", "Ada"));

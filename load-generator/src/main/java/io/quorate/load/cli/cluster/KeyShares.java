@@ -1,0 +1,53 @@
+package io.quorate.load.cli.cluster;
+
+import io.quorate.ring.KeyHash;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingConfig;
+import io.quorate.ring.RingFingerprint;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Says how many keys a change of members moves, and where. */
+final class KeyShares {
+    private static final int SAMPLE_BITS = 20;
+
+    private KeyShares() {}
+
+    /** A line for each member that gets or loses keys. */
+    static List<String> moved(final RingState ring, final List<NodeDescriptor> after) {
+        final RingFingerprint settings = RingFingerprint.parse(String.valueOf(ring.fingerprintText()));
+        // Without a secret key, another hash gives about the same shares.
+        final KeyHash hash = settings.hashKeyDigest() == 0 ? KeyHash.byName(settings.hashName()) : KeyHash.XXH3_64;
+        final RingConfig config = new RingConfig(hash, settings.vnodesPerWeight(), settings.replicationFactor());
+        final RingSnapshot from = RingSnapshot.build(ring.nodes(), config, ring.epoch());
+        final RingSnapshot to = RingSnapshot.build(after, config, ring.epoch());
+        return Stream.concat(onlyIn(to, from, "gets"), onlyIn(from, to, "gives up"))
+                .toList();
+    }
+
+    private static Stream<String> onlyIn(final RingSnapshot ring, final RingSnapshot other, final String verb) {
+        final int[] counts = new int[ring.nodeCount()];
+        final int[] inOther = ring.nodes().stream()
+                .mapToInt(node -> other.indexOf(node.name()))
+                .toArray();
+        for (long sample = 0; sample < 1 << SAMPLE_BITS; sample++) {
+            final long token = sample << (Long.SIZE - SAMPLE_BITS);
+            for (int rank = 0; rank < ring.replicaCount(); rank++) {
+                final int node = ring.replica(ring.slotOf(token), rank);
+                counts[node] += other.rankOf(other.slotOf(token), inOther[node]) < 0 ? 1 : 0;
+            }
+        }
+        return IntStream.range(0, counts.length)
+                .filter(node -> counts[node] > 0)
+                .mapToObj(node -> String.format(
+                        Locale.ROOT,
+                        "  %s %s about %.1f%% of all keys",
+                        ring.node(node).name(),
+                        verb,
+                        100.0 * counts[node] / (1 << SAMPLE_BITS)));
+    }
+}

@@ -1,0 +1,81 @@
+package io.quorate.node;
+
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
+import io.quorate.ring.RingStateCodec;
+import io.quorate.ring.Roster;
+import io.quorate.ring.Standing;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+
+/** A ring with everything that replies need from it, precomputed. */
+final class ServedRing {
+    final RingState state;
+    final long epoch;
+    final ByteBuffer encoded;
+    final int rosterNumber;
+    final Standing standing;
+    /** Whether its vote is from an earlier time as a member. What it holds may have been deleted since, and the tombstones be gone. */
+    final boolean hasLeft;
+
+    ServedRing(final RingState state) {
+        this.state = state;
+        this.epoch = state.epoch();
+        this.encoded = RingStateCodec.encode(state);
+        final Roster roster = state.roster();
+        this.rosterNumber = roster == null ? 0 : roster.number();
+        this.standing = roster == null ? Standing.VOTES : roster.standing();
+        this.hasLeft = roster != null
+                && standing == Standing.VOTES
+                && !isAmong(state.former())
+                && (!isAmong(state.nodes()) || (!state.former().isEmpty() && roster.completeEpoch() < epoch));
+    }
+
+    private boolean isAmong(final List<NodeDescriptor> members) {
+        return members.stream().anyMatch(member -> member.name().equals(state.selfName()));
+    }
+
+    boolean votes() {
+        return standing == Standing.VOTES && !hasLeft;
+    }
+
+    /** Refuses what a store without its data cannot serve, and senders that may count on a lost store. */
+    boolean admits(final ReplicaRequest request, final Refusals reply, final boolean isStore) {
+        if (request.roster() != rosterNumber && request.ringEpoch() != 0) {
+            reply.fail(
+                    ReplicaListener.STALE_EPOCH,
+                    ReplicaListener.CODE_STALE_ROSTER,
+                    "a store has been replaced since the sender asked for the ring");
+            return false;
+        }
+        if (!votes() && (standing != Standing.JOINING || !isStore)) {
+            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NO_VOTE, whyNoVote());
+            return false;
+        }
+        return true;
+    }
+
+    String whyNoVote() {
+        return hasLeft
+                ? "this node has left the ring"
+                : "this node lacks data, it "
+                        + Objects.requireNonNull(state.roster()).progress();
+    }
+
+    void checkSuccessor(final RingState next) {
+        if (next.epoch() < epoch || (next.epoch() == epoch && !samePlacement(next))) {
+            throw new IllegalArgumentException("ring of epoch " + next.epoch() + " with members " + next.nodes()
+                    + " cannot follow epoch " + epoch + " with members " + state.nodes()
+                    + ": give the changed ring a higher epoch");
+        }
+    }
+
+    private boolean samePlacement(final RingState next) {
+        return next.nodes().equals(state.nodes())
+                && next.former().equals(state.former())
+                && Objects.equals(next.fingerprintText(), state.fingerprintText());
+    }
+}

@@ -1,0 +1,91 @@
+package io.quorate.rocksdb;
+
+import io.quorate.node.RingPlace;
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.TableProperties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the space of forgotten keys back. RocksDB compacts only as writes come, so a quiet store would keep it for ever.
+ *
+ * <p>It rewrites the store when a tenth of the keys are gone and no more are going. So a forgotten key costs at most nine rewritten ones.
+ */
+final class Compactor {
+    private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
+    private static final long QUIET_S = 2;
+    private static final long AGAIN_S = 600;
+    private static final int KEPT_PER_FORGOTTEN = 9;
+    /** The old files of a slice stay until the new ones are complete. */
+    private static final long SLICE_BYTES = 256L << 20;
+
+    private final Database database;
+    private final Committer committer;
+    private final LongSupplier spareBytes;
+    private final CompactRangeOptions options;
+
+    Compactor(final Database database, final Committer committer, final LongSupplier spareBytes) {
+        this.spareBytes = spareBytes;
+        this.database = database;
+        this.committer = committer;
+        this.options = database.own(new CompactRangeOptions())
+                .setExclusiveManualCompaction(false)
+                .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)
+                .setCanceled(false);
+    }
+
+    void run(final CountDownLatch closing) throws InterruptedException {
+        long compacted = -forgottenBeforeStart();
+        long seen = 0;
+        long pauseS = QUIET_S;
+        while (!closing.await(pauseS, TimeUnit.SECONDS) && !committer.isFailed()) {
+            final long forgotten = committer.forgottenCount();
+            pauseS = QUIET_S;
+            if (forgotten == seen && (forgotten - compacted) * KEPT_PER_FORGOTTEN > committer.keyCount()) {
+                try {
+                    compact();
+                    compacted = forgotten;
+                } catch (final RocksDBException | IOException e) {
+                    LOG.warn("forgotten keys keep their space for now: {}", e.getMessage());
+                    pauseS = AGAIN_S;
+                }
+            }
+            seen = forgotten;
+        }
+    }
+
+    private long forgottenBeforeStart() {
+        try {
+            return database.db().getPropertiesOfAllTables().values().stream()
+                    .mapToLong(TableProperties::getNumDeletions)
+                    .sum();
+        } catch (final RocksDBException e) {
+            LOG.warn("keys that were forgotten before the start may keep their space: {}", e.getMessage());
+            return 0;
+        }
+    }
+
+    private void compact() throws RocksDBException, IOException {
+        final long bytes = database.db().getLongProperty("rocksdb.total-sst-files-size");
+        final long slices = 1 + bytes / SLICE_BYTES;
+        final long tokens = Long.divideUnsigned(-1, slices);
+        // Files reach beyond the ends of a slice.
+        final long neededBytes = 2 * bytes / slices;
+        for (long slice = 0; slice < slices; slice++) {
+            if (spareBytes.getAsLong() < neededBytes) {
+                throw new IOException("the disk needs " + neededBytes + " spare bytes to rewrite their files");
+            }
+            database.db().compactRange(null, RingPlace.of(slice * tokens), RingPlace.of((slice + 1) * tokens), options);
+        }
+    }
+
+    /** Ends a compaction that is under way. The database must be open. */
+    void cancel() {
+        options.setCanceled(true);
+    }
+}

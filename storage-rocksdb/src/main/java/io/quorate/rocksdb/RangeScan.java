@@ -1,0 +1,73 @@
+package io.quorate.rocksdb;
+
+import io.quorate.node.NodeReply;
+import io.quorate.node.RingPlace;
+import io.quorate.node.StorageEngine.Visitor;
+import io.quorate.transport.ReplicaReply;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
+
+/** Reads a page of a range, as {@link io.quorate.node.StorageEngine#scan} describes it. */
+final class RangeScan {
+    private static final int KEYS_PER_TURN = 128;
+
+    private RangeScan() {}
+
+    static byte @Nullable [] run(
+            final Database database,
+            final @Nullable Snapshot snapshot,
+            final byte[] start,
+            final byte[] end,
+            final int limitCount,
+            final boolean wantValues,
+            final Visitor visitor) {
+        try (Slice bound = new Slice(end);
+                ReadOptions options = new ReadOptions().setFillCache(false).setSnapshot(snapshot);
+                // Without the bound, it would step over all forgotten keys behind the range in search of the next one.
+                RocksIterator at =
+                        database.db().newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound))) {
+            at.seek(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
+            return page(at, limitCount, wantValues, visitor);
+        } catch (final RocksDBException | DamagedRecordException e) {
+            throw new IllegalStateException("the scan meets a damaged record: " + e.getMessage(), e);
+        }
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // only for response times
+    private static byte @Nullable [] page(
+            final RocksIterator at, final int limitCount, final boolean wantValues, final Visitor visitor)
+            throws RocksDBException, DamagedRecordException {
+        final NodeReply shown = new NodeReply();
+        final StoredRecord record = new StoredRecord();
+        int visited = 0;
+        for (; at.isValid(); at.next()) {
+            final byte[] place = at.key();
+            if (visited == limitCount) {
+                return place;
+            }
+            record.check(ByteBuffer.wrap(place), ByteBuffer.wrap(at.value()));
+            if (record.state() == ReplicaReply.ABSENT) {
+                continue;
+            }
+            shown.setValue(place, 0, 0);
+            record.showIn(shown, wantValues);
+            if (!visitor.visit(RingPlace.keyOf(place), shown)) {
+                return place;
+            }
+            if (++visited % KEYS_PER_TURN == 0) {
+                // Java has no low priority. Without this, a request that wakes up on this processor waits for a whole
+                // time slice.
+                Thread.yield();
+            }
+        }
+        // An iterator that meets damage ends as if there were no more keys.
+        at.status();
+        return null;
+    }
+}

@@ -1,0 +1,64 @@
+package io.quorate.rocksdb;
+
+import io.quorate.node.StorageEngine;
+import io.quorate.time.Env;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.rocksdb.Snapshot;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Adds the keys that a store had at its start to its hash tree, slowly, while the {@link Committer} adds what changes. */
+final class TreeBuilder {
+    private static final Logger LOG = LoggerFactory.getLogger(TreeBuilder.class);
+    private static final int PAGE_KEYS = 1_000;
+    /** So many times as long as a page took. */
+    private static final int PAUSE_FACTOR = 4;
+
+    private static final byte[] NO_BOUND = new byte[0];
+
+    private final Database database;
+    private final Snapshot atStart;
+    private final StorageEngine.Visitor adder;
+    private volatile boolean isDone;
+
+    /** To be created before the first store. {@link #run} must follow before the database is closed. */
+    TreeBuilder(final Database database, final StorageEngine.Visitor adder) {
+        this.database = database;
+        this.atStart = database.db().getSnapshot();
+        this.adder = adder;
+    }
+
+    void run(final Env env, final CountDownLatch closing) throws InterruptedException {
+        try {
+            byte[] next = NO_BOUND;
+            long pauseNs = 0;
+            while (next != null && !closing.await(pauseNs, TimeUnit.NANOSECONDS)) {
+                final long beganNs = env.nowNs();
+                next = RangeScan.run(database, atStart, next, NO_BOUND, PAGE_KEYS, false, adder);
+                pauseNs = PAUSE_FACTOR * (env.nowNs() - beganNs);
+            }
+            isDone = next == null;
+            if (isDone) {
+                LOG.info("the hash tree is complete: repairs read only what differs");
+            }
+        } catch (final IllegalStateException e) {
+            LOG.warn("the store has no hash tree, so repairs read all its keys: {}", e.getMessage());
+        } finally {
+            if (isDone) {
+                release();
+            } else {
+                // RocksDB compacts when a snapshot ends, and takes no more writes once a compaction has met damage.
+                database.own(this::release);
+            }
+        }
+    }
+
+    private void release() {
+        database.db().releaseSnapshot(atStart);
+    }
+
+    boolean isDone() {
+        return isDone;
+    }
+}
