@@ -995,6 +995,44 @@
       </build>
     </profile>
 
+    <!-- mvn -Pscale verify repairs, rebuilds, moves and deletes millions of keys on real nodes, and runs no other test. -->
+    <profile>
+      <id>scale</id>
+      <properties>
+        <its.left.out>timed</its.left.out>
+        <test.forks>1</test.forks>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
+                <includes>
+                  <include>**/ScaleIT.java</include>
+                  <include>**/DeletedKeysIT.java</include>
+                  <include>**/ChangingClusterIT.java</include>
+                </includes>
+                <systemPropertyVariables>
+                  <quorate.scale.keys>5000000</quorate.scale.keys>
+                  <quorate.outage.seconds>60</quorate.outage.seconds>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+
     <!-- mvn -Psoak verify runs callbacks that throw, a full heap and killed nodes for half an hour, and no other test. -->
     <profile>
       <id>soak</id>

@@ -1,7 +1,12 @@
 package io.quorate.load.cli;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,18 +127,22 @@ public final class Program implements AutoCloseable {
 
     /** Waits for a line on standard output. */
     public Matcher awaitOut(final String pattern) throws InterruptedException {
-        return await(out, pattern);
+        return await(out, pattern, LONG_S);
     }
 
     /** Waits for a line on standard error. */
     public Matcher awaitErr(final String pattern) throws InterruptedException {
-        return await(err, pattern);
+        return awaitErr(pattern, LONG_S);
     }
 
-    private Matcher await(final Path file, final String pattern) throws InterruptedException {
+    public Matcher awaitErr(final String pattern, final long limitS) throws InterruptedException {
+        return await(err, pattern, limitS);
+    }
+
+    private Matcher await(final Path file, final String pattern, final long limitS) throws InterruptedException {
         final Matcher[] found = new Matcher[1];
         final Pattern compiled = Pattern.compile(pattern);
-        final boolean isThere = eventually(LONG_S, () -> {
+        final boolean isThere = eventually(limitS, () -> {
             found[0] = compiled.matcher(readable(file));
             return found[0].find() || !process.isAlive();
         });
@@ -143,6 +152,34 @@ public final class Program implements AutoCloseable {
                     + readable(err));
         }
         return found[0];
+    }
+
+    /** A metric of a node with {@code --metrics-listen}. */
+    public double metric(final String name) {
+        try {
+            final URLConnection page =
+                    URI.create(awaitOut("http://\\S+/metrics").group()).toURL().openConnection();
+            page.setReadTimeout((int) TimeUnit.SECONDS.toMillis(LONG_S));
+            try (InputStream in = page.getInputStream()) {
+                final String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                final Matcher line =
+                        Pattern.compile("(?m)^" + name + "(?:\\{.*})? (\\S+)").matcher(text);
+                assertTrue(line.find(), () -> "no " + name + " in " + text);
+                return Double.parseDouble(line.group(1));
+            }
+        } catch (final IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** The most memory that the whole process has had; on Linux. */
+    public long peakMemoryKb() throws IOException {
+        for (final String line : Files.readAllLines(Path.of("/proc/" + pid() + "/status"))) {
+            if (line.startsWith("VmHWM:")) {
+                return Long.parseLong(line.replaceAll("\\D", ""));
+            }
+        }
+        throw new IOException("process " + pid() + " does not say how much memory it used");
     }
 
     public long pid() {

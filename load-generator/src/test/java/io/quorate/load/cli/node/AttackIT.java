@@ -17,7 +17,6 @@ import io.quorate.validation.KeyValuePolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -305,6 +304,8 @@ class AttackIT {
                 client.put(MEDIUM_KEY, "x".repeat(MEDIUM));
                 client.put("key", "value");
                 final AtomicBoolean isOver = new AtomicBoolean();
+                // Cold JVMs would make the attack look harmless.
+                gets(client, isOver, System.nanoTime() + ATTACK_NS);
                 final Histogram before = gets(client, isOver, System.nanoTime() + ATTACK_NS);
                 final String[] outcome = new String[1];
                 final Thread attacker = new Thread(() -> {
@@ -320,14 +321,16 @@ class AttackIT {
                 final Histogram during = gets(client, isOver, Long.MAX_VALUE);
                 attacker.join();
 
-                final long memoryKb = peakMemoryKb(node.pid());
+                final long memoryKb = node.peakMemoryKb();
                 System.out.printf(
-                        "%-20s %-60s peak %d MB, gets p99%.1f ms before, %.1f ms during%n",
+                        "%-20s %-60s peak %d MB, gets p99 %.3f ms before, %.3f ms during; %d gets, max %.1f ms%n",
                         attack,
                         outcome[0],
                         memoryKb >> 10,
                         before.getValueAtPercentile(99) / 1e6,
-                        during.getValueAtPercentile(99) / 1e6);
+                        during.getValueAtPercentile(99) / 1e6,
+                        during.getTotalCount(),
+                        during.getMaxValue() / 1e6);
                 assertTrue(!outcome[0].startsWith("failed"), outcome[0]);
                 assertTrue(memoryKb < MAX_MEMORY_KB, memoryKb + " KB");
             }
@@ -343,14 +346,5 @@ class AttackIT {
             times.recordValue(System.nanoTime() - startNs);
         }
         return times;
-    }
-
-    private static long peakMemoryKb(final long pid) throws IOException {
-        for (final String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-            if (line.startsWith("VmHWM:")) {
-                return Long.parseLong(line.replaceAll("\\D", ""));
-            }
-        }
-        throw new IOException("process " + pid + " does not say how much memory it used");
     }
 }

@@ -9,16 +9,12 @@ import io.quorate.load.cli.Program;
 import io.quorate.quorum.Consistency;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.History;
-import io.quorate.testkit.check.HistoryLines;
 import io.quorate.testkit.check.LinearizabilityCheck;
 import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
 import io.quorate.testkit.check.Staleness;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,7 +111,7 @@ class ConsistencyIT {
                 + check.violations().size()
                 + " violations; stale gets " + figures.staleGets() + ", lost updates " + figures.lostUpdates());
         if (!check.violations().isEmpty()) {
-            System.out.println("history: " + export());
+            System.out.println("history: " + RecordingClient.export(history, "consistency-" + SEED));
         }
         assertEquals(List.of(), check.violations(), () -> "seed " + SEED);
         assertEquals(0, figures.staleGets() + figures.lostUpdates() + figures.backwardGets());
@@ -176,13 +172,5 @@ class ConsistencyIT {
             slowestNs = Math.max(slowestNs, firstNs);
         }
         return slowestNs == Long.MAX_VALUE ? -1 : slowestNs;
-    }
-
-    private Path export() throws IOException {
-        final Path file = Path.of(System.getProperty("quorate.jar")).resolveSibling("consistency-" + SEED + ".jsonl");
-        try (Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
-            HistoryLines.write(history, out);
-        }
-        return file;
     }
 }

@@ -6,10 +6,16 @@ import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.History;
+import io.quorate.testkit.check.HistoryLines;
 import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
 import io.quorate.version.Version;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -31,6 +37,7 @@ final class RecordingClient {
     private final History history;
     private final SeededRandom random;
     private int values;
+    private String lastFailure = "";
     private final AtomicInteger successes = new AtomicInteger();
 
     RecordingClient(final QuorateClient client, final int number, final History history, final long seed) {
@@ -85,6 +92,7 @@ final class RecordingClient {
             }
             operation = new Operation(number, key, kind, value, version, invokedNs, System.nanoTime(), End.OK);
         } catch (final QuorateException e) {
+            lastFailure = e.toString();
             final boolean inDoubt = kind != Kind.GET && e.outcome() == Outcome.INDETERMINATE;
             operation = new Operation(
                     number,
@@ -101,5 +109,18 @@ final class RecordingClient {
             successes.incrementAndGet();
         }
         return operation.end();
+    }
+
+    String lastFailure() {
+        return lastFailure;
+    }
+
+    /** Writes a history beside the program, where it outlives the test. */
+    static Path export(final History history, final String name) throws IOException {
+        final Path file = Path.of(System.getProperty("quorate.jar")).resolveSibling(name + ".jsonl");
+        try (Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
+            HistoryLines.write(history, out);
+        }
+        return file;
     }
 }

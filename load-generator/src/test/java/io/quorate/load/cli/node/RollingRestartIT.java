@@ -60,6 +60,11 @@ class RollingRestartIT {
         restartAll(true, "--data", temp.resolve("data-").toString() + NodeProcesses.NUMBER);
     }
 
+    @Test
+    void shouldLoseNothingWhenNodesWithDataAreStoppedInTurn() throws Exception {
+        restartAll(false, "--data", temp.resolve("data-").toString() + NodeProcesses.NUMBER);
+    }
+
     private void restartAll(final boolean wipe, final String... options) throws Exception {
         OWN_LOG.setLevel(Level.OFF);
         final List<String> all = new ArrayList<>(List.of(options));
@@ -81,9 +86,12 @@ class RollingRestartIT {
                         i < ROUNDS * NodeProcesses.COUNT && working.end().getCount() > 0;
                         i++) {
                     final int node = i % NodeProcesses.COUNT;
-                    nodes.kill(node);
                     if (wipe) {
+                        nodes.kill(node);
                         delete(temp.resolve("data-" + node));
+                    } else {
+                        nodes.program(node).signal("TERM");
+                        assertEquals(ExitCode.OK, nodes.program(node).end().exitCode());
                     }
                     nodes.restart(node);
                     awaitHealthy(nodes);

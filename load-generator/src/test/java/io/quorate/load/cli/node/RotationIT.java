@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.NodeProcesses;
+import io.quorate.load.cli.Program;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.grpc.GrpcTls;
@@ -33,8 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RotationIT {
     private static final int ROTATIONS = 20;
     private static final int THREADS = 4;
-    /** Files are used after two looks, two seconds apart. */
-    private static final long ROTATION_MS = 5_000;
 
     @TempDir
     private Path temp;
@@ -43,8 +42,8 @@ class RotationIT {
     void shouldFailNoOperationWhenCertificatesAreReplaced() throws Exception {
         final TestAuthority authority = TestAuthority.in(temp.resolve("certs"));
         final List<TestCertificate> certificates = List.of(
-                authority.issue(Duration.ofDays(1), "first", "127.0.0.1"),
-                authority.issue(Duration.ofDays(1), "second", "127.0.0.1"));
+                authority.issue(Duration.ofDays(100), "first", "127.0.0.1"),
+                authority.issue(Duration.ofDays(200), "second", "127.0.0.1"));
         final TestCertificate used = new TestCertificate(temp.resolve("used.crt"), temp.resolve("used.key"));
         use(certificates.get(0), used);
         final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -52,6 +51,7 @@ class RotationIT {
         final AtomicBoolean isOver = new AtomicBoolean();
         try (NodeProcesses nodes = NodeProcesses.start(
                         temp,
+                        "--metrics-listen=127.0.0.1:0",
                         "--tls-cert=" + used.certificate(),
                         "--tls-key=" + used.key(),
                         "--tls-client-ca=" + authority.certificate());
@@ -82,7 +82,9 @@ class RotationIT {
             threads.forEach(Thread::start);
             for (int i = 1; i <= ROTATIONS; i++) {
                 use(certificates.get(i % 2), used);
-                TimeUnit.MILLISECONDS.sleep(ROTATION_MS);
+                for (int node = 0; node < NodeProcesses.COUNT; node++) {
+                    awaitValidDays(nodes.program(node), i % 2 == 0 ? 100 : 200);
+                }
             }
             isOver.set(true);
             for (final Thread thread : threads) {
@@ -98,5 +100,16 @@ class RotationIT {
     private static void use(final TestCertificate certificate, final TestCertificate used) throws IOException {
         Files.copy(certificate.certificate(), used.certificate(), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(certificate.key(), used.key(), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Both certificates are valid, so operations alone would not tell whether the node has taken the new one. */
+    private static void awaitValidDays(final Program node, final int days) throws InterruptedException {
+        assertTrue(
+                Program.eventually(
+                        60,
+                        () -> Math.abs(node.metric("quorate_node_certificate_remaining_seconds")
+                                        - TimeUnit.DAYS.toSeconds(days))
+                                < TimeUnit.DAYS.toSeconds(2)),
+                "a node keeps its old certificate");
     }
 }
