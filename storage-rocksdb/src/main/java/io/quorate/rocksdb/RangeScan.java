@@ -16,6 +16,8 @@ import org.rocksdb.Snapshot;
 /** Reads a page of a range, as {@link io.quorate.node.StorageEngine#scan} describes it. */
 final class RangeScan {
     private static final int KEYS_PER_TURN = 128;
+    /** Long scans must not empty the cache. Short ones need it, or each would read the whole index of its files again. */
+    private static final int FEW_KEYS = 8;
 
     private RangeScan() {}
 
@@ -28,7 +30,8 @@ final class RangeScan {
             final boolean wantValues,
             final Visitor visitor) {
         try (Slice bound = new Slice(end);
-                ReadOptions options = new ReadOptions().setFillCache(false).setSnapshot(snapshot);
+                ReadOptions options =
+                        new ReadOptions().setFillCache(limitCount <= FEW_KEYS).setSnapshot(snapshot);
                 // Without the bound, it would step over all forgotten keys behind the range in search of the next one.
                 RocksIterator at =
                         database.db().newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound))) {

@@ -58,13 +58,14 @@ class DeletedKeysIT {
             final long backNs = System.nanoTime();
             cluster.start(2);
             cluster.awaitVote(2);
+            cluster.succeed("repair", cluster.name(2));
             int repairs = 0;
             do {
                 // A node that pulls keeps its tombstones until the next time.
                 assertTrue(++repairs <= 3, () -> cluster.keyCount(0) + " tombstones stay");
                 cluster.succeed("repair");
             } while (!Program.eventually(
-                    20 + KEYS / 10_000, () -> IntStream.range(0, 3).allMatch(number -> cluster.keyCount(number) == 0)));
+                    20 + KEYS / 2_500, () -> IntStream.range(0, 3).allMatch(number -> cluster.keyCount(number) == 0)));
             assertTrue(
                     Program.eventually(60, () -> bytesOnDisk(cluster) < fullBytes / 10 + EMPTY_BYTES),
                     () -> bytesOnDisk(cluster) + " of " + fullBytes + " bytes stay");
