@@ -96,10 +96,11 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
 
     @Override
     public void call(final String member, final PeerCall call, final Callback callback) {
-        after(0, () -> start(member, call, callback));
+        after(0, () -> start(member, call, callback, channels.containsKey(member)));
     }
 
-    private void start(final String member, final PeerCall call, final Callback callback) {
+    /** A connection from earlier may have ended unseen, by its age or a restart. The call then gets a new one: all calls are idempotent. */
+    private void start(final String member, final PeerCall call, final Callback callback, final boolean mayBeStale) {
         final NodeDescriptor node = members.get(member);
         if (node == null) {
             callback.onFailure("is not in the ring");
@@ -116,15 +117,14 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
                 call.limitCount() > 0 || call.digests() != null || !call.keys().isEmpty();
         ReplicaGrpc.newStub(channel)
                 .withDeadlineAfter(readsKeys ? PAGE_TIMEOUT_NS : TIMEOUT_NS, TimeUnit.NANOSECONDS)
-                .scan(StoreMessages.of(call), new Answer(member, channel, callback));
+                .scan(StoreMessages.of(call), new Answer(member, channel, callback, mayBeStale ? call : null));
     }
 
     /** Drops a connection, so that the next call makes a new one. */
-    private void failed(final String member, final ManagedChannel channel, final Callback callback, final String why) {
+    private void drop(final String member, final ManagedChannel channel) {
         if (channels.remove(member, channel)) {
             channel.shutdownNow();
         }
-        callback.onFailure(why);
     }
 
     @Override
@@ -144,12 +144,18 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         private final String member;
         private final ManagedChannel channel;
         private final Callback callback;
+        private final @Nullable PeerCall again;
         private @Nullable ScanResponse response;
 
-        Answer(final String member, final ManagedChannel channel, final Callback callback) {
+        Answer(
+                final String member,
+                final ManagedChannel channel,
+                final Callback callback,
+                final @Nullable PeerCall again) {
             this.member = member;
             this.channel = channel;
             this.callback = callback;
+            this.again = again;
         }
 
         @Override
@@ -159,8 +165,15 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
 
         @Override
         public void onError(final Throwable thrown) {
-            final String why = Causes.ofHandshake(Status.fromThrowable(thrown));
-            after(0, () -> failed(member, channel, callback, why));
+            final Status status = Status.fromThrowable(thrown);
+            after(0, () -> {
+                drop(member, channel);
+                if (again != null && status.getCode() == Status.Code.UNAVAILABLE) {
+                    start(member, again, callback, false);
+                } else {
+                    callback.onFailure(Causes.ofHandshake(status));
+                }
+            });
         }
 
         @Override
@@ -171,7 +184,8 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
                 try {
                     answer = StoreMessages.of(taken == null ? ScanResponse.getDefaultInstance() : taken);
                 } catch (final IllegalArgumentException e) {
-                    failed(member, channel, callback, String.valueOf(e.getMessage()));
+                    drop(member, channel);
+                    callback.onFailure(String.valueOf(e.getMessage()));
                     return;
                 }
                 callback.onAnswer(answer);

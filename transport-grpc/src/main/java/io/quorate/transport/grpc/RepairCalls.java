@@ -12,15 +12,18 @@ import io.quorate.ring.NodeDescriptor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells one node to compare its keys with the other replicas, and hears how that goes.
  *
- * <p><b>Threads.</b> Thread-safe; calls block. <b>Ownership.</b> The caller closes the transport, after this.
+ * <p><b>Threads.</b> One at a time; calls block. <b>Ownership.</b> The caller closes the transport, after this.
  */
 public final class RepairCalls implements AutoCloseable {
-    private final ManagedChannel channel;
+    private final Supplier<ManagedChannel> dial;
+    private ManagedChannel channel;
+    private boolean hasAnswered;
 
     /**
      * Prepares a connection; the first call makes it.
@@ -29,7 +32,8 @@ public final class RepairCalls implements AutoCloseable {
      * @param node the node
      */
     public RepairCalls(final GrpcTransport transport, final NodeDescriptor node) {
-        this.channel = transport.newChannel(node, false, () -> {});
+        this.dial = () -> transport.newChannel(node, false, () -> {});
+        this.channel = dial.get();
     }
 
     /**
@@ -50,6 +54,7 @@ public final class RepairCalls implements AutoCloseable {
                                     : RepairRequest.newBuilder()
                                             .setBegin(StoreMessages.of(begins))
                                             .build());
+            hasAnswered = true;
             return new RepairState(
                     state.getEndedCount(),
                     state.getRunning(),
@@ -60,6 +65,13 @@ public final class RepairCalls implements AutoCloseable {
                     state.getSkippedList());
         } catch (final StatusRuntimeException e) {
             final Status status = e.getStatus();
+            if (hasAnswered && status.getCode() == Status.Code.UNAVAILABLE) {
+                // A repair may last longer than a node keeps a connection.
+                hasAnswered = false;
+                channel.shutdownNow();
+                channel = dial.get();
+                return ask(begins, limit);
+            }
             throw new IOException(
                     status.getCode() == Status.Code.FAILED_PRECONDITION
                             ? PeerText.clean(status.getDescription())

@@ -26,6 +26,8 @@ class RepairIT {
     void shouldBringANodeWhatItHasMissed() throws Exception {
         try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
             cluster.init(3, ONLY_BY_HAND);
+            // So that the others have connections to it, which then end unseen.
+            cluster.succeed("repair");
             cluster.node(2).kill();
             final long inFirstHalf;
             try (QuorateClient client = cluster.client().connect()) {
