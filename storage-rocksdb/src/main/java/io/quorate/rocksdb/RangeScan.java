@@ -15,7 +15,7 @@ import org.rocksdb.Snapshot;
 
 /** Reads a page of a range, as {@link io.quorate.node.StorageEngine#scan} describes it. */
 final class RangeScan {
-    private static final int KEYS_PER_TURN = 128;
+
     /** Long scans must not empty the cache. Short ones need it, or each would read the whole index of its files again. */
     private static final int FEW_KEYS = 8;
 
@@ -42,7 +42,6 @@ final class RangeScan {
         }
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // only for response times
     private static byte @Nullable [] page(
             final RocksIterator at, final int limitCount, final boolean wantValues, final Visitor visitor)
             throws RocksDBException, DamagedRecordException {
@@ -63,11 +62,7 @@ final class RangeScan {
             if (!visitor.visit(RingPlace.keyOf(place), shown)) {
                 return place;
             }
-            if (++visited % KEYS_PER_TURN == 0) {
-                // Java has no low priority. Without this, a request that wakes up on this processor waits for a whole
-                // time slice.
-                Thread.yield();
-            }
+            visited++;
         }
         // An iterator that meets damage ends as if there were no more keys.
         at.status();

@@ -161,11 +161,29 @@ final class StoreFolder implements AutoCloseable {
             if (!damages.isEmpty()) {
                 throw damaged(path, damages.get(0), null);
             }
+            checkFiles(memoryBytes);
         }
         try {
             return Database.open(database, isNew ? Database.Access.CREATE : Database.Access.OPEN, memoryBytes);
         } catch (final RocksDBException e) {
             throw cannotOpen(path, e);
+        }
+    }
+
+    /** Read-only first: RocksDB replaces files as it opens, also in a folder that is then refused. */
+    private void checkFiles(final long memoryBytes) throws IOException {
+        if (!Files.isDirectory(database())) {
+            throw damaged(path, database() + " is missing", null);
+        }
+        try (Database unchanged = Database.open(database(), Database.Access.READ_ONLY, memoryBytes)) {
+            final long boots = StoreSummary.read(unchanged.db()).bootCount();
+            if (boots < identity.bootCount()) {
+                throw new StoreRefusedException(olderThanIdentity(path, boots));
+            }
+        } catch (final RocksDBException e) {
+            throw cannotOpen(path, e);
+        } catch (final DamagedRecordException e) {
+            throw damaged(path, "the record " + e.getMessage(), e);
         }
     }
 
@@ -205,9 +223,6 @@ final class StoreFolder implements AutoCloseable {
     StoreSummary countBoot(final Database database, final boolean alwaysSyncs) throws IOException {
         try {
             final StoreSummary before = StoreSummary.read(database.db());
-            if (before.bootCount() < identity.bootCount()) {
-                throw new StoreRefusedException(olderThanIdentity(path, before.bootCount()));
-            }
             // A restored backup is a new store, whatever its database has counted.
             final long boots = identity.bootCount() == 0 ? 1 : before.bootCount() + 1;
             final StoreSummary now = new StoreSummary(boots, before.keyCount());

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -214,5 +216,23 @@ class StoreFolderTest {
             }
         }
         assertThrows(StoreRefusedException.class, () -> new RocksEngines().backup(temp, temp.resolve("x")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".sst", ".log", "CURRENT"})
+    void shouldChangeNothingWhenAFileIsMissing(final String end) throws Exception {
+        final Path data = temp.resolve("data");
+        final Path crashed = temp.resolve("crashed");
+        Stores.open(data).close();
+        try (Stores store = Stores.open(data)) {
+            store.store("k", "v", 1);
+            Stores.crashed(data, crashed);
+        }
+        Files.delete(Stores.newest(crashed, end));
+        final Map<String, String> before = Stores.contentOf(crashed);
+
+        assertThrows(StoreRefusedException.class, () -> Stores.open(crashed));
+
+        assertEquals(before, Stores.contentOf(crashed));
     }
 }
