@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Brings a store the writes that it has missed, also of keys that nobody reads: soon after its start, and then now and again, it pulls what differs
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 final class ReplicaRepair implements Puller {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
     private static final long FIRST_AFTER_NS = 60_000_000_000L;
     /** Of the time until the next repair, so much may go by with waiting for members that are busy or down: an hour a day. */
     private static final int PURGE_SHARE = 24;
@@ -201,6 +204,7 @@ final class ReplicaRepair implements Puller {
             @Override
             public void onFailure(final String problem) {
                 if (asking == pull) {
+                    LOG.warn("the repair skips {}: {}", member, problem);
                     failed(member);
                 }
             }

@@ -225,7 +225,7 @@ public final class StorageNode implements AutoCloseable {
             throw new IllegalStateException("lacks data, and gets it back now");
         }
         if (begins != null && !ringState().former().isEmpty()) {
-            throw new IllegalStateException("gets the keys of a change of members: repair when that has ended");
+            throw new IllegalStateException("the members are changing; repair when that has ended");
         }
         return repairing.repair(begins);
     }

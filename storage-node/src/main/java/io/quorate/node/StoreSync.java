@@ -284,7 +284,7 @@ public final class StoreSync {
         } else if (wasThere && answers.wouldNameALaterStore()) {
             vote("it was there when the cluster was new");
         } else if (!wasThere && answers.isClusterOlder() && haveAllSpoken()) {
-            LOG.info("the store of {} is empty, but the cluster is not new", selfName);
+            LOG.info("the store of {} is empty or a backup, but the cluster is not new", selfName);
             roster.join(answers.nextGeneration());
         } else if (isLossAccepted()) {
             vote("its operator accepts the loss of what others may have");

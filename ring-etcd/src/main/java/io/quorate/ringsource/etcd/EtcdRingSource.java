@@ -139,7 +139,9 @@ final class EtcdRingSource implements RingSource {
                     @Override
                     public void onEnd(final String cause) {
                         LOG.debug("the watch of {} ended: {}", address, cause);
-                        // The next watch begins after the read that follows: the revision of this one may be gone.
+                        // The next watch begins after the read that follows: the revision of this one may be gone,
+                        // or lie in the future of a new etcd.
+                        readRevision = 0;
                         hint.run();
                         watchLater(hint);
                     }

@@ -63,8 +63,7 @@ abstract class ChangeCommand implements Callable<Integer> {
                 Transport transport = tls.toNodes(DIAL_TIMEOUT)) {
             final RingState ring = kept.read();
             if (ring == null) {
-                throw new CommandFailure(
-                        ExitCode.FAILED, kept + " has no ring yet: create one with 'quorate cluster init'");
+                throw RingSourceOption.noRing(kept);
             }
             run(
                     ring,

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.option.RingSourceOption;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cluster.MemberRings;
@@ -221,7 +222,7 @@ final class ChangeDriver {
             try {
                 final RingState ring = source.read();
                 if (ring == null) {
-                    throw new CommandFailure(ExitCode.FAILED, "the ring in " + source + " is gone");
+                    throw RingSourceOption.noRing(source);
                 }
                 return ring;
             } catch (final IOException e) {

@@ -2,6 +2,7 @@ package io.quorate.load.cli.cluster;
 
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.node.MemberChange;
+import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import java.util.List;
@@ -39,7 +40,14 @@ abstract class MemberCommand extends ChangeCommand {
 
     /** Where a member is in a list, -1 if it is not there. */
     static int indexOf(final List<NodeDescriptor> members, final String name) {
-        return members.stream().map(NodeDescriptor::name).toList().indexOf(name);
+        final List<String> names = members.stream().map(NodeDescriptor::name).toList();
+        try {
+            // An IPv6 address has many spellings.
+            return names.indexOf(
+                    names.contains(name) ? name : HostPort.parse(name).toString());
+        } catch (final IllegalArgumentException e) {
+            return -1;
+        }
     }
 
     /** Where a member is in a list; a usage error if it is not there. */

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 public final class RepairCommand implements Callable<Integer> {
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
-    private static final long PAUSE_MS = 200;
+    private static final long PAUSE_MS = 500;
     private static final Pattern RANGE = Pattern.compile("(\\p{XDigit}{1,16})-(\\p{XDigit}{1,16})");
 
     @Spec
@@ -76,7 +76,8 @@ public final class RepairCommand implements Callable<Integer> {
         boolean ok = true;
         try (GrpcTransport transport = tls.toNodes(ANSWER_LIMIT)) {
             for (final NodeDescriptor node : members) {
-                if (names.isEmpty() || names.contains(node.name())) {
+                if (names.isEmpty()
+                        || names.stream().anyMatch(name -> MemberCommand.indexOf(List.of(node), name) == 0)) {
                     ok &= repair(transport, node, scope);
                 }
             }

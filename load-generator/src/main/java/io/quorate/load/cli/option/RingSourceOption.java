@@ -54,8 +54,7 @@ public final class RingSourceOption {
         try (RingSource source = open()) {
             final RingState ring = source.read();
             if (ring == null) {
-                throw new CommandFailure(
-                        ExitCode.FAILED, source + " has no ring yet: create one with 'quorate cluster init'");
+                throw noRing(source);
             }
             return ring;
         } catch (final IOException e) {
@@ -64,5 +63,18 @@ public final class RingSourceOption {
                     NAME + ": " + FileErrors.of(e) + "; the nodes serve on, but members cannot change",
                     e);
         }
+    }
+
+    /**
+     * What to say if a source is empty.
+     *
+     * @param source the source
+     * @return the failure to throw
+     */
+    public static CommandFailure noRing(final RingSource source) {
+        return new CommandFailure(
+                ExitCode.FAILED,
+                source + " has no ring: create one with 'quorate cluster init'. If nodes have served one, give a higher"
+                        + " --epoch than theirs, and the members from before any unfinished change");
     }
 }

@@ -52,7 +52,7 @@ class DeletedKeysIT {
                 cluster.start(number);
                 cluster.awaitVote(number);
             }
-            assertEquals(ExitCode.FAILED, cluster.begin("repair").end().exitCode(), "one is away");
+            assertEquals(ExitCode.FAILED, cluster.begin("repair").end(600).exitCode(), "one is away");
             assertEquals(KEYS, cluster.keyCount(0));
 
             final long backNs = System.nanoTime();
