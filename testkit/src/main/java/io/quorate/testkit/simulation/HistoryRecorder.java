@@ -10,13 +10,16 @@ import io.quorate.testkit.check.Violation;
 import io.quorate.testkit.check.Violation.Rule;
 import io.quorate.version.Version;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Records the clients' results as a history. Threads: the world's. */
 final class HistoryRecorder {
 
     private final History history = new History();
+    private final Set<Operation> unconfirmed = new LinkedHashSet<>();
     private final List<Violation> violations = new ArrayList<>();
     private final SimulatedWorld world;
     private final Workload workload;
@@ -95,7 +98,9 @@ final class HistoryRecorder {
                 invokedNs,
                 returnedNs,
                 Operation.End.OK);
-        if (consistency != Consistency.EVENTUAL && !view.confirmed()) {
+        if (consistency == Consistency.EVENTUAL && !view.confirmed()) {
+            unconfirmed.add(get);
+        } else if (!view.confirmed()) {
             violations.add(
                     new Violation(Rule.UNCONFIRMED_GET, key, "answered what too few replicas hold", List.of(get)));
         }
@@ -110,5 +115,12 @@ final class HistoryRecorder {
         final byte[] value = new byte[view.valueLength()];
         view.bytes().get(view.valueOffset(), value);
         return value;
+    }
+
+    /** Without gets that said that they are unconfirmed: the only replica with their value may leave the ring, or lose its store. */
+    List<Operation> confirmed(final List<Operation> operations) {
+        return operations.stream()
+                .filter(operation -> !unconfirmed.contains(operation))
+                .toList();
     }
 }

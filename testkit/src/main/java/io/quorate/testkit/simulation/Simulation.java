@@ -305,7 +305,7 @@ public final class Simulation {
         if (held.stream().distinct().count() > 1) {
             violations.add(new Violation(Rule.NOT_CONVERGED, key, "replicas hold " + held, List.of()));
         }
-        violations.addAll(DurabilityChecker.check(key, operations, held, options.readQuorum()));
+        violations.addAll(DurabilityChecker.check(key, recorder.confirmed(operations), held, options.readQuorum()));
         // The last operations on a key are the gets after everything has healed, one by each client.
         final List<Operation> last = operations.subList(operations.size() - clients.size(), operations.size());
         for (final Operation get : last) {

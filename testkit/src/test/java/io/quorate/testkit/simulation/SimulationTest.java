@@ -133,6 +133,14 @@ class SimulationTest {
         assertTrue(report.passed(), report::describe);
     }
 
+    @Test
+    void shouldCountNoLossWhenAnUnconfirmedGetShowedWhatOnlyALeavingMemberHad() {
+        final SimulationReport report = run(SimulationOptions.builder(20_418)
+                .consistency(Consistency.EVENTUAL)
+                .build());
+        assertTrue(report.passed(), report::describe);
+    }
+
     /** Members change under all other faults. */
     @ParameterizedTest
     @ValueSource(longs = {24, 30})

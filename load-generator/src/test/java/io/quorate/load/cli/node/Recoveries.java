@@ -151,7 +151,7 @@ final class Recoveries {
         System.out.println(String.format(
                 Locale.ROOT,
                 "%d recoveries, and %d power losses while the store opened; %d answers; dropped %d bytes that were not synced; lost %d versions,"
-                        + " the oldest %.1f ms old; until the store is open: p50%.1f ms, max %.1f ms",
+                        + " the oldest %.1f ms old; until the store is open: p50 %.1f ms, max %.1f ms",
                 opensNs.size(),
                 inRecovery,
                 answers,
