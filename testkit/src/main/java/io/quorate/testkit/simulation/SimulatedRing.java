@@ -2,6 +2,7 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.node.MemberChange;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingState;
 import io.quorate.testkit.SeededRandom;
 import java.util.ArrayList;
@@ -43,7 +44,10 @@ final class SimulatedRing {
         this.world = world;
         this.nodes = nodes;
         this.ring = nodes.get(0).ringState().withRoster(null).reportedBy(null);
-        this.fewestAllowed = fewestAllowed;
+        // No change may leave less than a majority of the replicas, however small the quorums are.
+        final int majority =
+                RingFingerprint.parse(String.valueOf(ring.fingerprintText())).replicationFactor() / 2 + 1;
+        this.fewestAllowed = Math.max(fewestAllowed, majority);
         this.bug = bug;
     }
 
