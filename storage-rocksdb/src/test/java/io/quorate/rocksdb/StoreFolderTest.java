@@ -121,10 +121,6 @@ class StoreFolderTest {
         final Map<String, String> before = Stores.contentOf(data);
         final StoreRefusedException refusal = assertThrows(StoreRefusedException.class, () -> Stores.open(data));
         final Map<String, String> after = Stores.contentOf(data);
-        // RocksDB notes in its own log that it could not open the database.
-        for (final Map<String, String> files : List.of(before, after)) {
-            files.keySet().removeIf(file -> file.startsWith("db/LOG"));
-        }
         assertEquals(before, after);
         assertTrue(refusal.getMessage().contains(sorted.getFileName().toString()), refusal::getMessage);
         Files.move(temp.resolve("kept.sst"), sorted);
@@ -223,16 +219,17 @@ class StoreFolderTest {
     void shouldChangeNothingWhenAFileIsMissing(final String end) throws Exception {
         final Path data = temp.resolve("data");
         final Path crashed = temp.resolve("crashed");
-        Stores.open(data).close();
         try (Stores store = Stores.open(data)) {
             store.store("k", "v", 1);
             Stores.crashed(data, crashed);
         }
-        Files.delete(Stores.newest(crashed, end));
-        final Map<String, String> before = Stores.contentOf(crashed);
+        // After a clean stop, the log is empty.
+        final Path folder = end.equals(".log") ? crashed : data;
+        Files.delete(Stores.newest(folder, end));
+        final Map<String, String> before = Stores.contentOf(folder);
 
-        assertThrows(StoreRefusedException.class, () -> Stores.open(crashed));
+        assertThrows(StoreRefusedException.class, () -> Stores.open(folder));
 
-        assertEquals(before, Stores.contentOf(crashed));
+        assertEquals(before, Stores.contentOf(folder));
     }
 }

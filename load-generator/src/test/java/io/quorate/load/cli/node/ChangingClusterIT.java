@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Node processes go from three to five and back, one is reweighted and a dead one replaced. Clients work meanwhile, and nothing may fail, unless in doubt. */
@@ -50,6 +51,10 @@ class ChangingClusterIT {
     private Path temp;
 
     @Test
+    @DisabledIfSystemProperty(
+            named = "quorate.thorough",
+            matches = "true",
+            disabledReason = "the thorough build does the same with etcd")
     void shouldStayLinearizableWhenMembersInAFileChange() throws Exception {
         try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
             change(cluster, null);

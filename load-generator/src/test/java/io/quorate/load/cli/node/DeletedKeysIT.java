@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys are deleted while a node process is away. The client's clock dates that before the grace. */
-@Tag("heavy")
+/** Keys are deleted while a node process is away. The client's clock dates that before the grace. {@code -Pscale} runs it. */
+@Tag("idle")
 @Timeout(1_800)
 class DeletedKeysIT {
     private static final int KEYS = Integer.getInteger("quorate.scale.keys", 25_000) / 5;
