@@ -104,7 +104,7 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
         final SocketAddress remote = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
         final SocketAddress address = remote == null ? new InetSocketAddress(0) : remote;
         final PeerIdentity peer = peerOf(call);
-        if (addresses.isBlocked(address)) {
+        if (addresses.isGuessing(address)) {
             return refuse(call, ReplicaListener.CODE_UNAUTHENTICATED, "too many failed logins from this address");
         }
         final String token = headers.get(AUTHORIZATION);

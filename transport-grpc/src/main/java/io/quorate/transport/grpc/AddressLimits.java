@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one address has: open connections, failed attempts to log in, and what is under way. After too many failures, it gets no new connection
+ * What one address has: open connections, failed logins, floods, and what is under way. After too many of either, it gets no new connection
  * until the window has passed. An IPv6 network of 64 bits counts as one address, since its owner has them all.
  *
  * <p><b>Threads.</b> Thread-safe.
@@ -28,21 +28,21 @@ final class AddressLimits {
     private final Map<Long, Usage> usages = new ConcurrentHashMap<>();
 
     /** What an address has now, and did lately. */
-    private record Usage(int open, int failures, long windowStartNs, ClientLoad load) {
+    private record Usage(int open, int failures, int floods, long windowStartNs, ClientLoad load) {
         Usage at(final long nowNs) {
-            return nowNs - windowStartNs > WINDOW_NS ? new Usage(open, 0, nowNs, load) : this;
+            return nowNs - windowStartNs > WINDOW_NS ? new Usage(open, 0, 0, nowNs, load) : this;
         }
 
         Usage opened(final int change) {
-            return new Usage(open + change, failures, windowStartNs, load);
+            return new Usage(open + change, failures, floods, windowStartNs, load);
         }
 
         boolean isBlocked() {
-            return failures >= MAX_FAILURES;
+            return failures + floods >= MAX_FAILURES;
         }
 
         boolean isGone() {
-            return open <= 0 && failures == 0 && load.isIdle();
+            return open <= 0 && failures + floods == 0 && load.isIdle();
         }
     }
 
@@ -77,13 +77,21 @@ final class AddressLimits {
 
     /** What is under way from the address of an open connection. */
     ClientLoad loadOf(final @Nullable SocketAddress address) {
-        final Long key = keyOf(address);
-        final Usage usage = key == null ? null : usages.get(key);
+        final Usage usage = usageOf(address);
         return usage == null ? new ClientLoad() : usage.load;
     }
 
     /** Counts a failed attempt to log in. */
     void failed(final SocketAddress address) {
+        count(address, 1, 0);
+    }
+
+    /** Counts a flood that is as bad as so many failed logins. Other connections of the address go on, since they may be of others behind one proxy. */
+    void flooded(final SocketAddress address, final int weight) {
+        count(address, 0, weight);
+    }
+
+    private void count(final SocketAddress address, final int failures, final int floods) {
         final Long key = keyOf(address);
         if (key == null) {
             return;
@@ -91,7 +99,7 @@ final class AddressLimits {
         sweep();
         usages.compute(key, (same, before) -> {
             final Usage now = now(before);
-            return new Usage(now.open, now.failures + 1, now.windowStartNs, now.load);
+            return new Usage(now.open, now.failures + failures, now.floods + floods, now.windowStartNs, now.load);
         });
     }
 
@@ -103,15 +111,25 @@ final class AddressLimits {
     }
 
     /** Whether an address has failed to log in too often. */
+    boolean isGuessing(final SocketAddress address) {
+        final Usage usage = usageOf(address);
+        return usage != null && usage.at(clock.getAsLong()).failures >= MAX_FAILURES;
+    }
+
+    /** Whether an address gets no new connection for what it has done. */
     boolean isBlocked(final SocketAddress address) {
-        final Long key = keyOf(address);
-        final Usage usage = key == null ? null : usages.get(key);
+        final Usage usage = usageOf(address);
         return usage != null && usage.at(clock.getAsLong()).isBlocked();
+    }
+
+    private @Nullable Usage usageOf(final @Nullable SocketAddress address) {
+        final Long key = keyOf(address);
+        return key == null ? null : usages.get(key);
     }
 
     private Usage now(final @Nullable Usage before) {
         final long nowNs = clock.getAsLong();
-        return before == null ? new Usage(0, 0, nowNs, new ClientLoad()) : before.at(nowNs);
+        return before == null ? new Usage(0, 0, 0, nowNs, new ClientLoad()) : before.at(nowNs);
     }
 
     private static @Nullable Usage kept(final Usage usage) {

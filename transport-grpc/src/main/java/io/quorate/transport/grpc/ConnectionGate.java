@@ -3,6 +3,8 @@ package io.quorate.transport.grpc;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +21,9 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionGate.class);
 
+    private static final int MAX_HELD = 64;
+
+    private final List<Channel> held = new ArrayList<>();
     private final ConnectionLimit limit;
     private final boolean tls;
     private final long silenceNs;
@@ -36,12 +41,37 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     public void channelRead(final ChannelHandlerContext context, final Object accepted) {
         if (accepted instanceof final Channel connection) {
             if (!limit.admit(connection)) {
-                connection.unsafe().closeForcibly();
+                refuse(context, connection);
                 return;
             }
-            connection.pipeline().addFirst(new SilenceGate(silenceNs), tls ? new TlsGate(limit) : new PrefaceGate());
+            connection
+                    .pipeline()
+                    .addFirst(new SilenceGate(silenceNs), tls ? new TlsGate(limit) : new PrefaceGate(limit));
         }
         context.fireChannelRead(accepted);
+    }
+
+    /** A blocked address would try again as soon as its connection is closed. So that waits, unread. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
+    private void refuse(final ChannelHandlerContext context, final Channel connection) {
+        if (held.size() < MAX_HELD && limit.isBlocked(connection)) {
+            if (held.isEmpty()) {
+                context.executor().schedule(this::closeHeld, RETRY_MS, TimeUnit.MILLISECONDS);
+            }
+            held.add(connection);
+        } else {
+            connection.unsafe().closeForcibly();
+        }
+    }
+
+    private void closeHeld() {
+        held.forEach(connection -> connection.unsafe().closeForcibly());
+        held.clear();
+    }
+
+    @Override
+    public void handlerRemoved(final ChannelHandlerContext context) {
+        closeHeld();
     }
 
     /** Stops the exception here, because Netty would print a stack trace for every failed attempt. */

@@ -1,6 +1,7 @@
 package io.quorate.transport.grpc;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.SocketAddress;
 import java.util.Map;
@@ -10,7 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts and limits the open connections of a server: together, by address, and by the principal of their certificate. Thread-safe. */
 final class ConnectionLimit {
+    private static final int SPARE_FRAMES = 100;
+
     private final int max;
+    private final int freeFrames;
     private final int maxPerPrincipal;
     private final AddressLimits addresses;
     private final boolean tls;
@@ -19,11 +23,13 @@ final class ConnectionLimit {
     private final AtomicLong refused = new AtomicLong();
 
     /** With TLS, a connection that ends without a completed handshake counts as a failed login of its address. */
-    ConnectionLimit(final int max, final int maxPerPrincipal, final AddressLimits addresses, final boolean tls) {
-        this.max = max;
-        this.maxPerPrincipal = maxPerPrincipal;
+    ConnectionLimit(final GrpcNodeServerOptions options, final AddressLimits addresses) {
+        this.max = options.maxConnections();
+        this.maxPerPrincipal = options.maxConnectionsPerClient();
+        // A client may cancel all its calls before any of their data has left.
+        this.freeFrames = options.maxConcurrentCallsPerConnection() + SPARE_FRAMES;
         this.addresses = addresses;
-        this.tls = tls;
+        this.tls = options.tls() != null;
     }
 
     /** Admits a connection and counts it until it closes; false, without counting it, if there are too many. */
@@ -45,11 +51,14 @@ final class ConnectionLimit {
         return true;
     }
 
-    /** At the start of a connection's TLS handshake: makes sure that it also counts for its principal. */
+    /** At the start of a connection's TLS handshake: makes sure that it also counts for its principal, and is guarded as one without TLS. */
     @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the future that it was called on
     void identify(final Channel connection) {
         final SslHandler handler = connection.pipeline().get(SslHandler.class);
         if (handler != null) {
+            connection
+                    .pipeline()
+                    .addAfter(connection.pipeline().context(handler).name(), null, new PrefaceGate(this));
             handler.handshakeFuture().addListener(shaken -> {
                 final String principal = shaken.isSuccess()
                         ? PeerIdentity.of(handler.engine().getSession()).name()
@@ -73,6 +82,16 @@ final class ConnectionLimit {
             refused.incrementAndGet();
             connection.close();
         }
+    }
+
+    /** Before the first frame of a connection: makes sure that a flood on it counts against its address. */
+    void guard(final Channel connection, final Http2ConnectionHandler http2) {
+        final SocketAddress address = connection.remoteAddress();
+        FloodGate.guard(connection, http2, freeFrames, weight -> addresses.flooded(address, weight));
+    }
+
+    boolean isBlocked(final Channel connection) {
+        return addresses.isBlocked(connection.remoteAddress());
     }
 
     private static boolean hasHandshake(final Channel connection) {

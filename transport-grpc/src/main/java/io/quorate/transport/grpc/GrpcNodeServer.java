@@ -114,8 +114,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         final InetSocketAddress listen = options.listenAddress().resolve(options.allowNonLoopback() || tls != null);
         final TlsFiles files = tls == null ? null : new TlsFiles(tls);
         final AddressLimits addresses = new AddressLimits(options.maxConnectionsPerClient(), System::nanoTime);
-        final ConnectionLimit connections = new ConnectionLimit(
-                options.maxConnections(), options.maxConnectionsPerClient(), addresses, tls != null);
+        final ConnectionLimit connections = new ConnectionLimit(options, addresses);
         final Access access = accessOf(node, handler, options, addresses, files);
         final HealthStatusManager health = new HealthStatusManager();
         health.setStatus(KVStoreGrpc.SERVICE_NAME, ServingStatus.SERVING);
@@ -206,7 +205,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         return connections.openCount();
     }
 
-    /** {@return the number of connections refused because too many were open} */
+    /** {@return the number of connections refused because too many were open, or their address was blocked} */
     public long refusedConnectionCount() {
         return connections.refusedCount();
     }
@@ -217,7 +216,7 @@ public final class GrpcNodeServer implements AutoCloseable {
                 NodeMeter.gauge("quorate.node.connections", null, "Open connections.", this::connectionCount),
                 NodeMeter.counter(
                         "quorate.node.connections.refused",
-                        "Connections refused because too many were open.",
+                        "Connections refused because too many were open, or their address was blocked.",
                         this::refusedConnectionCount),
                 NodeMeter.counter(
                         "quorate.node.requests.denied",

@@ -19,6 +19,12 @@ final class PrefaceGate extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(PrefaceGate.class);
     private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
 
+    private final ConnectionLimit limit;
+
+    PrefaceGate(final ConnectionLimit limit) {
+        this.limit = limit;
+    }
+
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out) {
@@ -31,6 +37,7 @@ final class PrefaceGate extends ByteToMessageDecoder {
             final Http2ConnectionHandler http2 = context.pipeline().get(Http2ConnectionHandler.class);
             if (http2 != null) {
                 http2.encoder().lifecycleManager(new QuietLifecycle(http2));
+                limit.guard(context.channel(), http2);
             }
             // Pass the bytes read so far to the next handler.
             context.pipeline().remove(this);

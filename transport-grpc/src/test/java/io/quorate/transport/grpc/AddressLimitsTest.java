@@ -25,15 +25,15 @@ class AddressLimitsTest {
     @Test
     void shouldBlockAnAddressUntilTheWindowIsOverWhenItHasFailedTooOften() {
         fail(AddressLimits.MAX_FAILURES - 1);
-        assertFalse(limits.isBlocked(GUESSER));
+        assertFalse(limits.isGuessing(GUESSER));
         fail(1);
 
-        assertTrue(limits.isBlocked(GUESSER));
+        assertTrue(limits.isGuessing(GUESSER));
         assertFalse(limits.open(GUESSER));
         assertTrue(limits.open(OTHER));
 
         nowNs += AddressLimits.WINDOW_NS + 1;
-        assertFalse(limits.isBlocked(GUESSER));
+        assertFalse(limits.isGuessing(GUESSER));
         assertTrue(limits.open(GUESSER));
     }
 
@@ -58,5 +58,13 @@ class AddressLimitsTest {
 
         assertSame(limits.loadOf(one), limits.loadOf(neighbour));
         assertNotSame(limits.loadOf(one), limits.loadOf(elsewhere));
+    }
+
+    @Test
+    void shouldAllowLoginsOnOpenConnectionsWhenAnAddressIsBlockedForFloods() {
+        limits.flooded(GUESSER, AddressLimits.MAX_FAILURES);
+
+        assertFalse(limits.open(GUESSER));
+        assertFalse(limits.isGuessing(GUESSER));
     }
 }

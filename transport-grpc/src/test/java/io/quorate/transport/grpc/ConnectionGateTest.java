@@ -21,8 +21,10 @@ class ConnectionGateTest {
     private static final Logger OWN = Logger.getLogger(ConnectionGate.class.getName());
 
     private final List<String> lines = new ArrayList<>();
-    private final EmbeddedChannel listening = new EmbeddedChannel(
-            new ConnectionGate(new ConnectionLimit(7, 7, new AddressLimits(7, System::nanoTime), false), false, 1));
+    private final EmbeddedChannel listening = new EmbeddedChannel(new ConnectionGate(
+            new ConnectionLimit(GrpcNodeServerOptions.builder().build(), new AddressLimits(7, System::nanoTime)),
+            false,
+            1));
     private final Handler recorder = new Handler() {
         @Override
         public void publish(final LogRecord record) {

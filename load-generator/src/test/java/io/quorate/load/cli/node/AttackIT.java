@@ -15,7 +15,6 @@ import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.validation.KeyValuePolicy;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +44,11 @@ class AttackIT {
     private static final int MEDIUM = 30_000;
 
     private static final String MEDIUM_KEY = "m";
-    private static final long ATTACK_NS = TimeUnit.SECONDS.toNanos(3);
+    /** Times mean something from ten seconds on, which is how long an address is blocked. */
+    private static final long CALM_NS = TimeUnit.SECONDS.toNanos(Integer.getInteger("quorate.attack.seconds", 0));
+
+    private static final long ATTACK_NS = Math.max(CALM_NS, TimeUnit.SECONDS.toNanos(3));
+    private static final long PERIOD_NS = 1_000_000;
     private static final int CONNECTIONS = 300;
 
     /** What is done to the node's port for some seconds; returns how it went. */
@@ -80,7 +83,7 @@ class AttackIT {
         RESETS {
             @Override
             String run(final int port, final long endNs) throws IOException {
-                return repeated(port, endNs, (attacker, number) -> {
+                return untilClosed(port, endNs, (attacker, number) -> {
                     final int stream = 2 * number + 1;
                     attacker.send(HEADERS, Http2Attacker.END_HEADERS, stream, PUT);
                     attacker.send(Http2Attacker.RST_STREAM, 0, stream, new byte[] {0, 0, 0, 8});
@@ -110,7 +113,7 @@ class AttackIT {
         SETTINGS {
             @Override
             String run(final int port, final long endNs) throws IOException {
-                return repeated(
+                return untilClosed(
                         port, endNs, (attacker, number) -> attacker.send(Http2Attacker.SETTINGS, 0, 0, new byte[0]));
             }
         },
@@ -182,12 +185,10 @@ class AttackIT {
         UNREAD_STREAMS {
             @Override
             String run(final int port, final long endNs) throws IOException {
-                // The other client has the machine's usual address, and would share the limits.
-                final InetAddress from = InetAddress.getByName("127.0.0.2");
                 final byte[] reads = readsOfMedium(1_000);
                 final List<Http2Attacker> open = new ArrayList<>();
                 for (int c = 0; c < 200; c++) {
-                    final Http2Attacker attacker = new Http2Attacker(port, from).begin();
+                    final Http2Attacker attacker = new Http2Attacker(port).begin();
                     open.add(attacker);
                     for (int stream = 1; stream < 8; stream += 2) {
                         attacker.send(HEADERS, Http2Attacker.END_HEADERS, stream, OPERATE);
@@ -245,19 +246,12 @@ class AttackIT {
             void send(Http2Attacker attacker, int number) throws IOException;
         }
 
-        /** Repeats a step that the node must answer by closing the connection. */
-        private static String untilClosed(final int port, final long endNs, final Step step) {
-            final String outcome = repeated(port, endNs, step);
-            assertTrue(!outcome.endsWith(" 0 connections closed"), outcome);
-            return outcome;
-        }
-
         /** Repeats a step until the node closes the connection, then with a new one. */
-        private static String repeated(final int port, final long endNs, final Step step) {
+        private static String untilClosed(final int port, final long endNs, final Step step) {
             int closed = 0;
             long sent = 0;
             while (System.nanoTime() - endNs < 0) {
-                try (Http2Attacker attacker = new Http2Attacker(port).begin()) {
+                try (Http2Attacker attacker = new Http2Attacker(port).begin().inBulk()) {
                     for (int i = 0; System.nanoTime() - endNs < 0; i++) {
                         step.send(attacker, i);
                         sent++;
@@ -266,6 +260,7 @@ class AttackIT {
                     closed++;
                 }
             }
+            assertTrue(closed > 0, "the node has closed no connection");
             return sent + " sent, " + closed + " connections closed";
         }
 
@@ -305,8 +300,11 @@ class AttackIT {
                 client.put("key", "value");
                 final AtomicBoolean isOver = new AtomicBoolean();
                 // Cold JVMs would make the attack look harmless.
-                gets(client, isOver, System.nanoTime() + ATTACK_NS);
-                final Histogram before = gets(client, isOver, System.nanoTime() + ATTACK_NS);
+                final long warmNs = System.nanoTime() + CALM_NS / 3;
+                while (System.nanoTime() - warmNs < 0) {
+                    assertEquals("value", client.get("key").text());
+                }
+                final Histogram before = gets(client, isOver, System.nanoTime() + CALM_NS);
                 final String[] outcome = new String[1];
                 final Thread attacker = new Thread(() -> {
                     try {
@@ -337,13 +335,21 @@ class AttackIT {
         }
     }
 
-    /** Gets one key over and over, until a time or the end of the attack. Every get must succeed. */
+    /** Gets one key every millisecond, until a time or the end of the attack. Times count from the intended start. Every get must succeed. */
     private static Histogram gets(final QuorateClient client, final AtomicBoolean isOver, final long endNs) {
         final Histogram times = new Histogram(3);
-        while (!isOver.get() && (endNs == Long.MAX_VALUE || System.nanoTime() - endNs < 0)) {
-            final long startNs = System.nanoTime();
+        long intendedNs = System.nanoTime();
+        long lastNs = intendedNs + PERIOD_NS;
+        while (intendedNs - lastNs <= 0 && (endNs == Long.MAX_VALUE || intendedNs - endNs < 0)) {
+            while (System.nanoTime() - intendedNs < 0) {
+                LockSupport.parkNanos(intendedNs - System.nanoTime());
+            }
+            // Gets that were due during the attack count, however late they start.
+            final boolean wasOver = isOver.get();
             assertEquals("value", client.get("key").text());
-            times.recordValue(System.nanoTime() - startNs);
+            times.recordValue(System.nanoTime() - intendedNs);
+            intendedNs += PERIOD_NS;
+            lastNs = wasOver ? lastNs : System.nanoTime() + PERIOD_NS;
         }
         return times;
     }

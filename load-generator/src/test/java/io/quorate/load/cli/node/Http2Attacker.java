@@ -1,5 +1,6 @@
 package io.quorate.load.cli.node;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -30,26 +31,29 @@ final class Http2Attacker implements Closeable {
     private static final int HEADER_BYTES = 9;
     private static final int FIRST_CREDIT = 65_535;
     private static final int SMALL_BUFFER = 4 << 10;
+    private static final int BULK_BYTES = 16 << 10;
     private static final int INITIAL_WINDOW = 4;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Socket socket;
-    private final OutputStream out;
+    private OutputStream out;
     /** How much more the node takes on this connection. */
     private final AtomicLong credit = new AtomicLong(FIRST_CREDIT);
 
+    /** Connects from an address that the other client does not share, and leaves little room for what the node sends. */
     Http2Attacker(final int port) throws IOException {
-        this.socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        this.socket = new Socket();
+        socket.setReceiveBufferSize(SMALL_BUFFER);
+        socket.bind(new InetSocketAddress("127.0.0.2", 0));
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         this.out = socket.getOutputStream();
     }
 
-    /** Connects from another address of this machine, and leaves little room for what the node sends. */
-    Http2Attacker(final int port, final InetAddress from) throws IOException {
-        this.socket = new Socket();
-        socket.setReceiveBufferSize(SMALL_BUFFER);
-        socket.bind(new InetSocketAddress(from, 0));
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        this.out = socket.getOutputStream();
+    /** From now on, sends many frames with each system call. That costs the attacker less and the node more. */
+    Http2Attacker inBulk() throws IOException {
+        socket.setSendBufferSize(BULK_BYTES);
+        out = new BufferedOutputStream(out, BULK_BYTES);
+        return this;
     }
 
     /** Begins as a client should, and lets the node send as much as it likes. */
