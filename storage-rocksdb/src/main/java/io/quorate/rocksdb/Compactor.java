@@ -23,6 +23,8 @@ final class Compactor {
     private static final int KEPT_PER_FORGOTTEN = 9;
     /** The old files of a slice stay until the new ones are complete. */
     private static final long SLICE_BYTES = 256L << 20;
+    /** RocksDB's limit for one compaction, with a margin. A small file may span the ring, and draws the files below it into a slice. */
+    private static final long LARGEST_COMPACTION_BYTES = 2L << 30;
 
     private final Database database;
     private final Committer committer;
@@ -74,8 +76,7 @@ final class Compactor {
         final long bytes = database.db().getLongProperty("rocksdb.total-sst-files-size");
         final long slices = 1 + bytes / SLICE_BYTES;
         final long tokens = Long.divideUnsigned(-1, slices);
-        // Files reach beyond the ends of a slice.
-        final long neededBytes = 2 * bytes / slices;
+        final long neededBytes = Math.min(2 * bytes, LARGEST_COMPACTION_BYTES);
         for (long slice = 0; slice < slices; slice++) {
             if (spareBytes.getAsLong() < neededBytes) {
                 throw new IOException("the disk needs " + neededBytes + " spare bytes to rewrite their files");

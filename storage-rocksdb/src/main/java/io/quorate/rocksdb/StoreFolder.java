@@ -189,7 +189,13 @@ final class StoreFolder implements AutoCloseable {
 
     /** What to say about a database that does not open. To open one takes space, and a full disk is no damage. */
     static IOException cannotOpen(final Path path, final RocksDBException e) {
-        return WriteErrors.isDiskFull(e) ? diskFails(path, e) : damaged(path, String.valueOf(e.getMessage()), e);
+        final String what = String.valueOf(e.getMessage());
+        // By the text, since RocksDB reports a file that it cannot open as corruption.
+        if (what.contains("Permission denied") || what.contains("Too many open files")) {
+            return new IOException(
+                    path + " cannot be opened: " + what + "; check the owner of its files, and 'ulimit -n'", e);
+        }
+        return WriteErrors.isDiskFull(e) ? diskFails(path, e) : damaged(path, what, e);
     }
 
     private static IOException diskFails(final Path path, final RocksDBException e) {

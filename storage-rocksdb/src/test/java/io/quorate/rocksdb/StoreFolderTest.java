@@ -141,6 +141,15 @@ class StoreFolderTest {
     }
 
     @Test
+    void shouldNotAdviseAnEmptyFolderWhenAFileBelongsToAnotherUser() {
+        final IOException failure = StoreFolder.cannotOpen(
+                temp, new RocksDBException("While open a file for random read: 000009.sst: Permission denied"));
+
+        assertFalse(failure instanceof StoreRefusedException);
+        assertTrue(String.valueOf(failure.getMessage()).contains("check the owner"));
+    }
+
+    @Test
     void shouldRefuseADatabaseThatIsOlderThanItsIdentity() throws Exception {
         final Path data = data();
         final Path old = Stores.crashed(data.resolve("db"), temp.resolve("old"));
