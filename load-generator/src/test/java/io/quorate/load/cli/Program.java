@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.condition.OS;
 
 /** The packaged program in a process of its own, started as the launcher starts it. */
 public final class Program implements AutoCloseable {
@@ -43,7 +44,18 @@ public final class Program implements AutoCloseable {
     /** With more in its environment. */
     public static Program start(final Path folder, final Map<String, String> environment, final String... args)
             throws IOException {
+        // A JDK that has no archive of its own cannot add to it.
+        final String classes = System.getProperty("java.vm.info").contains("sharing") && !OS.WINDOWS.isCurrentOs()
+                ? "-XX:SharedArchiveFile=" + ClassArchive.of(Path.of(System.getProperty("quorate.jar")))
+                : "-Xshare:auto";
+        return startJar(folder, environment, classes, args);
+    }
+
+    static Program startJar(
+            final Path folder, final Map<String, String> environment, final String jvmOption, final String... args)
+            throws IOException {
         final List<String> command = java();
+        command.add(jvmOption);
         // Most of these programs end within a second, which the better of the two compilers would use for itself.
         command.add("-XX:TieredStopAtLevel=1");
         command.add("-jar");

@@ -12,7 +12,6 @@ import io.quorate.testkit.check.History;
 import io.quorate.testkit.check.LinearizabilityCheck;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +79,7 @@ class CrashIT {
     private int violations(final @Nullable PowerLoss power, final String sync, final int cycles) throws Exception {
         OWN_LOG.setLevel(Level.OFF);
         final Map<String, String> environment = new HashMap<>(power == null ? Map.of() : power.environment());
-        environment.put(JVM_OPTIONS, "-XX:+UseSerialGC -XX:SharedArchiveFile=" + shareClasses());
+        environment.put(JVM_OPTIONS, "-XX:+UseSerialGC");
         final String data = temp.resolve("data-").toString() + NodeProcesses.NUMBER;
         try (NodeProcesses nodes = NodeProcesses.start(
                         temp, environment, "--linearizable-puts", "--data", data, "--sync", sync, "--allow-data-loss");
@@ -105,20 +104,6 @@ class CrashIT {
         } finally {
             OWN_LOG.setLevel(null);
         }
-    }
-
-    /** What all nodes load alike, so that they start in half the time. */
-    private Path shareClasses() throws Exception {
-        final Path archive = temp.resolve("classes.jsa");
-        final Map<String, String> writes = Map.of(JVM_OPTIONS, "-XX:+UseSerialGC -XX:ArchiveClassesAtExit=" + archive);
-        final String data = temp.resolve("data-of-archive").toString();
-        try (Program node = Program.start(temp, writes, "node", "--listen", "127.0.0.1:0", "--data", data)) {
-            node.awaitOut("listening on ");
-            node.signal("TERM");
-            node.end();
-        }
-        assertTrue(Files.exists(archive), "no archive of classes");
-        return archive;
     }
 
     /** So that there is something to lose. */
