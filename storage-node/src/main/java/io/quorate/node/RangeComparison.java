@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  */
 record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
     private static final Logger LOG = LoggerFactory.getLogger(RangeComparison.class);
-    /** The source takes about as long, and others wait for it meanwhile. */
-    private static final long LONGEST_SCAN_NS = 50_000_000;
+    /** The source takes about as long, and a client's request may wait for that processor meanwhile. */
+    private static final long LONGEST_SCAN_NS = 1_000_000;
     /** If more than one leaf in so many differs, a scan of all takes fewer questions. */
     private static final int SPARSE = 8;
 
@@ -37,6 +37,7 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
         final byte[] end = task.range().end();
         final List<Range> parts = new ArrayList<>();
         final List<RangeDigests.Digest> digests = new ArrayList<>();
+        // All parts of a close look together have no more keys than one part of the first look.
         final long beganNs = node.nowNs();
         byte[] from = task.range().start();
         do {
@@ -57,7 +58,7 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
             from = bound;
         } while (!Arrays.equals(from, end)
                 && parts.size() < RangeDigests.MAX_PARTS
-                && node.nowNs() - beganNs < LONGEST_SCAN_NS);
+                && (node.nowNs() - beganNs < LONGEST_SCAN_NS || task.step() != Step.MANY));
         final long[] bounds =
                 parts.stream().skip(1).mapToLong(Range::firstToken).toArray();
         final long[] values =

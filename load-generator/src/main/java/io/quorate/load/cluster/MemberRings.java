@@ -11,15 +11,22 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.Transport;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Asks each member of a cluster which ring it serves. */
+/**
+ * Asks each member of a cluster which ring it serves. Keeps the connections, because each new one delays a node's clients.
+ *
+ * <p><b>Threads.</b> One at a time.
+ */
 public final class MemberRings {
 
     /**
@@ -38,59 +45,97 @@ public final class MemberRings {
         }
     }
 
-    private MemberRings() {}
+    private final Transport transport;
+    private final Map<NodeDescriptor, Line> lines = new HashMap<>();
+
+    /**
+     * Connects to nobody yet.
+     *
+     * @param transport how to reach the members; the caller closes it, and with it the connections
+     */
+    public MemberRings(final Transport transport) {
+        this.transport = transport;
+    }
 
     /**
      * Asks all at once.
      *
      * @param members whom to ask
-     * @param transport how to reach them; the caller closes it
-     * @param limit the longest wait for all together
+     * @param limit the longest wait for all together; it counts twice if a kept connection fails
      * @return the answers, by member name
      * @throws InterruptedException if the thread is interrupted
      */
-    public static Map<String, Answer> ask(
-            final Collection<NodeDescriptor> members, final Transport transport, final Duration limit)
+    public Map<String, Answer> ask(final Collection<NodeDescriptor> members, final Duration limit)
             throws InterruptedException {
         final long deadlineNs = System.nanoTime() + limit.toNanos();
-        final Map<String, Question> questions = new LinkedHashMap<>();
-        for (final NodeDescriptor member : members) {
-            final Question question = new Question(member.name(), deadlineNs);
-            questions.put(member.name(), question);
-            question.connection = transport.open(member, question);
-            question.connection.connect();
-        }
+        final List<NodeDescriptor> known =
+                members.stream().filter(lines::containsKey).toList();
+        final Map<String, Answer> answers = askOnce(members, deadlineNs);
+        // A connection that has ended since the last question says nothing about its member.
+        final List<NodeDescriptor> lost =
+                known.stream().filter(member -> !lines.containsKey(member)).toList();
+        answers.putAll(askOnce(lost, System.nanoTime() + limit.toNanos()));
+        return answers;
+    }
+
+    private Map<String, Answer> askOnce(final Collection<NodeDescriptor> members, final long deadlineNs)
+            throws InterruptedException {
+        final Map<NodeDescriptor, Line> asked = new LinkedHashMap<>();
+        members.forEach(member -> asked.put(member, lines.computeIfAbsent(member, Line::new)));
+        asked.values().forEach(line -> line.ask(transport, deadlineNs));
         final Map<String, Answer> answers = new LinkedHashMap<>();
-        for (final Map.Entry<String, Question> question : questions.entrySet()) {
-            answers.put(question.getKey(), question.getValue().await());
-            question.getValue().close();
+        for (final Line line : asked.values()) {
+            final Answer answer = line.await();
+            answers.put(line.member.name(), answer);
+            if (answer.ring() == null) {
+                lines.remove(line.member);
+                line.close();
+            }
         }
         return answers;
     }
 
-    /** One connection, with one request as soon as it is there. */
-    private static final class Question implements ReplicaListener {
-
-        private final CompletableFuture<Answer> answer = new CompletableFuture<>();
-        private final String member;
-        private final long deadlineNs;
+    /** The connection to a member. It ends with the first question that fails, so no late answer passes for that to the next one. */
+    private static final class Line implements ReplicaListener {
+        private final NodeDescriptor member;
+        private final AtomicBoolean isDialling = new AtomicBoolean(true);
+        private volatile CompletableFuture<Answer> answer = new CompletableFuture<>();
+        private volatile long deadlineNs;
         private volatile @Nullable ReplicaConnection connection;
 
-        Question(final String member, final long deadlineNs) {
+        Line(final NodeDescriptor member) {
             this.member = member;
-            this.deadlineNs = deadlineNs;
+        }
+
+        void ask(final Transport transport, final long endNs) {
+            answer = new CompletableFuture<>();
+            deadlineNs = endNs;
+            if (connection == null) {
+                final ReplicaConnection opened = transport.open(member, this);
+                connection = opened;
+                opened.connect();
+            } else {
+                send();
+            }
+        }
+
+        private void send() {
+            final ReplicaConnection current = connection;
+            if (current != null
+                    && current.send(1, new NodeRequest().begin(ReplicaRequest.RING_STATE), deadlineNs)
+                            == ReplicaConnection.ACCEPTED) {
+                current.flush();
+            } else {
+                fail(null);
+            }
         }
 
         @Override
         public void onState(final NodeDescriptor node, final int state, final @Nullable String detail) {
-            final ReplicaConnection current = connection;
-            if (state == CONNECTED && current != null) {
-                if (current.send(1, new NodeRequest().begin(ReplicaRequest.RING_STATE), deadlineNs)
-                        == ReplicaConnection.ACCEPTED) {
-                    current.flush();
-                }
-            } else {
+            if (state != CONNECTED) {
                 fail(detail);
+            } else if (isDialling.getAndSet(false)) {
+                send();
             }
         }
 
@@ -98,7 +143,7 @@ public final class MemberRings {
         public void onReply(final long correlationId, final ReplicaReply reply) {
             try {
                 final RingState ring = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
-                if (member.equals(ring.selfName())) {
+                if (member.name().equals(ring.selfName())) {
                     answer.complete(new Answer(ring, null));
                 } else {
                     answer.complete(new Answer(null, "at its address answers " + ring.selfName(), ring.selfName()));

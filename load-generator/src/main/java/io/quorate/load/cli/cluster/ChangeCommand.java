@@ -59,6 +59,20 @@ abstract class ChangeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        final Thread farewell = new Thread(
+                () -> spec.commandLine()
+                        .getErr()
+                        .println(
+                                "quorate: interrupted; a change that has begun stays open until 'quorate cluster resume' or 'quorate cluster rollback'"));
+        Runtime.getRuntime().addShutdownHook(farewell);
+        try {
+            return drive();
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(farewell);
+        }
+    }
+
+    private int drive() throws InterruptedException {
         try (RingSource kept = source.open();
                 Transport transport = tls.toNodes(DIAL_TIMEOUT)) {
             final RingState ring = kept.read();

@@ -31,7 +31,7 @@ final class ChangeDriver {
     private static final long PAUSE_MS = 500;
 
     private final RingSource source;
-    private final Transport transport;
+    private final MemberRings rings;
     private final boolean leavingAreStopped;
     private final PrintWriter out;
     private final Semaphore hints = new Semaphore(0);
@@ -43,7 +43,7 @@ final class ChangeDriver {
             final boolean leavingAreStopped,
             final PrintWriter out) {
         this.source = source;
-        this.transport = transport;
+        this.rings = new MemberRings(transport);
         this.leavingAreStopped = leavingAreStopped;
         this.out = out;
         source.watch(hints::release);
@@ -174,7 +174,7 @@ final class ChangeDriver {
         ring.former().forEach(node -> all.put(node.name(), node));
         ring.nodes().forEach(node -> all.put(node.name(), node));
         final Map<String, RingState> served = new LinkedHashMap<>();
-        MemberRings.ask(all.values(), transport, ANSWER_LIMIT).forEach((name, answer) -> {
+        rings.ask(all.values(), ANSWER_LIMIT).forEach((name, answer) -> {
             if (answer.ring() != null) {
                 served.put(name, answer.ring());
             }
@@ -201,8 +201,7 @@ final class ChangeDriver {
     /** The other name of the node at an address; null if it has none, or does not answer. */
     @Nullable
     String otherNameOf(final NodeDescriptor node) throws InterruptedException {
-        return Objects.requireNonNull(
-                        MemberRings.ask(List.of(node), transport, ANSWER_LIMIT).get(node.name()))
+        return Objects.requireNonNull(rings.ask(List.of(node), ANSWER_LIMIT).get(node.name()))
                 .otherName();
     }
 

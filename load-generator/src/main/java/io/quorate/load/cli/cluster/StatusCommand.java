@@ -58,7 +58,7 @@ public final class StatusCommand implements Callable<Integer> {
         ring.former().stream().filter(node -> !isIn(all, node)).forEach(all::add);
         final Map<String, MemberRings.Answer> answers;
         try (Transport transport = tls.toNodes(timeout)) {
-            answers = MemberRings.ask(all, transport, timeout);
+            answers = new MemberRings(transport).ask(all, timeout);
         }
         final PrintWriter out = spec.commandLine().getOut();
         out.println("epoch    " + ring.epoch());

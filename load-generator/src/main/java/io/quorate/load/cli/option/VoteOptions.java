@@ -16,7 +16,7 @@ public final class VoteOptions {
     /** Long enough for members that are starting too. */
     private static final long ACCEPT_LOSS_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A pull takes processor time from the clients of its source, which is usually a machine like this one. */
+    /** A pull takes processor time from the clients of its source, which is usually a machine like this one. One processor is left to them. */
     private static final double RATE_PER_PROCESSOR = 2e6;
 
     private static final double HIGHEST_DEFAULT_RATE = 64e6;
@@ -42,7 +42,7 @@ public final class VoteOptions {
             paramLabel = "BYTES",
             converter = Numbers.Real.class,
             description =
-                    "Most bytes per second that the node pulls from the others (default: 2M for each processor, at most 64M).")
+                    "Most bytes per second that the node pulls from the others (default: 2M for each processor after the first, at least 2M, at most 64M).")
     private @Nullable Double pullRate;
 
     @Option(
@@ -117,7 +117,7 @@ public final class VoteOptions {
         final double rate = pullRate == null
                 ? Math.min(
                         HIGHEST_DEFAULT_RATE,
-                        RATE_PER_PROCESSOR * Runtime.getRuntime().availableProcessors())
+                        RATE_PER_PROCESSOR * Math.max(1, Runtime.getRuntime().availableProcessors() - 1))
                 : pullRate;
         if (rate < 1) {
             throw new UsageError(spec, "--pull-rate=" + rate + " must be 1 or more");

@@ -34,7 +34,9 @@ class ScaleIT {
     private static final int MISSED = KEYS / 5_000;
     private static final long DATA_BYTES =
             (long) KEYS * (NumberedKeys.key(0).length() + NumberedKeys.value(0).length());
-    private static final Map<String, String> BOTH_COMPILERS = Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4");
+    /** As in production, unless the environment says otherwise. */
+    private static final Map<String, String> COMPILERS =
+            Map.of("_JAVA_OPTIONS", System.getenv().getOrDefault("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4"));
     /** Otherwise a repair would be part of what is measured. */
     private static final String ONLY_BY_HAND = "--repair-every=0s";
 
@@ -45,7 +47,7 @@ class ScaleIT {
 
     @Test
     void shouldStayBelowOneGibibyteWhenANodeHasManyKeys() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, BOTH_COMPILERS)) {
+        try (RingProcesses cluster = new RingProcesses(temp, COMPILERS)) {
             cluster.succeed("init", "--linearizable-puts", "--replication-factor=1", "--members=" + cluster.name(0));
             cluster.start(0, "--replication-factor=1");
             cluster.awaitVote(0);
@@ -90,7 +92,7 @@ class ScaleIT {
 
     @Test
     void shouldServeOnWhenANodeIsRepairedAndRebuiltAndAnotherAdded() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, BOTH_COMPILERS)) {
+        try (RingProcesses cluster = new RingProcesses(temp, COMPILERS)) {
             cluster.init(3, ONLY_BY_HAND);
             try (QuorateClient client = cluster.client().connect()) {
                 NumberedKeys.put(client, KEYS);
@@ -101,7 +103,6 @@ class ScaleIT {
                 // For the compilers.
                 NumberedKeys.put(client, KEYS / 50);
                 NumberedKeys.check(client, KEYS / 50, NumberedKeys::value);
-                load.measure(QUIET_S);
                 measure("rebuild", cluster, 2, load, () -> {
                     cluster.node(2).kill();
                     Files.move(cluster.data(2), temp.resolve("lost"));
@@ -139,7 +140,9 @@ class ScaleIT {
             final SteadyLoad load,
             final Executable step)
             throws Exception {
-        final String before = load.measure(QUIET_S);
+        // What the last step has left to compilers and compactions would flatter the ratio.
+        load.measure(QUIET_S);
+        final String before = load.measure(2 * QUIET_S);
         final long beganNs = System.nanoTime();
         assertDoesNotThrow(step);
         final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs);

@@ -69,9 +69,11 @@ final class SteadyLoad implements AutoCloseable {
         final Histogram taken = times.getIntervalHistogram();
         return String.format(
                 Locale.ROOT,
-                "p50 %.2f, p99 %.2f ms",
+                "p50 %.2f, p99 %.2f, p99.9 %.1f, max %.0f ms",
                 taken.getValueAtPercentile(50) / 1e6,
-                taken.getValueAtPercentile(99) / 1e6);
+                taken.getValueAtPercentile(99) / 1e6,
+                taken.getValueAtPercentile(99.9) / 1e6,
+                taken.getMaxValue() / 1e6);
     }
 
     /** Fails if an operation has failed. */
