@@ -290,7 +290,7 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets the shortest time between two ring refreshes, whatever triggers them. Default: 500 ms.
+     * Sets the shortest time between two ring refreshes, whatever triggers them. A node that refuses the ring is asked at once. Default: 500 ms.
      *
      * @param gap at most the refresh interval
      * @return this

@@ -11,7 +11,9 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,9 @@ final class Node implements ReplicaListener {
     private volatile boolean dialFailed;
     /** How often its roster was wanted since it was last asked for it. */
     private final AtomicInteger rosterWishes = new AtomicInteger();
+
+    private final AtomicLong refusedEpoch = new AtomicLong();
+    private final AtomicBoolean isRingWanted = new AtomicBoolean();
 
     private volatile @Nullable String lastProblem = "not connected yet";
     /** Whether the first ring request on this connection has ended, and why it failed, if it did. */
@@ -283,6 +288,9 @@ final class Node implements ReplicaListener {
 
     /** Dials or probes if due, and requests the next wake-up from the environment. */
     void tick(final long nowNs) {
+        if (isRingWanted.getAndSet(false) && connected) {
+            engine.rings().ask(this);
+        }
         if (closed || !probes.takeDue(nowNs, connected)) {
             return;
         }
@@ -336,6 +344,14 @@ final class Node implements ReplicaListener {
     boolean isNewerThanRing(final long epoch) {
         final Topology topology = engine.topology();
         return topology != null && epoch > topology.ring().epoch();
+    }
+
+    /** If it has refused the epoch, operations wait for its ring: asks ahead of the next refresh. Once for each epoch, since the node may lie. */
+    void failedInEpoch(final long epoch, final int code) {
+        if (code == ReplicaListener.CODE_STALE_EPOCH && refusedEpoch.getAndAccumulate(epoch, Math::max) < epoch) {
+            isRingWanted.set(true);
+            engine.env().wakeAt(engine.nowNs());
+        }
     }
 
     /** Handles a report that this node's ring is newer than the client's. */

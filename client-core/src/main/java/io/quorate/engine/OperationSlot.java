@@ -325,6 +325,7 @@ final class OperationSlot extends SlotSends {
         final int end = code == ReplicaListener.CODE_NO_VOTE ? QuorumMachine.NOT_YET : fate;
         if (!formerNodes.isFormer(cell)) {
             failures.note(replica, end == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : end, code, detail);
+            node(replica).failedInEpoch(request.ringEpoch(), code);
         }
         final Node node = formerNodes.of(cell, node(replica));
         engine.accounting().failed(node, operation, sentNs[cell], state.nowNs(), end, code, detail);

@@ -375,6 +375,30 @@ class RingManagerTest {
     }
 
     @Test
+    void shouldFollowAtOnceWhenTheEpochIsRefusedRightAfterARefresh() {
+        rig.start();
+        tellAll(rig.state(2, "a:1", "b:1", "c:1"));
+        rig.get(KEY);
+        rig.replicas(KEY).get(0).next().fail(ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_EPOCH, "epoch 2");
+        rig.env.advance(0);
+        assertEquals(0, rig.count(Counter.RING_REFRESHES), "too soon after the start");
+        assertEquals(2, rig.engine().ringHealth().epoch());
+    }
+
+    @Test
+    void shouldAskOnlyOnceAheadOfTheRefreshWhenANodeRefusesARingThatItServes() {
+        rig.start();
+        final int before = asks();
+        final FakePeer liar = rig.replicas(KEY).get(0);
+        for (int i = 0; i < 3; i++) {
+            rig.get(KEY);
+            liar.next().fail(ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_EPOCH, "epoch 2");
+            rig.env.advance(MS);
+        }
+        assertEquals(before + 1, asks());
+    }
+
+    @Test
     void shouldRefreshSoonWhenAReplyCarriesAHigherEpoch() {
         rig.start();
         rig.env.advance(1_000 * MS);
