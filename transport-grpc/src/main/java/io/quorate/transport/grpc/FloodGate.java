@@ -33,6 +33,8 @@ final class FloodGate extends Http2FrameListenerDecorator {
     /** A call may bring a reset, a ping and window updates with it. */
     private static final int CREDIT_PER_DATA = 4;
 
+    private static final int FRAMES_AFTER_WARNING = 16;
+    private static final int SMALLEST_ANSWER_BYTES = 5;
     private static final int MOST_EARNED = 100_000;
     /** Clients send window updates as they read large answers, and measure the bandwidth with pings in between. */
     private static final int SENT_BYTES_PER_CREDIT = 1 << 10;
@@ -46,7 +48,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
     private int credit;
     private long renewedNs;
     private long lastWindowBytes;
-    private boolean isWarned;
+    private long framesLeft = Long.MAX_VALUE;
     private boolean isBreached;
 
     private FloodGate(
@@ -82,7 +84,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
             public void onGoAwaySent(final int lastStream, final long error, final ByteBuf reason) {
                 if ("too_many_pings".equals(reason.toString(StandardCharsets.US_ASCII))) {
                     // A keepalive that is too eager is no attack, unless more follows.
-                    gate.isWarned = true;
+                    gate.warned();
                 } else if (error != Http2Error.NO_ERROR.code() && error != Http2Error.INTERNAL_ERROR.code()) {
                     // Netty reports a connection that was reset as an internal error.
                     gate.breached();
@@ -92,15 +94,26 @@ final class FloodGate extends Http2FrameListenerDecorator {
         channel.closeFuture().addListener(closed -> gate.closed());
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
+    private void warned() {
+        if (framesLeft > FRAMES_AFTER_WARNING) {
+            framesLeft = FRAMES_AFTER_WARNING;
+            closeSoon();
+        }
+    }
+
     private void breached() {
         if (!isBreached) {
             isBreached = true;
             failures.accept(FAILURES_PER_BREACH);
-            // Past gRPC, which waits until the peer has read everything.
-            channel.eventLoop()
-                    .schedule(() -> channel.unsafe().close(channel.newPromise()), LINGER_MS, TimeUnit.MILLISECONDS);
+            closeSoon();
         }
+    }
+
+    /** Past gRPC, which waits until the peer has read everything. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
+    private void closeSoon() {
+        channel.eventLoop()
+                .schedule(() -> channel.unsafe().close(channel.newPromise()), LINGER_MS, TimeUnit.MILLISECONDS);
     }
 
     /** It must not pay to close a connection just before its credit runs out. */
@@ -127,11 +140,11 @@ final class FloodGate extends Http2FrameListenerDecorator {
             credit = Math.max(credit, allowance);
         }
         final int sentBytes = (int) (lastWindowBytes - windowBytes());
-        if (sentBytes > 0) {
+        if (sentBytes >= SMALLEST_ANSWER_BYTES) {
             earn(CREDIT_PER_DATA + sentBytes / SENT_BYTES_PER_CREDIT);
         }
         lastWindowBytes = windowBytes();
-        if (isBreached || isWarned || --credit < 0) {
+        if (isBreached || --framesLeft < 0 || --credit < 0) {
             breached();
             throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many frames without a request");
         }

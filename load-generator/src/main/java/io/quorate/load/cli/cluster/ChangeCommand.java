@@ -11,6 +11,8 @@ import io.quorate.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -20,6 +22,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 abstract class ChangeCommand implements Callable<Integer> {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeCommand.class);
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
 
     @Spec
@@ -68,7 +71,11 @@ abstract class ChangeCommand implements Callable<Integer> {
         try {
             return drive();
         } finally {
-            Runtime.getRuntime().removeShutdownHook(farewell);
+            try {
+                Runtime.getRuntime().removeShutdownHook(farewell);
+            } catch (final IllegalStateException e) {
+                LOG.debug("interrupted just at the end", e);
+            }
         }
     }
 
