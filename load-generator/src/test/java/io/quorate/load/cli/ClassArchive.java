@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
-/** The classes that a node loads, parsed and verified once for all processes of the tests. They start in half the time with it. */
+/** The classes that a node loads, parsed and verified once for all processes of the tests. That shortens their start. */
 final class ClassArchive {
     private ClassArchive() {}
 
