@@ -14,6 +14,7 @@ final class ClientLoad {
 
     private final Part calls = new Part();
     private final Part requests = new Part();
+    private final AtomicLong refusedAnswerBytes = new AtomicLong();
 
     /** The single calls. */
     Part calls() {
@@ -23,6 +24,11 @@ final class ClientLoad {
     /** The requests on streams, and the answers to them that the client has not read. */
     Part requests() {
         return requests;
+    }
+
+    /** The size of the last answer to a single call that did not fit; 0 once there has been room for it. */
+    AtomicLong refusedAnswerBytes() {
+        return refusedAnswerBytes;
     }
 
     boolean isIdle() {
@@ -63,7 +69,11 @@ final class ClientLoad {
         }
 
         boolean isFull(final ClientLimits limits) {
-            return (underWay.get() & BYTES) >= limits.maxBytes();
+            return freeBytes(limits) <= 0;
+        }
+
+        long freeBytes(final ClientLimits limits) {
+            return limits.maxBytes() - (underWay.get() & BYTES);
         }
     }
 }

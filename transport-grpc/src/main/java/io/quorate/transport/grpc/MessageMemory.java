@@ -123,8 +123,37 @@ final class MessageMemory extends ServerStreamTracer.Factory implements ServerIn
             return true;
         }
 
-        /** Takes memory for a message; false, without taking it, if there is none left. */
-        synchronized boolean take(final long messageBytes) {
+        /**
+         * Whether the node should read a value: not while there is still no room for the client's last refused answer. Otherwise each small
+         * request would make an event loop copy a large value, only to drop it.
+         */
+        synchronized boolean mayAnswer() {
+            final ClientLoad from = client;
+            final long wantedBytes =
+                    from == null ? 0 : from.refusedAnswerBytes().get();
+            if (from == null || wantedBytes == 0) {
+                return true;
+            }
+            if (wantedBytes > Math.min(from.calls().freeBytes(limits), maxBytes - usedBytes.get())) {
+                limits.refused();
+                return false;
+            }
+            from.refusedAnswerBytes().compareAndSet(wantedBytes, 0);
+            return true;
+        }
+
+        /** Takes memory for an answer; false, without taking it, if there is none left. */
+        boolean takeForAnswer(final long answerBytes) {
+            final boolean fits = take(answerBytes);
+            final ClientLoad from = client;
+            // An answer that can never fit must not lock the client out.
+            if (!fits && from != null) {
+                from.refusedAnswerBytes().set(Math.min(answerBytes, limits.maxBytes() / 2));
+            }
+            return fits;
+        }
+
+        private synchronized boolean take(final long messageBytes) {
             if (ended) {
                 return true;
             }

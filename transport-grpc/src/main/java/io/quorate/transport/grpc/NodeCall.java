@@ -5,10 +5,12 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.quorate.node.NodeReply;
+import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.transport.FaultLog;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCall.class);
+    private static final String NO_MEMORY = "the node has no memory for the answer";
 
     private final ServerCall<Q, M> call;
     private final NodeMethod<Q, M> method;
@@ -63,7 +66,12 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
             call.close(Status.INVALID_ARGUMENT.withDescription("a unary call without request"), new Metadata());
             return;
         }
-        node.handle(method.request(received), new NodeReply(), this);
+        final NodeRequest request = method.request(received);
+        if (memory != null && request.kind() == ReplicaRequest.READ && !memory.mayAnswer()) {
+            fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, NO_MEMORY, 0);
+            return;
+        }
+        node.handle(request, new NodeReply(), this);
     }
 
     @Override
@@ -75,12 +83,12 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
         if (call.isCancelled()) {
             return;
         }
-        if (memory != null && !memory.take(reply.valueLength())) {
+        if (memory != null && !memory.takeForAnswer(reply.valueLength())) {
             // Clients that do not read their answers cannot make the node keep them all.
             fail(
                     reply.result() == ReplicaReply.VALUE ? ReplicaListener.OVERLOADED : ReplicaListener.MAYBE_APPLIED,
                     ReplicaListener.CODE_OVERLOADED,
-                    "the node has no memory for the answer",
+                    NO_MEMORY,
                     reply.ringEpoch());
             return;
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.NumberedKeys;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cluster.FreePorts;
 import io.quorate.node.NodeConfig;
@@ -23,9 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,11 +43,11 @@ class AttackIT {
     private static final int MEDIUM = 30_000;
 
     private static final String MEDIUM_KEY = "m";
-    /** Times mean something from ten seconds on, which is how long an address is blocked. */
-    private static final long CALM_NS = TimeUnit.SECONDS.toNanos(Integer.getInteger("quorate.attack.seconds", 0));
+    /** Without it, times are not printed. They mean something from ten seconds on, which is how long an address is blocked. */
+    private static final int CALM_S = Integer.getInteger("quorate.attack.seconds", 0);
 
-    private static final long ATTACK_NS = Math.max(CALM_NS, TimeUnit.SECONDS.toNanos(3));
-    private static final long PERIOD_NS = 1_000_000;
+    private static final long ATTACK_NS = TimeUnit.SECONDS.toNanos(Math.max(CALM_S, 3));
+    private static final int KEYS = 100;
     private static final int CONNECTIONS = 300;
 
     /** What is done to the node's port for some seconds; returns how it went. */
@@ -297,60 +296,23 @@ class AttackIT {
                     .connect()) {
                 client.put(LARGE_KEY, "x".repeat(LARGE));
                 client.put(MEDIUM_KEY, "x".repeat(MEDIUM));
-                client.put("key", "value");
-                final AtomicBoolean isOver = new AtomicBoolean();
+                NumberedKeys.put(client, KEYS);
                 // Cold JVMs would make the attack look harmless.
-                final long warmNs = System.nanoTime() + CALM_NS / 3;
-                while (System.nanoTime() - warmNs < 0) {
-                    assertEquals("value", client.get("key").text());
+                for (int i = 0; i < 2_000 * CALM_S; i++) {
+                    client.get(NumberedKeys.key(0));
                 }
-                final Histogram before = gets(client, isOver, System.nanoTime() + CALM_NS);
-                final String[] outcome = new String[1];
-                final Thread attacker = new Thread(() -> {
-                    try {
-                        outcome[0] = attack.run(port, System.nanoTime() + ATTACK_NS);
-                    } catch (final Throwable e) {
-                        outcome[0] = "failed: " + e;
-                    } finally {
-                        isOver.set(true);
-                    }
-                });
-                attacker.start();
-                final Histogram during = gets(client, isOver, Long.MAX_VALUE);
-                attacker.join();
+                try (SteadyLoad load = new SteadyLoad(client, KEYS)) {
+                    load.measure(CALM_S / 2);
+                    final String before = load.measure(CALM_S / 2);
+                    final String outcome = attack.run(port, System.nanoTime() + ATTACK_NS);
+                    final String times = "; before " + before + "; meanwhile " + load.sinceLast();
+                    final long memoryKb = node.peakMemoryKb();
 
-                final long memoryKb = node.peakMemoryKb();
-                System.out.printf(
-                        "%-20s %-60s peak %d MB, gets p99 %.3f ms before, %.3f ms during; %d gets, max %.1f ms%n",
-                        attack,
-                        outcome[0],
-                        memoryKb >> 10,
-                        before.getValueAtPercentile(99) / 1e6,
-                        during.getValueAtPercentile(99) / 1e6,
-                        during.getTotalCount(),
-                        during.getMaxValue() / 1e6);
-                assertTrue(!outcome[0].startsWith("failed"), outcome[0]);
-                assertTrue(memoryKb < MAX_MEMORY_KB, memoryKb + " KB");
+                    System.out.println(attack + ": " + outcome + "; at most " + (memoryKb >> 10) + " MiB"
+                            + (CALM_S > 0 ? times : ""));
+                    assertTrue(memoryKb < MAX_MEMORY_KB, memoryKb + " KB");
+                }
             }
         }
-    }
-
-    /** Gets one key every millisecond, until a time or the end of the attack. Times count from the intended start. Every get must succeed. */
-    private static Histogram gets(final QuorateClient client, final AtomicBoolean isOver, final long endNs) {
-        final Histogram times = new Histogram(3);
-        long intendedNs = System.nanoTime();
-        long lastNs = intendedNs + PERIOD_NS;
-        while (intendedNs - lastNs <= 0 && (endNs == Long.MAX_VALUE || intendedNs - endNs < 0)) {
-            while (System.nanoTime() - intendedNs < 0) {
-                LockSupport.parkNanos(intendedNs - System.nanoTime());
-            }
-            // Gets that were due during the attack count, however late they start.
-            final boolean wasOver = isOver.get();
-            assertEquals("value", client.get("key").text());
-            times.recordValue(System.nanoTime() - intendedNs);
-            intendedNs += PERIOD_NS;
-            lastNs = wasOver ? lastNs : System.nanoTime() + PERIOD_NS;
-        }
-        return times;
     }
 }
