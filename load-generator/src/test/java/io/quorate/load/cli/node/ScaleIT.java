@@ -2,6 +2,7 @@ package io.quorate.load.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -15,8 +16,10 @@ import io.quorate.proto.v1.ScanResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,6 +42,9 @@ class ScaleIT {
             Map.of("_JAVA_OPTIONS", System.getenv().getOrDefault("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4"));
     /** Otherwise a repair would be part of what is measured. */
     private static final String ONLY_BY_HAND = "--repair-every=0s";
+
+    /** A new ring makes every JVM compile again. With processors to spare, that would not keep their other threads waiting. */
+    private static final boolean IDLE_COMPILERS = Boolean.getBoolean("quorate.scale.idleCompilers");
 
     private static final int QUIET_S = 30;
 
@@ -112,6 +118,7 @@ class ScaleIT {
                     schedule(cluster.node(2), "--other");
                 });
                 assertEquals(KEYS, cluster.keyCount(2));
+                scheduleCompilers(cluster, "--idle");
                 measure("fourth node", cluster, 3, load, () -> {
                     cluster.start(3, ONLY_BY_HAND);
                     schedule(cluster.node(3), "--idle");
@@ -119,6 +126,7 @@ class ScaleIT {
                     schedule(adding, "--idle");
                     RingProcesses.succeed(adding);
                 });
+                scheduleCompilers(cluster, "--other");
                 assertEquals(0.75 * KEYS, (double) cluster.keyCount(3), 0.1 * KEYS);
             }
         }
@@ -127,10 +135,45 @@ class ScaleIT {
     /** A new process would have a machine of its own. Here it gets the processor time that the others leave, if the test runs as root. */
     private static void schedule(final Program program, final String policy) throws IOException, InterruptedException {
         if ("root".equals(System.getProperty("user.name"))) {
-            assertTrue(new ProcessBuilder("chrt", "--all-tasks", policy, "--pid", "0", Long.toString(program.pid()))
-                    .start()
-                    .waitFor(1, TimeUnit.MINUTES));
+            chrt("--all-tasks", policy, "--pid", "0", Long.toString(program.pid()));
         }
+    }
+
+    private static void scheduleCompilers(final RingProcesses cluster, final String policy)
+            throws IOException, InterruptedException {
+        if (!IDLE_COMPILERS) {
+            return;
+        }
+        for (final long pid : List.of(
+                ProcessHandle.current().pid(),
+                cluster.node(0).pid(),
+                cluster.node(1).pid(),
+                cluster.node(2).pid())) {
+            try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+                final List<Path> compilers = threads.filter(ScaleIT::isCompiler).toList();
+                assertFalse(compilers.isEmpty(), "no C2 compiler in process " + pid);
+                for (final Path thread : compilers) {
+                    assertEquals(
+                            0, chrt(policy, "--pid", "0", thread.getFileName().toString()), "chrt needs root");
+                }
+            }
+        }
+    }
+
+    private static boolean isCompiler(final Path thread) {
+        try {
+            return Files.readString(thread.resolve("comm")).startsWith("C2 Compiler");
+        } catch (final IOException ended) {
+            return false;
+        }
+    }
+
+    private static int chrt(final String... args) throws IOException, InterruptedException {
+        final ProcessBuilder command = new ProcessBuilder("chrt");
+        command.command().addAll(List.of(args));
+        final Process chrt = command.start();
+        assertTrue(chrt.waitFor(1, TimeUnit.MINUTES));
+        return chrt.exitValue();
     }
 
     private static void measure(
