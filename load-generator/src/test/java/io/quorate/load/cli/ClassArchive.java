@@ -1,5 +1,8 @@
 package io.quorate.load.cli;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -10,6 +13,8 @@ import java.util.Map;
 
 /** The classes that a node loads, parsed and verified once for all processes of the tests. That shortens their start. */
 final class ClassArchive {
+    private static final long PATIENCE_S = 120;
+
     private ClassArchive() {}
 
     /** Makes the archive beside the program, unless another test has. */
@@ -18,7 +23,9 @@ final class ClassArchive {
         final Path archive = folder.resolve(Runtime.version() + ".jsa");
         try (FileChannel lock =
                 FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            lock.lock();
+            assertTrue(
+                    Program.eventually(PATIENCE_S, () -> assertDoesNotThrow(() -> lock.tryLock() != null)),
+                    "another test holds the lock in " + folder);
             if (!Files.exists(archive)
                     || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(jar)) < 0) {
                 Files.move(

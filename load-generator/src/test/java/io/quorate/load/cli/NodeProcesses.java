@@ -84,6 +84,13 @@ public final class NodeProcesses implements AutoCloseable {
         programs.get(number).kill();
     }
 
+    /** Waits until all vote. If a second node loses its data before that, the cluster waits for its operator. */
+    public void awaitVotes() throws InterruptedException {
+        for (final Program program : programs) {
+            program.awaitErr(" votes: ");
+        }
+    }
+
     /** Starts a node that was killed again, at the same address. */
     public void restart(final int number) throws IOException, InterruptedException {
         beginRestart(number);

@@ -45,6 +45,7 @@ class CallbackSoakIT {
             final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
             while (endNs - System.nanoTime() > 0 && Program.isAlive(soak.pid())) {
                 TimeUnit.MILLISECONDS.sleep(random.between(SHORTEST_CALM_MS, Math.min(LONGEST_CALM_MS, 300 * SECONDS)));
+                nodes.awaitVotes();
                 // Sometimes all of them, so that every operation fails at once.
                 final int first = random.below(NodeProcesses.COUNT);
                 final int count = random.below(4) == 0 ? NodeProcesses.COUNT : 1;

@@ -82,6 +82,7 @@ class ClusterIT {
                                 "--progress=plain",
                                 "--out=" + out))) {
             run.awaitErr("(?m)^ +[0-9]+ s  load ");
+            nodes.awaitVotes();
             nodes.kill(1);
             final Cli.Result result = run.end();
 
@@ -133,6 +134,7 @@ class ClusterIT {
                         temp, "--data", temp.resolve("data-").toString() + NodeProcesses.NUMBER);
                 QuorateClient client = client(nodes.target())) {
             assertEventuallyPuts(client);
+            nodes.awaitVotes();
             nodes.kill(0);
             nodes.kill(2);
 

@@ -61,6 +61,7 @@ class ConsistencyIT {
         OWN_LOG.setLevel(Level.OFF);
         System.out.println("seed " + SEED + ", " + SECONDS + " s");
         try (NodeProcesses nodes = NodeProcesses.start(temp, "--linearizable-puts", "--stop-with-input")) {
+            nodes.awaitVotes();
             try {
                 final SeededRandom skews = new SeededRandom(SEED).split("skew");
                 for (int i = 0; i < CLIENTS; i++) {

@@ -58,6 +58,7 @@ class KilledNodeIT {
                         "--progress=plain",
                         "--out=" + out)) {
             run.awaitErr("(?m)^ +" + (WARM_UP_S + KILLED_S) + " s  load ");
+            nodes.awaitVotes();
             nodes.kill(1);
             run.awaitErr("(?m)^ +" + (WARM_UP_S + BACK_S) + " s  load ");
             nodes.restart(1);
