@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Committer implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
+    /** Some microseconds: longer than the gap between two stores of a burst, and far shorter than a sync. */
+    private static final int SPINS_PER_LOOK = 256;
+
+    private static final int MOST_LOOKS = 32;
 
     private final Database database;
     private final DiskSpace space;
@@ -153,7 +157,11 @@ final class Committer implements Runnable {
 
     @Override
     public void run() {
-        while (awaitBatch()) {
+        while (awaitStores()) {
+            if (syncs) {
+                awaitEndOfBurst();
+            }
+            takeBatch();
             try {
                 commit(committing);
             } catch (final Throwable e) {
@@ -166,8 +174,8 @@ final class Committer implements Runnable {
         writes.close();
     }
 
-    /** Waits for stores and takes them; false at the end. */
-    private boolean awaitBatch() {
+    /** False at the end. */
+    private boolean awaitStores() {
         synchronized (lock) {
             while (filling.count() == 0) {
                 if (isClosing) {
@@ -179,10 +187,32 @@ final class Committer implements Runnable {
                     LOG.warn("the thread that writes stores is not to be interrupted: close the engine instead", e);
                 }
             }
+            return true;
+        }
+    }
+
+    /** Stores come in bursts, such as the frames of a client. The rest of a burst that is cut in two would wait for a second sync. */
+    private void awaitEndOfBurst() {
+        // A single store does not wait.
+        int seen = 1;
+        for (int look = 0; look < MOST_LOOKS; look++) {
+            synchronized (lock) {
+                if (filling.count() == seen) {
+                    return;
+                }
+                seen = filling.count();
+            }
+            for (int spin = 0; spin < SPINS_PER_LOOK; spin++) {
+                Thread.onSpinWait();
+            }
+        }
+    }
+
+    private void takeBatch() {
+        synchronized (lock) {
             final StoreBatch next = filling;
             filling = committing;
             committing = next;
-            return true;
         }
     }
 
