@@ -2,7 +2,6 @@ package io.quorate.load.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -16,10 +15,8 @@ import io.quorate.proto.v1.ScanResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,14 +34,13 @@ class ScaleIT {
     private static final int MISSED = KEYS / 5_000;
     private static final long DATA_BYTES =
             (long) KEYS * (NumberedKeys.key(0).length() + NumberedKeys.value(0).length());
-    /** As in production, unless the environment says otherwise. */
-    private static final Map<String, String> COMPILERS =
-            Map.of("_JAVA_OPTIONS", System.getenv().getOrDefault("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4"));
+    /** Compilers as in production, unless the environment says otherwise. A node that is held back keeps the defaults of the whole machine. */
+    private static final Map<String, String> COMPILERS = Map.of(
+            "_JAVA_OPTIONS",
+            System.getenv().getOrDefault("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4") + " -XX:ActiveProcessorCount="
+                    + Runtime.getRuntime().availableProcessors());
     /** Otherwise a repair would be part of what is measured. */
     private static final String ONLY_BY_HAND = "--repair-every=0s";
-
-    /** A new ring makes every JVM compile again. With processors to spare, that would not keep their other threads waiting. */
-    private static final boolean IDLE_COMPILERS = Boolean.getBoolean("quorate.scale.idleCompilers");
 
     private static final int QUIET_S = 30;
 
@@ -97,7 +93,7 @@ class ScaleIT {
     }
 
     @Test
-    void shouldServeOnWhenANodeIsRepairedAndRebuiltAndAnotherAdded() throws Exception {
+    void shouldServeOnWhenANodeIsRepairedAndRebuiltAndTwoAreAdded() throws Exception {
         try (RingProcesses cluster = new RingProcesses(temp, COMPILERS)) {
             cluster.init(3, ONLY_BY_HAND);
             try (QuorateClient client = cluster.client().connect()) {
@@ -113,67 +109,27 @@ class ScaleIT {
                     cluster.node(2).kill();
                     Files.move(cluster.data(2), temp.resolve("lost"));
                     cluster.start(2, ONLY_BY_HAND);
-                    schedule(cluster.node(2), "--idle");
+                    Processors.holdBack(cluster.node(2));
                     cluster.awaitVote(2);
-                    schedule(cluster.node(2), "--other");
                 });
                 assertEquals(KEYS, cluster.keyCount(2));
-                scheduleCompilers(cluster, "--idle");
-                measure("fourth node", cluster, 3, load, () -> {
-                    cluster.start(3, ONLY_BY_HAND);
-                    schedule(cluster.node(3), "--idle");
-                    final Program adding = cluster.begin("add", cluster.name(3));
-                    schedule(adding, "--idle");
-                    RingProcesses.succeed(adding);
-                });
-                scheduleCompilers(cluster, "--other");
-                assertEquals(0.75 * KEYS, (double) cluster.keyCount(3), 0.1 * KEYS);
+                add("fourth node", cluster, 3, load);
+                add("fifth node", cluster, 4, load);
             }
         }
     }
 
-    /** A new process would have a machine of its own. Here it gets the processor time that the others leave, if the test runs as root. */
-    private static void schedule(final Program program, final String policy) throws IOException, InterruptedException {
-        if ("root".equals(System.getProperty("user.name"))) {
-            chrt("--all-tasks", policy, "--pid", "0", Long.toString(program.pid()));
-        }
-    }
-
-    private static void scheduleCompilers(final RingProcesses cluster, final String policy)
-            throws IOException, InterruptedException {
-        if (!IDLE_COMPILERS) {
-            return;
-        }
-        for (final long pid : List.of(
-                ProcessHandle.current().pid(),
-                cluster.node(0).pid(),
-                cluster.node(1).pid(),
-                cluster.node(2).pid())) {
-            try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-                final List<Path> compilers = threads.filter(ScaleIT::isCompiler).toList();
-                assertFalse(compilers.isEmpty(), "no C2 compiler in process " + pid);
-                for (final Path thread : compilers) {
-                    assertEquals(
-                            0, chrt(policy, "--pid", "0", thread.getFileName().toString()), "chrt needs root");
-                }
-            }
-        }
-    }
-
-    private static boolean isCompiler(final Path thread) {
-        try {
-            return Files.readString(thread.resolve("comm")).startsWith("C2 Compiler");
-        } catch (final IOException ended) {
-            return false;
-        }
-    }
-
-    private static int chrt(final String... args) throws IOException, InterruptedException {
-        final ProcessBuilder command = new ProcessBuilder("chrt");
-        command.command().addAll(List.of(args));
-        final Process chrt = command.start();
-        assertTrue(chrt.waitFor(1, TimeUnit.MINUTES));
-        return chrt.exitValue();
+    private static void add(final String name, final RingProcesses cluster, final int node, final SteadyLoad load)
+            throws Exception {
+        measure(name, cluster, node, load, () -> {
+            cluster.start(node, ONLY_BY_HAND);
+            Processors.holdBack(cluster.node(node));
+            cluster.node(node).awaitErr("is not a member");
+            final Program adding = cluster.begin("add", cluster.name(node));
+            Processors.holdBack(adding);
+            RingProcesses.succeed(adding);
+        });
+        assertEquals(3.0 * KEYS / (node + 1), (double) cluster.keyCount(node), 0.1 * KEYS);
     }
 
     private static void measure(
@@ -187,11 +143,14 @@ class ScaleIT {
         load.measure(QUIET_S);
         final String before = load.measure(2 * QUIET_S);
         final long beganNs = System.nanoTime();
+        final long stolenMs = Processors.stolenMs();
         assertDoesNotThrow(step);
+        Processors.release(cluster.node(node));
         final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs);
         System.out.println(name + ": before " + before + "; meanwhile " + load.sinceLast() + "; "
                 + cluster.keyCount(node) + " keys in " + seconds + " s, at most "
-                + (cluster.node(node).peakMemoryKb() >> 10) + " MiB");
+                + (cluster.node(node).peakMemoryKb() >> 10) + " MiB; the host stole "
+                + (Processors.stolenMs() - stolenMs) + " ms");
     }
 
     private static void repair(final RingProcesses cluster) throws Exception {
