@@ -53,7 +53,9 @@ final class Processors {
 
     /** Tries twice, because the command fails if a thread ends meanwhile. */
     private static void run(final String... command) throws IOException, InterruptedException {
-        assertTrue(succeeds(command) || succeeds(command), String.join(" ", command));
+        if (!succeeds(command)) {
+            assertTrue(succeeds(command), String.join(" ", command));
+        }
     }
 
     private static boolean succeeds(final String... command) throws IOException, InterruptedException {
