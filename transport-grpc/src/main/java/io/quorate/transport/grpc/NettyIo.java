@@ -32,8 +32,15 @@ final class NettyIo {
     static Channel newClientChannel(final Runnable heard) {
         final Channel channel = EPOLL ? new EpollSocketChannel() : new NioSocketChannel();
         channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            private boolean hasRead;
+
             @Override
             public void channelRead(final ChannelHandlerContext context, final Object message) {
+                if (!hasRead) {
+                    // gRPC has added its TLS handler by now.
+                    hasRead = true;
+                    TlsFlushes.addTo(context.pipeline());
+                }
                 heard.run();
                 context.fireChannelRead(message);
             }

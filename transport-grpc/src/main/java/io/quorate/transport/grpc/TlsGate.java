@@ -38,6 +38,7 @@ final class TlsGate extends ByteToMessageDecoder {
         final int first = in.getUnsignedByte(in.readerIndex());
         if (first == HANDSHAKE_RECORD) {
             limit.identify(context.channel());
+            TlsFlushes.addTo(context.pipeline());
             // Pass the bytes read so far to the next handler.
             context.pipeline().remove(this);
             return;
