@@ -137,7 +137,7 @@ final class AddressLimits {
     }
 
     /** The address in a number: an IPv4 address, or the network of an IPv6 address. */
-    private static @Nullable Long keyOf(final @Nullable SocketAddress address) {
+    static @Nullable Long keyOf(final @Nullable SocketAddress address) {
         final InetAddress host = address instanceof final InetSocketAddress inet ? inet.getAddress() : null;
         if (host == null) {
             return null;

@@ -1,16 +1,19 @@
 package io.quorate.transport.grpc;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Enforces the connection limit of a listening channel. Runs before all other handlers, so that excess connections cost no more than the accept.
+ * Enforces the connection limit and pace of a listening channel. Runs before all other handlers, so that excess connections cost no more than the accept.
  * gRPC itself has no such limit.
  *
  * <p>If the operating system refuses to accept, usually because file descriptors ran out, it logs that and continues a second later.
@@ -24,31 +27,52 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     private static final int MAX_HELD = 64;
 
     private final List<Channel> held = new ArrayList<>();
+    private final Set<Channel> waiting = new HashSet<>();
     private final ConnectionLimit limit;
+    private final ConnectionPace pace;
     private final boolean tls;
     private final long silenceNs;
     private boolean hasLogged;
     private long loggedNs;
 
     /** Closes connections from which nothing has come for a time. */
-    ConnectionGate(final ConnectionLimit limit, final boolean tls, final long silenceNs) {
+    ConnectionGate(final ConnectionLimit limit, final ConnectionPace pace, final boolean tls, final long silenceNs) {
         this.limit = limit;
+        this.pace = pace;
         this.tls = tls;
         this.silenceNs = silenceNs;
     }
 
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object accepted) {
-        if (accepted instanceof final Channel connection) {
-            if (!limit.admit(connection)) {
-                refuse(context, connection);
-                return;
-            }
+        if (!(accepted instanceof final Channel connection)) {
+            context.fireChannelRead(accepted);
+        } else if (limit.admit(connection)) {
+            passInTurn(context, connection);
+        } else {
+            refuse(context, connection);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // it does nothing once the gate is removed
+    private void passInTurn(final ChannelHandlerContext context, final Channel connection) {
+        final long waitNs = pace.nextWaitNs(
+                connection.remoteAddress(), context.executor().ticker().nanoTime());
+        waiting.add(connection);
+        if (waitNs == 0) {
+            pass(context, connection);
+        } else {
+            context.executor().schedule(() -> pass(context, connection), waitNs, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void pass(final ChannelHandlerContext context, final Channel connection) {
+        if (waiting.remove(connection)) {
             connection
                     .pipeline()
                     .addFirst(new SilenceGate(silenceNs), tls ? new TlsGate(limit) : new PrefaceGate(limit));
+            context.fireChannelRead(connection);
         }
-        context.fireChannelRead(accepted);
     }
 
     /** A blocked address would try again as soon as its connection is closed. So that waits, unread. */
@@ -70,8 +94,14 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connections
     public void handlerRemoved(final ChannelHandlerContext context) {
         closeHeld();
+        for (final Channel connection : waiting) {
+            // Only a registered connection tells the limit that it has closed.
+            context.channel().eventLoop().register(connection).addListener(ChannelFutureListener.CLOSE);
+        }
+        waiting.clear();
     }
 
     /** Stops the exception here, because Netty would print a stack trace for every failed attempt. */

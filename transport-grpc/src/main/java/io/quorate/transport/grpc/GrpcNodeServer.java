@@ -317,7 +317,8 @@ public final class GrpcNodeServer implements AutoCloseable {
         final ServerChannel channel = NettyIo.newServerChannel();
         // A little longer than gRPC needs to find out that nobody answers.
         final long silenceNs = (options.keepAliveTimeNs() + options.keepAliveTimeoutNs()) / 8 * 9;
-        channel.pipeline().addFirst(new ConnectionGate(connections, tls, silenceNs));
+        final ConnectionPace pace = new ConnectionPace(options.maxConnectionsPerClient());
+        channel.pipeline().addFirst(new ConnectionGate(connections, pace, tls, silenceNs));
         return channel;
     }
 

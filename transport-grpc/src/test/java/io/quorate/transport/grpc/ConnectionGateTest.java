@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,10 +24,10 @@ class ConnectionGateTest {
     private static final Logger OWN = Logger.getLogger(ConnectionGate.class.getName());
 
     private final List<String> lines = new ArrayList<>();
-    private final EmbeddedChannel listening = new EmbeddedChannel(new ConnectionGate(
-            new ConnectionLimit(GrpcNodeServerOptions.builder().build(), new AddressLimits(7, System::nanoTime)),
-            false,
-            1));
+    private final ConnectionLimit limit =
+            new ConnectionLimit(GrpcNodeServerOptions.builder().build(), new AddressLimits(100, System::nanoTime));
+    private final EmbeddedChannel listening =
+            new EmbeddedChannel(new ConnectionGate(limit, new ConnectionPace(100), false, 1));
     private final Handler recorder = new Handler() {
         @Override
         public void publish(final LogRecord record) {
@@ -57,6 +60,39 @@ class ConnectionGateTest {
     private void pass(final long ms) {
         listening.advanceTimeBy(ms, TimeUnit.MILLISECONDS);
         listening.runScheduledPendingTasks();
+    }
+
+    /** Returns the last one. */
+    private Channel accept(final int count) {
+        final Channel connection = new EmbeddedChannel(false, false) {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress("10.0.0.1", count);
+            }
+        };
+        listening.pipeline().fireChannelRead(connection);
+        return count == 1 ? connection : accept(count - 1);
+    }
+
+    @Test
+    void shouldPassConnectionsOnInTurnWhenAnAddressOpensMany() {
+        accept(ConnectionPace.BURST + 2);
+        assertEquals(ConnectionPace.BURST, listening.inboundMessages().size());
+
+        pass(TimeUnit.NANOSECONDS.toMillis(ConnectionPace.LONGEST_GAP_NS));
+
+        assertEquals(ConnectionPace.BURST + 1, listening.inboundMessages().size());
+        assertEquals(ConnectionPace.BURST + 2, limit.openCount());
+    }
+
+    @Test
+    void shouldCloseWaitingConnectionsWhenTheNodeStopsListening() {
+        final Channel waiting = accept(ConnectionPace.BURST + 1);
+
+        listening.finish();
+
+        assertFalse(waiting.isOpen());
+        assertEquals(ConnectionPace.BURST, limit.openCount());
     }
 
     @Test
