@@ -1,11 +1,8 @@
 package io.quorate.etcd;
 
-import io.grpc.ChannelCredentials;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
 import io.quorate.etcd.rpc.AuthGrpc;
 import io.quorate.etcd.rpc.AuthenticateRequest;
@@ -15,9 +12,6 @@ import io.quorate.etcd.rpc.StatusRequest;
 import io.quorate.etcd.rpc.StatusResponse;
 import io.quorate.etcd.rpc.WatchCreateRequest;
 import io.quorate.etcd.rpc.WatchGrpc;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. {@link #connect}, {@link #ask} and {@link #close} wait for a limited time; the others never do.
  * <b>Errors.</b> Each failure says whether a write may have been applied. No text has a secret.
  *
- * <p><b>Guarantee.</b> Sends each request at once and at most once. A request fails if no member is connected. Lost connections are made anew.
+ * <p><b>Guarantee.</b> Sends each request at once and at most once. A request fails if no member is connected. Lost connections are made anew,
+ * and make it read its TLS files again.
  */
 public final class EtcdClient implements AutoCloseable {
 
@@ -61,7 +56,7 @@ public final class EtcdClient implements AutoCloseable {
      */
     public EtcdClient(final EtcdOptions options, final EtcdListener listener) {
         this.options = options;
-        final ChannelCredentials credentials = credentials(options.tls());
+        final EtcdCredentials credentials = new EtcdCredentials(options.tls());
         this.members = options.servers().stream()
                 .map(server -> new EtcdMember(server, credentials, listener))
                 .toList();
@@ -271,35 +266,5 @@ public final class EtcdClient implements AutoCloseable {
             member.redial();
         }
         return null;
-    }
-
-    private static ChannelCredentials credentials(final EtcdOptions.@Nullable Tls tls) {
-        if (tls == null) {
-            return InsecureChannelCredentials.create();
-        }
-        final TlsChannelCredentials.Builder builder = TlsChannelCredentials.newBuilder();
-        final Path certificate = tls.certificate();
-        final Path key = tls.key();
-        if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("a client certificate needs its private key, and vice versa");
-        }
-        try {
-            if (tls.ca() != null) {
-                builder.trustManager(readable(tls.ca()).toFile());
-            }
-            if (certificate != null && key != null) {
-                builder.keyManager(readable(certificate).toFile(), readable(key).toFile());
-            }
-            return builder.build();
-        } catch (final IOException e) {
-            throw new IllegalArgumentException("cannot read a file for TLS: " + e.getMessage(), e);
-        }
-    }
-
-    private static Path readable(final Path file) {
-        if (!Files.isReadable(file)) {
-            throw new IllegalArgumentException("cannot read " + file + ": give a PEM file that this user may read");
-        }
-        return file;
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.etcd;
 
-import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -19,13 +18,15 @@ final class EtcdMember {
 
     private final String address;
     private final ManagedChannel channel;
+    private final EtcdCredentials credentials;
     private final EtcdListener listener;
     private final AtomicLong nextDialNs = new AtomicLong(System.nanoTime());
 
-    EtcdMember(final String address, final ChannelCredentials credentials, final EtcdListener listener) {
+    EtcdMember(final String address, final EtcdCredentials credentials, final EtcdListener listener) {
         this.address = address;
+        this.credentials = credentials;
         this.listener = listener;
-        this.channel = NettyChannelBuilder.forTarget("dns:///" + address, credentials)
+        this.channel = NettyChannelBuilder.forTarget("dns:///" + address, credentials.ofChannel())
                 .directExecutor()
                 .disableRetry()
                 .disableServiceConfigLookUp()
@@ -53,6 +54,7 @@ final class EtcdMember {
         final long now = System.nanoTime();
         final long next = nextDialNs.get();
         if (now - next >= 0 && nextDialNs.compareAndSet(next, now + REDIAL_NS)) {
+            credentials.renewSoon();
             // gRPC by itself would wait up to two minutes between attempts.
             channel.resetConnectBackoff();
         }
@@ -60,6 +62,9 @@ final class EtcdMember {
 
     private void watch(final ConnectivityState last) {
         channel.notifyWhenStateChanged(last, () -> {
+            if (last == ConnectivityState.READY) {
+                credentials.renewSoon();
+            }
             final ConnectivityState state = channel.getState(true);
             if (state == ConnectivityState.READY) {
                 listener.onConnection(address, true);

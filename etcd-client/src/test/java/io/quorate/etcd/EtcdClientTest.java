@@ -19,6 +19,7 @@ import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -93,8 +94,12 @@ class EtcdClientTest {
     void shouldConnectByTlsOnlyToAServerThatItTrusts() throws Exception {
         final TestAuthority authority = TestAuthority.in(folder);
         final TestCertificate certificate = authority.issue(Duration.ofDays(2), "127.0.0.1");
-        final EtcdOptions.Tls tls =
-                new EtcdOptions.Tls(authority.certificate(), certificate.certificate(), certificate.key());
+        final Path both = Files.writeString(
+                folder.resolve("both.pem"),
+                Files.readString(certificate.certificate()) + Files.readString(certificate.key()));
+        final EtcdOptions.Tls tls = new EtcdOptions.Tls(authority.certificate(), both, both);
+        final EtcdOptions.Tls empty = new EtcdOptions.Tls(Files.createFile(folder.resolve("empty.pem")), null, null);
+        assertThrows(IllegalArgumentException.class, () -> new EtcdCredentials(empty));
         try (ServerGroup servers = EtcdServers.start(
                 1,
                 folder,

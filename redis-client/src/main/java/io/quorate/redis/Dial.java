@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One attempt to connect: looks up the address, connects, logs in, and asks the server about itself, within one time limit.
  *
- * <p><b>Threads.</b> All on one event loop, except the lookup, which may block.
+ * <p><b>Threads.</b> All on one event loop, except the lookup and the reading of TLS files, which may block.
  */
 final class Dial {
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(64 << 10, 256 << 10);
@@ -63,7 +63,9 @@ final class Dial {
         try {
             final InetSocketAddress address =
                     new InetSocketAddress(InetAddress.getByName(server.host()), server.port());
-            next = () -> connect(address);
+            final RedisTls files = server.tls();
+            final SslContext tls = files == null ? null : files.current();
+            next = () -> connect(address, tls);
         } catch (final UnknownHostException e) {
             next = () -> fail(RedisFailure.DISCONNECTED, "unknown host");
         }
@@ -83,7 +85,7 @@ final class Dial {
                                 : ". If the server does not speak TLS on this port, use redis:// or valkey://"));
     }
 
-    private void connect(final InetSocketAddress address) {
+    private void connect(final InetSocketAddress address, final @Nullable SslContext tls) {
         if (over) {
             return;
         }
@@ -98,7 +100,7 @@ final class Dial {
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(final Channel channel) {
-                        prepare(channel);
+                        prepare(channel, tls);
                     }
                 })
                 .connect(address)
@@ -111,8 +113,7 @@ final class Dial {
                 });
     }
 
-    private void prepare(final Channel channel) {
-        final SslContext tls = server.tls();
+    private void prepare(final Channel channel, final @Nullable SslContext tls) {
         if (tls != null) {
             final SslHandler handler = tls.newHandler(channel.alloc(), server.host(), server.port());
             handler.setHandshakeTimeoutMillis(0);

@@ -1,6 +1,5 @@
 package io.quorate.redis;
 
-import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param port the TCP port
  * @param user the ACL user, or null for the default user
  * @param password the password, or null for none
- * @param tls how to encrypt, from {@link RedisTls}, or null for plaintext
+ * @param tls how to encrypt, or null for plaintext
  * @param database number of the database, normally 0
  */
 public record RedisServer(
@@ -20,7 +19,7 @@ public record RedisServer(
         int port,
         @Nullable String user,
         @Nullable String password,
-        @Nullable SslContext tls,
+        @Nullable RedisTls tls,
         int database) {
     /** The port if none is given. */
     public static final int DEFAULT_PORT = 6379;

@@ -5,11 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.server.TestAuthority;
+import io.quorate.testkit.server.TestCertificate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Connections to real servers. */
 class RealServerTest {
@@ -116,6 +124,29 @@ class RealServerTest {
 
             final String cause = closed.poll(20, TimeUnit.SECONDS);
             assertTrue(cause.contains("use redis://"), cause);
+        }
+    }
+
+    @Test
+    void shouldUseTheLastGoodTlsFilesWhenItDialsAgain(@TempDir final Path folder) throws Exception {
+        final TestAuthority authority = TestAuthority.in(folder.resolve("right"));
+        final TestCertificate both = authority.issue(Duration.ofDays(1), "127.0.0.1");
+        final Path ca = Files.copy(TestAuthority.in(folder.resolve("wrong")).certificate(), folder.resolve("ca.crt"));
+        final int port = ServerProcess.freePort();
+        try (TestRedis server = TestRedis.start(
+                "--tls-port", Integer.toString(port),
+                "--tls-cert-file", both.certificate().toString(),
+                "--tls-key-file", both.key().toString(),
+                "--tls-ca-cert-file", authority.certificate().toString())) {
+            final RedisServer encrypted =
+                    new RedisServer("127.0.0.1", port, null, null, RedisTls.of(ca, both.certificate(), both.key()), 0);
+            failure(encrypted);
+
+            Files.copy(authority.certificate(), ca, StandardCopyOption.REPLACE_EXISTING);
+            assertEquals("OK", ask(connect(encrypted), "SET", "k", "v"));
+
+            Files.writeString(ca, "half written");
+            assertEquals(server.run("GET", "k"), ask(connect(encrypted), "GET", "k"));
         }
     }
 

@@ -11,9 +11,14 @@ import io.quorate.ringsource.RingSourceContract;
 import io.quorate.ringsource.RingSources;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
+import io.quorate.testkit.server.TestAuthority;
+import io.quorate.testkit.server.TestCertificate;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -71,6 +76,73 @@ class EtcdRingSourceTest extends RingSourceContract {
             assertEquals(1, awaitEpoch(source));
             assertTrue(source.publish(ring(2, List.of(NodeDescriptor.of("a:1")), List.of())));
         }
+    }
+
+    @Test
+    void shouldHintAgainWhenTheRevisionOfItsWatchWasCompacted() throws Exception {
+        try (RingSource source = open();
+                RingSource other = open()) {
+            final List<NodeDescriptor> members = List.of(NodeDescriptor.of("a:1"));
+            other.publish(ring(1, members, List.of()));
+            source.read();
+            other.publish(ring(2, members, List.of()));
+            other.publish(ring(3, members, List.of()));
+            compact();
+            final Semaphore hints = new Semaphore(0);
+
+            source.watch(hints::release);
+
+            assertTrue(hints.tryAcquire(LIMIT_S, TimeUnit.SECONDS), "no hint at the changes that are gone");
+            assertEquals(3, epochOf(source));
+            long epoch = 3;
+            do {
+                assertTrue(++epoch < LIMIT_S, "no new watch");
+                other.publish(ring(epoch, members, List.of()));
+            } while (!hints.tryAcquire(1, TimeUnit.SECONDS));
+        }
+    }
+
+    private static void compact() throws Exception {
+        final String address = servers.addresses().get(0);
+        final String revision = EtcdServers.call(address, "kv/range", "{\"key\":\"AA==\"}", "")
+                .replaceFirst("(?s).*\"revision\": ?\"(\\d+)\".*", "$1");
+        EtcdServers.call(address, "kv/compaction", "{\"physical\":true,\"revision\":" + revision + "}", "");
+    }
+
+    @Test
+    void shouldConnectAgainWhenAllCertificatesWereReplaced(@TempDir final Path own) throws Exception {
+        final Path ca = own.resolve("ca.crt");
+        final Path certificate = own.resolve("own.crt");
+        final Path key = own.resolve("own.key");
+        issue(own.resolve("old"), ca, certificate, key);
+        try (ServerGroup secure = EtcdServers.start(
+                        1,
+                        own,
+                        "https",
+                        "--cert-file=" + certificate,
+                        "--key-file=" + key,
+                        "--trusted-ca-file=" + ca,
+                        "--client-cert-auth");
+                RingSource source = RingSources.open("etcd://"
+                        + secure.addresses().get(0) + "/c?ca=" + ca + "&certificate=" + certificate + "&key=" + key)) {
+            assertEquals(0, awaitEpoch(source));
+            assertTrue(source.publish(ring(1, List.of(NodeDescriptor.of("a:1")), List.of())));
+
+            secure.kill();
+            issue(own.resolve("new"), ca, certificate, key);
+            secure.restart();
+
+            assertEquals(1, awaitEpoch(source));
+        }
+    }
+
+    /** Fills the files from a new authority. */
+    private static void issue(final Path from, final Path ca, final Path certificate, final Path key) throws Exception {
+        final TestAuthority authority = TestAuthority.in(from);
+        final TestCertificate issued = authority.issue(Duration.ofDays(1), "127.0.0.1");
+        Files.write(ca, Files.readAllBytes(authority.certificate()));
+        Files.write(certificate, Files.readAllBytes(issued.certificate()));
+        Files.write(key, Files.readAllBytes(issued.key()));
     }
 
     private static long awaitEpoch(final RingSource source) throws Exception {

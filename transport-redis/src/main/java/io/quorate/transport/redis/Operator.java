@@ -1,8 +1,8 @@
 package io.quorate.transport.redis;
 
-import io.netty.handler.ssl.SslContext;
 import io.quorate.redis.RedisLimits;
 import io.quorate.redis.RedisThreads;
+import io.quorate.redis.RedisTls;
 import io.quorate.ring.NodeDescriptor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ final class Operator implements AutoCloseable {
     private static final int MAX_REPLY_BYTES = 512 << 20;
 
     private final RedisTransportOptions options;
-    private final @Nullable SslContext tls;
+    private final @Nullable RedisTls tls;
     private final RedisThreads threads;
 
     Operator(final RedisTransportOptions options) {

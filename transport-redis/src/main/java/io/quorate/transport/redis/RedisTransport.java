@@ -1,6 +1,5 @@
 package io.quorate.transport.redis;
 
-import io.netty.handler.ssl.SslContext;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
 import io.quorate.redis.RedisTls;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RedisTransport implements Transport {
     private final RedisTransportOptions options;
-    private final @Nullable SslContext tls;
+    private final @Nullable RedisTls tls;
     private final RedisThreads threads;
     private final Set<RedisReplica> replicas = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
@@ -51,7 +50,7 @@ public final class RedisTransport implements Transport {
         return new RedisTransport(options);
     }
 
-    static @Nullable SslContext tls(final RedisTransportOptions options) {
+    static @Nullable RedisTls tls(final RedisTransportOptions options) {
         final RedisTransportOptions.Tls files = options.tls();
         return files == null ? null : RedisTls.of(files.ca(), files.certificate(), files.key());
     }
@@ -91,8 +90,7 @@ public final class RedisTransport implements Transport {
         return server(address, options, tls);
     }
 
-    static RedisServer server(
-            final String address, final RedisTransportOptions options, final @Nullable SslContext tls) {
+    static RedisServer server(final String address, final RedisTransportOptions options, final @Nullable RedisTls tls) {
         final RedisServer parsed = RedisServer.parse(address);
         return new RedisServer(parsed.host(), parsed.port(), options.user(), options.password(), tls, 0);
     }
