@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +23,13 @@ final class AddressLimits {
     static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int SWEEP_AT = 4_096;
+    /** Whoever has many addresses can keep the table full. Each of their connections must not cost a walk through it. */
+    private static final long SWEEP_GAP_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int maxConnections;
     private final LongSupplier clock;
     private final Map<Long, Usage> usages = new ConcurrentHashMap<>();
+    private final AtomicLong sweptNs;
 
     /** What an address has now, and did lately. */
     private record Usage(int open, int failures, int floods, long windowStartNs, ClientLoad load) {
@@ -49,6 +53,7 @@ final class AddressLimits {
     AddressLimits(final int maxConnections, final LongSupplier clock) {
         this.maxConnections = maxConnections;
         this.clock = clock;
+        this.sweptNs = new AtomicLong(clock.getAsLong());
     }
 
     /** Counts a connection, which {@link #closed} must follow; false, without counting it, if the address has too many or is blocked. */
@@ -104,8 +109,10 @@ final class AddressLimits {
     }
 
     private void sweep() {
-        if (usages.size() > SWEEP_AT) {
-            usages.replaceAll((same, usage) -> usage.at(clock.getAsLong()));
+        final long nowNs = clock.getAsLong();
+        final long lastNs = sweptNs.get();
+        if (usages.size() > SWEEP_AT && nowNs - lastNs > SWEEP_GAP_NS && sweptNs.compareAndSet(lastNs, nowNs)) {
+            usages.replaceAll((same, usage) -> usage.at(nowNs));
             usages.values().removeIf(Usage::isGone);
         }
     }

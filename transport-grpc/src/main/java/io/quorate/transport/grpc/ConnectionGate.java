@@ -2,6 +2,7 @@ package io.quorate.transport.grpc;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,16 +32,20 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     private final Set<Channel> waiting = new HashSet<>();
     private final ConnectionLimit limit;
     private final ConnectionPace pace;
-    private final boolean tls;
+    private final Supplier<ChannelHandler> protocolGates;
     private final long silenceNs;
     private boolean hasLogged;
     private long loggedNs;
 
-    /** Closes connections from which nothing has come for a time. */
-    ConnectionGate(final ConnectionLimit limit, final ConnectionPace pace, final boolean tls, final long silenceNs) {
+    /** Gives each connection a gate that checks its first bytes, and closes it when nothing has come for {@code silenceNs}. */
+    ConnectionGate(
+            final ConnectionLimit limit,
+            final ConnectionPace pace,
+            final Supplier<ChannelHandler> protocolGates,
+            final long silenceNs) {
         this.limit = limit;
         this.pace = pace;
-        this.tls = tls;
+        this.protocolGates = protocolGates;
         this.silenceNs = silenceNs;
     }
 
@@ -62,15 +68,14 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
         if (waitNs == 0) {
             pass(context, connection);
         } else {
+            limit.delayed(connection);
             context.executor().schedule(() -> pass(context, connection), waitNs, TimeUnit.NANOSECONDS);
         }
     }
 
     private void pass(final ChannelHandlerContext context, final Channel connection) {
         if (waiting.remove(connection)) {
-            connection
-                    .pipeline()
-                    .addFirst(new SilenceGate(silenceNs), tls ? new TlsGate(limit) : new PrefaceGate(limit));
+            connection.pipeline().addFirst(new SilenceGate(silenceNs), protocolGates.get());
             context.fireChannelRead(connection);
         }
     }

@@ -3,6 +3,7 @@ package io.quorate.transport.grpc;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
+import io.grpc.netty.shaded.io.netty.util.AttributeKey;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Counts and limits the open connections of a server: together, by address, and by the principal of their certificate. Thread-safe. */
 final class ConnectionLimit {
     private static final int SPARE_FRAMES = 100;
+    private static final AttributeKey<Boolean> DELAYED = AttributeKey.valueOf(ConnectionLimit.class, "delayed");
 
     private final int max;
     private final int freeFrames;
@@ -44,11 +46,21 @@ final class ConnectionLimit {
         connection.closeFuture().addListener(closed -> {
             open.decrementAndGet();
             addresses.closed(address);
-            if (tls && !hasHandshake(connection)) {
+            if (!tls || hasHandshake(connection)) {
+                return;
+            }
+            if (connection.hasAttr(DELAYED)) {
+                addresses.flooded(address, 1);
+            } else {
                 addresses.failed(address);
             }
         });
         return true;
+    }
+
+    /** The node has made a connection wait. If its client gives up, that is no failed login, and must not cost the address its open connections. */
+    void delayed(final Channel connection) {
+        connection.attr(DELAYED).set(true);
     }
 
     /** At the start of a connection's TLS handshake: makes sure that it also counts for its principal, and is guarded as one without TLS. */
@@ -88,6 +100,10 @@ final class ConnectionLimit {
     void guard(final Channel connection, final Http2ConnectionHandler http2) {
         final SocketAddress address = connection.remoteAddress();
         FloodGate.guard(connection, http2, freeFrames, weight -> addresses.flooded(address, weight));
+    }
+
+    void failedLogin(final Channel connection) {
+        addresses.failed(connection.remoteAddress());
     }
 
     boolean isBlocked(final Channel connection) {

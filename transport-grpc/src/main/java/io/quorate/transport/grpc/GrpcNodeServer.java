@@ -4,6 +4,7 @@ import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.quorate.node.NodeConfig;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,7 +133,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         final TransportThreads threads = new TransportThreads("quorate-node", options.eventLoopThreads());
         final NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         listen, files == null ? InsecureServerCredentials.create() : files.ofServer(access != null))
-                .channelFactory(() -> listening(connections, tls != null, options))
+                .channelFactory(() -> listening(connections, files, options))
                 .bossEventLoopGroup(threads.group())
                 .workerEventLoopGroup(threads.group())
                 .directExecutor()
@@ -313,12 +315,15 @@ public final class GrpcNodeServer implements AutoCloseable {
     }
 
     private static ServerChannel listening(
-            final ConnectionLimit connections, final boolean tls, final GrpcNodeServerOptions options) {
+            final ConnectionLimit connections, final @Nullable TlsFiles files, final GrpcNodeServerOptions options) {
         final ServerChannel channel = NettyIo.newServerChannel();
         // A little longer than gRPC needs to find out that nobody answers.
         final long silenceNs = (options.keepAliveTimeNs() + options.keepAliveTimeoutNs()) / 8 * 9;
-        final ConnectionPace pace = new ConnectionPace(options.maxConnectionsPerClient());
-        channel.pipeline().addFirst(new ConnectionGate(connections, pace, tls, silenceNs));
+        final ConnectionPace pace =
+                new ConnectionPace(Math.min(options.maxConnections(), options.maxConnectionsPerClient()));
+        final Supplier<ChannelHandler> gates =
+                () -> files == null ? new PrefaceGate(connections) : new TlsGate(connections, files::trustsClient);
+        channel.pipeline().addFirst(new ConnectionGate(connections, pace, gates, silenceNs));
         return channel;
     }
 

@@ -37,7 +37,7 @@ final class NettyIo {
             @Override
             public void channelRead(final ChannelHandlerContext context, final Object message) {
                 if (!hasRead) {
-                    // gRPC has added its TLS handler by now.
+                    // gRPC has added its TLS handler by now, unless this is the answer of a proxy.
                     hasRead = true;
                     TlsFlushes.addTo(context.pipeline());
                 }

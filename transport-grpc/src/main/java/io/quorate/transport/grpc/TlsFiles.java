@@ -12,9 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executors;
@@ -23,6 +26,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,6 +107,33 @@ final class TlsFiles implements AutoCloseable {
                                     : TlsServerCredentials.ClientAuth.REQUIRE);
         }
         return credentials.build();
+    }
+
+    /** For a node: whether a client that has shaken hands shows a certificate that is good now, or needs none. */
+    boolean trustsClient(final SSLEngine engine) {
+        if (trust == null) {
+            return true;
+        }
+        try {
+            final Certificate[] shown = engine.getSession().getPeerCertificates();
+            // gRPC's trust manager checks only during a handshake.
+            final KeyStore authorities = KeyStore.getInstance("PKCS12");
+            authorities.load(null, null);
+            for (final X509Certificate authority : trust.getAcceptedIssuers()) {
+                authorities.setCertificateEntry(Integer.toString(authorities.size()), authority);
+            }
+            final TrustManagerFactory factory =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(authorities);
+            ((X509TrustManager) factory.getTrustManagers()[0])
+                    .checkClientTrusted(Arrays.copyOf(shown, shown.length, X509Certificate[].class), "UNKNOWN");
+            return true;
+        } catch (final SSLPeerUnverifiedException e) {
+            return !engine.getNeedClientAuth();
+        } catch (final IOException | GeneralSecurityException | RuntimeException e) {
+            LOG.debug("a client's certificate is good no more", e);
+            return false;
+        }
     }
 
     /** When new connections will fail, unless the files are replaced; null without a certificate. */

@@ -7,8 +7,11 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.ByteToMessageDecoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,9 +30,11 @@ final class TlsGate extends ByteToMessageDecoder {
     private static final ByteBuf REFUSAL = refusal();
 
     private final ConnectionLimit limit;
+    private final Predicate<SSLEngine> isTrusted;
 
-    TlsGate(final ConnectionLimit limit) {
+    TlsGate(final ConnectionLimit limit, final Predicate<SSLEngine> isTrusted) {
         this.limit = limit;
+        this.isTrusted = isTrusted;
     }
 
     @Override
@@ -37,6 +42,8 @@ final class TlsGate extends ByteToMessageDecoder {
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out) {
         final int first = in.getUnsignedByte(in.readerIndex());
         if (first == HANDSHAKE_RECORD) {
+            final ChannelHandlerContext tls = context.pipeline().context(SslHandler.class);
+            context.pipeline().addAfter(tls.name(), null, new ResumptionGate(isTrusted, limit));
             limit.identify(context.channel());
             TlsFlushes.addTo(context.pipeline());
             // Pass the bytes read so far to the next handler.

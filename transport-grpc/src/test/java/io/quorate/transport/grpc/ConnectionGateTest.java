@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -26,8 +28,8 @@ class ConnectionGateTest {
     private final List<String> lines = new ArrayList<>();
     private final ConnectionLimit limit =
             new ConnectionLimit(GrpcNodeServerOptions.builder().build(), new AddressLimits(100, System::nanoTime));
-    private final EmbeddedChannel listening =
-            new EmbeddedChannel(new ConnectionGate(limit, new ConnectionPace(100), false, 1));
+    private final EmbeddedChannel listening = new EmbeddedChannel(
+            new ConnectionGate(limit, new ConnectionPace(100), ChannelInboundHandlerAdapter::new, 1));
     private final Handler recorder = new Handler() {
         @Override
         public void publish(final LogRecord record) {
@@ -64,14 +66,18 @@ class ConnectionGateTest {
 
     /** Returns the last one. */
     private Channel accept(final int count) {
+        return accept(listening, count);
+    }
+
+    private static Channel accept(final EmbeddedChannel port, final int count) {
         final Channel connection = new EmbeddedChannel(false, false) {
             @Override
             protected SocketAddress remoteAddress0() {
                 return new InetSocketAddress("10.0.0.1", count);
             }
         };
-        listening.pipeline().fireChannelRead(connection);
-        return count == 1 ? connection : accept(count - 1);
+        port.pipeline().fireChannelRead(connection);
+        return count == 1 ? connection : accept(port, count - 1);
     }
 
     @Test
@@ -83,6 +89,24 @@ class ConnectionGateTest {
 
         assertEquals(ConnectionPace.BURST + 1, listening.inboundMessages().size());
         assertEquals(ConnectionPace.BURST + 2, limit.openCount());
+    }
+
+    @Test
+    void shouldCountNoFailedLoginWhenAConnectionEndsWhileItWaits() {
+        final AddressLimits addresses = new AddressLimits(1_000, () -> 0);
+        final GrpcTls tls = new GrpcTls(null, Path.of("unread.crt"), Path.of("unread.key"));
+        final ConnectionLimit secure =
+                new ConnectionLimit(GrpcNodeServerOptions.builder().tls(tls).build(), addresses);
+        final EmbeddedChannel port = new EmbeddedChannel(
+                new ConnectionGate(secure, new ConnectionPace(100), ChannelInboundHandlerAdapter::new, 1));
+        port.freezeTime();
+        accept(port, ConnectionPace.BURST + AddressLimits.MAX_FAILURES);
+
+        port.finish();
+
+        final SocketAddress address = new InetSocketAddress("10.0.0.1", 1);
+        assertTrue(addresses.isBlocked(address));
+        assertFalse(addresses.isGuessing(address));
     }
 
     @Test

@@ -3,6 +3,9 @@ package io.quorate.transport.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
@@ -93,6 +96,27 @@ class GrpcPeersTest {
                 Waiting.until("the second node has its data", () -> b.node.standing() == Standing.VOTES);
                 assertEquals(1, b.node.entryCount());
             }
+        }
+    }
+
+    @Test
+    void shouldTellTheHealthServiceWhenANodeHasNoVote() throws IOException {
+        try (Member waiting = new Member(A, B, NOBODY, SyncOptions.NEVER);
+                Member voting = new Member(A, B, NOBODY, 0)) {
+            Waiting.until("the node votes", () -> voteOf(voting) == ServingStatus.SERVING);
+            assertEquals(ServingStatus.NOT_SERVING, voteOf(waiting));
+        }
+    }
+
+    private static ServingStatus voteOf(final Member member) {
+        try (GrpcTransport transport = GrpcTransport.create()) {
+            final NodeDescriptor node = NodeDescriptor.of("127.0.0.1:" + member.server.port());
+            return HealthGrpc.newBlockingStub(transport.newChannel(node, true, () -> {}))
+                    .withDeadlineAfter(Duration.ofNanos(Wire.PATIENCE_NS))
+                    .check(HealthCheckRequest.newBuilder()
+                            .setService(GrpcNodeServer.VOTE)
+                            .build())
+                    .getStatus();
         }
     }
 

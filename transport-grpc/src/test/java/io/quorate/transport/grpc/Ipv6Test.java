@@ -39,7 +39,7 @@ class Ipv6Test {
     void shouldReachANodeThatListensOnIpv6(final String host) {
         assumeIpv6();
         try (TestNode node = new TestNode(options -> options.listen("[::1]:0"));
-                GrpcTransport transport = GrpcTransport.create()) {
+                GrpcTransport transport = GrpcTransport.create(Wire.PATIENT)) {
             final Wire wire = new Wire(transport, host + ':' + node.server().port()).dial();
 
             assertEquals(ReplicaReply.STORED, wire.ask(Wire.store("k", "v", 1)).result());
@@ -50,7 +50,7 @@ class Ipv6Test {
     @ValueSource(strings = {"[::ffff:127.0.0.1]", "[::FFFF:7F00:1]", "127.0.0.1", "LOCALHOST"})
     void shouldReachANodeThatListensOnIpv4(final String host) {
         try (TestNode node = new TestNode();
-                GrpcTransport transport = GrpcTransport.create()) {
+                GrpcTransport transport = GrpcTransport.create(Wire.PATIENT)) {
             final Wire wire = new Wire(transport, host + ':' + node.server().port()).dial();
 
             assertEquals(ReplicaReply.STORED, wire.ask(Wire.store("k", "v", 1)).result());
@@ -65,13 +65,14 @@ class Ipv6Test {
                 .toList();
         final SystemEnv env = new SystemEnv("test-node");
         final List<GrpcNodeServer> servers = new ArrayList<>();
-        try (GrpcTransport transport = GrpcTransport.create()) {
+        try (GrpcTransport transport = GrpcTransport.create(Wire.PATIENT)) {
             for (final NodeDescriptor member : members) {
                 servers.add(GrpcNodeServer.start(
                         new StorageNode(NodeConfig.of(member.name(), members), new MemoryEngine(env), env),
                         GrpcNodeServerOptions.builder().listen(member.address()).build()));
             }
             try (QuorateClient client = QuorateClient.builder()
+                    .dialTimeout(Wire.PATIENCE)
                     .target(members.get(1).name().replace("::1", "0::1"))
                     .transport(transport)
                     .connect()) {
@@ -94,7 +95,7 @@ class Ipv6Test {
 
     @Test
     void shouldNameTheInterfaceThatDoesNotExist() {
-        try (GrpcTransport transport = GrpcTransport.create()) {
+        try (GrpcTransport transport = GrpcTransport.create(Wire.PATIENT)) {
             final String cause = new Wire(transport, "[fe80::1%nowhere0]:7000").dialInVain();
 
             assertTrue(cause.startsWith("unknown host: ") && cause.contains("nowhere0"), cause);

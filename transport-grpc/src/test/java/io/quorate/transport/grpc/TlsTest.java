@@ -1,30 +1,55 @@
 package io.quorate.transport.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
+import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.quorate.QuorateClient;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.ReplicaReply;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsTest {
     private static final Duration YEAR = Duration.ofDays(365);
@@ -66,7 +91,8 @@ class TlsTest {
     }
 
     private static GrpcTransport transport(final @Nullable GrpcTls tls) {
-        final GrpcTransportOptions.Builder options = GrpcTransportOptions.builder();
+        final GrpcTransportOptions.Builder options =
+                GrpcTransportOptions.builder().dialTimeout(Wire.PATIENCE);
         return GrpcTransport.create((tls == null ? options : options.tls(tls)).build());
     }
 
@@ -81,6 +107,7 @@ class TlsTest {
     void shouldPutAndGetWhenBothSidesHaveCertificates() {
         try (TestNode node = new TestNode(options -> options.tls(with(nodes, ofUsers)));
                 QuorateClient client = QuorateClient.builder()
+                        .dialTimeout(Wire.PATIENCE)
                         .target(node.address())
                         .transport(transport(with(users, ofNodes)))
                         .replicationFactor(3)
@@ -180,6 +207,115 @@ class TlsTest {
                             .setService(GrpcNodeServer.CERTIFICATE)
                             .build())
                     .getStatus();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void shouldAcceptOnlyTheNewClientsWhenTheFileOfTheirAuthorityChanges(final String version) throws Exception {
+        final Path ca = Files.copy(ofNodes.certificate(), folder.resolve(version + "-ca.crt"));
+        try (TestNode node = new TestNode(options -> options.tls(new GrpcTls(ca, nodes.certificate(), nodes.key())))) {
+            final AdvancedTlsX509KeyManager shown = new AdvancedTlsX509KeyManager();
+            final SSLContext resuming = contextOf(show(shown, strangers), version);
+            assertTrue(isServed(resuming, node));
+            show(shown, users);
+            assertTrue(isServed(resuming, node), "it has not resumed its session");
+            show(shown, strangers);
+            final KeyManager old = show(new AdvancedTlsX509KeyManager(), strangers);
+
+            Files.write(ca, Files.readAllBytes(ofUsers.certificate()));
+            assertTrue(ca.toFile().setLastModified(System.currentTimeMillis() + 5_000));
+
+            Waiting.until("the old authority is out", () -> !isServed(contextOf(old, version), node));
+            assertFalse(isServed(resuming, node), "an old session still lets its client in");
+            show(shown, users);
+            Waiting.until("the client shows its new certificate", () -> isServed(resuming, node));
+        }
+    }
+
+    private static KeyManager show(final AdvancedTlsX509KeyManager manager, final GrpcTls identity) throws Exception {
+        manager.updateIdentityCredentials(
+                identity.certificate().toFile(), identity.key().toFile());
+        return manager;
+    }
+
+    private static SSLContext contextOf(final KeyManager identity, final String version) {
+        try (TlsFiles files = new TlsFiles(trusting(ofNodes))) {
+            final List<TrustManager> trust = ((TlsChannelCredentials) files.ofClient()).getTrustManagers();
+            final SSLContext context = SSLContext.getInstance(version);
+            context.init(new KeyManager[] {identity}, trust.toArray(TrustManager[]::new), null);
+            return context;
+        } catch (final GeneralSecurityException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Whether the node begins HTTP/2 on a new connection. */
+    private static boolean isServed(final SSLContext context, final TestNode node) {
+        try (SSLSocket socket = (SSLSocket) context.getSocketFactory()
+                .createSocket("127.0.0.1", node.server().port())) {
+            socket.setSoTimeout((int) TimeUnit.NANOSECONDS.toMillis(Wire.PATIENCE_NS));
+            final SSLParameters parameters = new SSLParameters(null, new String[] {context.getProtocol()});
+            parameters.setApplicationProtocols(new String[] {"h2"});
+            socket.setSSLParameters(parameters);
+            return socket.getInputStream().read() >= 0;
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    @Test
+    void shouldSpareBothSidesEmptyFlushesWhenTheyUseTls() throws Exception {
+        final GrpcNodeServerOptions options =
+                GrpcNodeServerOptions.builder().tls(nodes).build();
+        final ConnectionLimit limit = new ConnectionLimit(options, new AddressLimits(1, System::nanoTime));
+        final List<Channel> sockets = new CopyOnWriteArrayList<>();
+        final TransportThreads threads = new TransportThreads("test", 1);
+        try (TlsFiles files = new TlsFiles(with(nodes, ofNodes))) {
+            final Server server = NettyServerBuilder.forAddress(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), files.ofServer(false))
+                    .channelFactory(() -> {
+                        final ServerChannel port = NettyIo.newServerChannel();
+                        port.pipeline()
+                                .addFirst(
+                                        new ConnectionGate(
+                                                limit,
+                                                new ConnectionPace(1),
+                                                () -> new TlsGate(limit, files::trustsClient),
+                                                Wire.PATIENCE_NS),
+                                        new ChannelInboundHandlerAdapter() {
+                                            @Override
+                                            public void channelRead(
+                                                    final ChannelHandlerContext context, final Object accepted) {
+                                                sockets.add((Channel) accepted);
+                                                context.fireChannelRead(accepted);
+                                            }
+                                        });
+                        return port;
+                    })
+                    .bossEventLoopGroup(threads.group())
+                    .workerEventLoopGroup(threads.group())
+                    .build()
+                    .start();
+            final ManagedChannel channel = NettyChannelBuilder.forAddress(
+                            "127.0.0.1", server.getPort(), files.ofClient())
+                    .eventLoopGroup(threads.group())
+                    .channelFactory(() -> {
+                        sockets.add(0, NettyIo.newClientChannel(() -> {}));
+                        return sockets.get(0);
+                    })
+                    .build();
+            try {
+                Waiting.until("it is connected", () -> channel.getState(true) == ConnectivityState.READY);
+                assertEquals(2, sockets.size());
+                Waiting.until("both sides drop empty flushes", () -> sockets.stream()
+                        .allMatch(socket -> socket.pipeline().get(TlsFlushes.class) != null));
+            } finally {
+                channel.shutdownNow();
+                server.shutdownNow();
+            }
+        } finally {
+            threads.shutdown(Wire.PATIENCE_NS);
         }
     }
 

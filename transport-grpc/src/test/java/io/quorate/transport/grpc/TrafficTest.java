@@ -34,7 +34,7 @@ class TrafficTest {
     private final SystemEnv env = new SystemEnv("traffic-nodes");
     private final List<StorageNode> nodes = new ArrayList<>();
     private final List<GrpcNodeServer> servers = new ArrayList<>();
-    private final GrpcTransport transport = GrpcTransport.create();
+    private final GrpcTransport transport = GrpcTransport.create(Wire.PATIENT);
     private QuorateClient client;
 
     @BeforeEach
@@ -51,6 +51,7 @@ class TrafficTest {
                     GrpcNodeServerOptions.builder().listen(member.address()).build()));
         }
         client = QuorateClient.builder()
+                .dialTimeout(Wire.PATIENCE)
                 .seeds(members.stream().map(NodeDescriptor::address).toList())
                 .transport(transport)
                 .batchConcurrency(256)

@@ -13,6 +13,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -20,6 +21,11 @@ import java.util.function.LongSupplier;
 /** One connection of a test, with what a test does to it all the time. */
 final class Wire {
     static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
+    /** For dials: on a busy machine, the first one of a JVM loads classes for longer than the default allows. */
+    static final Duration PATIENCE = Duration.ofNanos(PATIENCE_NS);
+
+    static final GrpcTransportOptions PATIENT =
+            GrpcTransportOptions.builder().dialTimeout(PATIENCE).build();
     private static final long REDIAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final RecordingListener listener = new RecordingListener();
