@@ -45,7 +45,7 @@ public final class NodeProcesses implements AutoCloseable {
         boolean ok = false;
         try {
             for (int i = 0; i < COUNT; i++) {
-                nodes.programs.add(nodes.startNode(i));
+                nodes.programs.add(nodes.startNode(i, environment));
             }
             for (final Program program : nodes.programs) {
                 program.awaitOut("listening on ");
@@ -93,20 +93,25 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** Starts a node that was killed again, at the same address. */
     public void restart(final int number) throws IOException, InterruptedException {
-        beginRestart(number);
+        restart(number, environment);
+    }
+
+    /** The same, in another environment. */
+    public void restart(final int number, final Map<String, String> other) throws IOException, InterruptedException {
+        programs.set(number, startNode(number, other));
         programs.get(number).awaitOut("listening on ");
     }
 
     /** The same, without waiting until it serves. */
     public void beginRestart(final int number) throws IOException {
-        programs.set(number, startNode(number));
+        programs.set(number, startNode(number, environment));
     }
 
-    private Program startNode(final int number) throws IOException {
+    private Program startNode(final int number, final Map<String, String> variables) throws IOException {
         final List<String> args =
                 new ArrayList<>(List.of("node", "--listen", addresses.get(number), "--peers", target()));
         nodeOptions.forEach(option -> args.add(option.replace(NUMBER, Integer.toString(number))));
-        return Program.start(folder, environment, args.toArray(String[]::new));
+        return Program.start(folder, variables, args.toArray(String[]::new));
     }
 
     @Override

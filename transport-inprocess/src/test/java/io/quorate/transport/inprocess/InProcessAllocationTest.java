@@ -3,8 +3,13 @@ package io.quorate.transport.inprocess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.management.ThreadMXBean;
+import io.quorate.CallOptions;
+import io.quorate.OperationCallback;
+import io.quorate.QuorateClient;
+import io.quorate.node.MemberChange;
 import io.quorate.node.NodeRequest;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
@@ -59,6 +64,39 @@ class InProcessAllocationTest {
         listener.nested = reading(ReplicaRequest.READ);
 
         assertAllocatesNothing(reading(ReplicaRequest.READ_VERSION));
+    }
+
+    @Test
+    void shouldNotAllocateInTheClientWhenMembersChange() {
+        try (EmbeddedCluster four = EmbeddedCluster.start(4)) {
+            final RingState joint = MemberChange.begin(
+                    four.node(0).storage().ringState(), four.members().subList(0, 3), 1);
+            four.nodes().forEach(node -> node.storage()
+                    .updateRing(joint.reportedBy(node.descriptor().name())));
+            try (QuorateClient client = QuorateClient.builder()
+                    .seeds(four.addresses())
+                    .transport(four.transport())
+                    .connect()) {
+                assertEquals(joint.epoch(), client.ringHealth().epoch());
+                final byte[] key = new byte[1];
+                final int[] successes = new int[1];
+                final OperationCallback count = view -> successes[0] += view.error() == null ? 1 : 0;
+                final byte[] value = {'v'};
+                long fewestBytes = Long.MAX_VALUE;
+                for (int round = 0; round < ROUNDS && fewestBytes > 0; round++) {
+                    successes[0] = 0;
+                    final long before = THREADS.getCurrentThreadAllocatedBytes();
+                    for (int i = 0; i < SENDS; i++) {
+                        key[0] = (byte) ('a' + i % 26);
+                        client.callbacks().put(key, 0, 1, value, 0, 1, CallOptions.DEFAULT, count);
+                        client.callbacks().get(key, 0, 1, CallOptions.DEFAULT, count);
+                    }
+                    fewestBytes = THREADS.getCurrentThreadAllocatedBytes() - before;
+                }
+                assertEquals(0, fewestBytes);
+                assertEquals(2 * SENDS, successes[0]);
+            }
+        }
     }
 
     private static NodeRequest reading(final byte kind) {

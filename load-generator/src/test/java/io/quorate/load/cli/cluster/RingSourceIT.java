@@ -9,6 +9,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cluster.FreePorts;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ringsource.RingSource;
 import io.quorate.ringsource.RingSources;
@@ -87,6 +88,38 @@ class RingSourceIT {
             return status.exitCode() == 0 && status.out().split("up, epoch 2", -1).length == 4;
         } catch (final Exception e) {
             throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void shouldChangeNothingWhenAChangeIsDryRunOrRolledBack() throws Exception {
+        final String ring = "file:" + temp.resolve("ring.json");
+        final List<String> names = FreePorts.find("127.0.0.1", 3).stream()
+                .map(port -> "127.0.0.1:" + port)
+                .toList();
+        Cli.run("cluster", "init", "--ring", ring, "--members", String.join(",", names), "--zones=a,b,b");
+        try (RingSource source = RingSources.open(ring)) {
+            final RingState first = source.read();
+            assertEquals(
+                    List.of("a", "b", "b"),
+                    first.nodes().stream().map(NodeDescriptor::zone).toList());
+
+            final Cli.Result dry = Cli.run("cluster", "rezone", "--ring", ring, "--dry-run", "c", names.get(2));
+            assertTrue(dry.out().startsWith("moves " + names.get(2) + " to zone c"), dry::toString);
+            assertEquals(first, source.read());
+
+            try (Program adding = Program.start(temp, "cluster", "add", "--ring", ring, "--zone=c", "127.0.0.1:1")) {
+                adding.awaitOut("waits");
+                adding.kill();
+            }
+            assertTrue(source.read()
+                    .nodes()
+                    .contains(NodeDescriptor.of("127.0.0.1:1").withZone("c")));
+            final Cli.Result back = Cli.run("cluster", "rollback", "--ring", ring);
+
+            assertEquals(0, back.exitCode(), back::toString);
+            assertEquals(first.nodes(), source.read().nodes());
+            assertEquals(List.of(), source.read().former());
         }
     }
 

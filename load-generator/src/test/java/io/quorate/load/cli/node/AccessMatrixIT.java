@@ -110,6 +110,12 @@ class AccessMatrixIT {
             guarded.awaitErr("info: spiffe://acme/operator from \\S+: quorate.v1.Replica/Scan");
 
             withdrawRights();
+            assertEquals(
+                    "access token UNAUTHENTICATED UNAUTHENTICATED UNAUTHENTICATED UNAUTHENTICATED",
+                    row("access", "token").replaceAll(" +", " "));
+            assertEquals(
+                    "access writer PERMISSION_DENIED PERMISSION_DENIED PERMISSION_DENIED PERMISSION_DENIED",
+                    row("access", "writer", "revoked").replaceAll(" +", " "));
         } finally {
             programs.forEach(Program::close);
         }
@@ -122,7 +128,7 @@ class AccessMatrixIT {
         final Instant later = Instant.now().plus(Duration.ofDays(30));
         final Path ca = authority.certificate();
         rules = temp.resolve("access");
-        Files.writeString(rules, rules("writer.example write"));
+        Files.writeString(rules, rules());
 
         clients.put("plain", InsecureChannelCredentials.create());
         clients.put("trusting", credentials(ca, null));
@@ -150,9 +156,9 @@ class AccessMatrixIT {
         }
     }
 
-    private static String rules(final String writer) throws GeneralSecurityException {
+    private static String rules() throws GeneralSecurityException {
         final byte[] hash = MessageDigest.getInstance("SHA-256").digest(TOKEN.getBytes(StandardCharsets.US_ASCII));
-        return writer + "\nreader.example read\nspiffe://acme/operator admin\nreports read token="
+        return "writer.example write\nreader.example read\nspiffe://acme/operator admin\nreports read token="
                 + HexFormat.of().formatHex(hash) + '\n';
     }
 
@@ -184,7 +190,10 @@ class AccessMatrixIT {
 
     /** Tries everything with one client, and makes sure that a refused put has left nothing behind. */
     private String row(final String node, final String client) throws InterruptedException {
-        final String key = node + '-' + client;
+        return row(node, client, node + '-' + client);
+    }
+
+    private String row(final String node, final String client, final String key) throws InterruptedException {
         final ManagedChannel channel = channel(node, client);
         try {
             final KVStoreGrpc.KVStoreBlockingStub store = as(client, KVStoreGrpc.newBlockingStub(channel));
@@ -218,13 +227,13 @@ class AccessMatrixIT {
     }
 
     /** The writer's connection stays open, and is of no more use a second later. */
-    private void withdrawRights() throws IOException, InterruptedException, GeneralSecurityException {
+    private void withdrawRights() throws IOException, InterruptedException {
         final ManagedChannel channel = channel("access", "writer");
         try {
             final KVStoreGrpc.KVStoreBlockingStub store =
                     as("writer", KVStoreGrpc.newBlockingStub(channel)).withWaitForReady();
             assertEquals(Status.Code.OK, put(store, "before"));
-            Files.writeString(rules, rules("# nobody writes"));
+            Files.writeString(rules, "spiffe://acme/operator admin\n");
             final long startNs = System.nanoTime();
             Status.Code code = put(store, "during");
             while (code == Status.Code.OK && System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(PATIENCE_S)) {

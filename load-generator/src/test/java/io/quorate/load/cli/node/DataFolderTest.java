@@ -15,6 +15,7 @@ import io.quorate.time.SystemEnv;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,5 +91,27 @@ class DataFolderTest {
 
         assertEquals(ExitCode.USAGE, result.exitCode(), result::toString);
         assertTrue(result.err().contains(reason), result::toString);
+    }
+
+    @Test
+    void shouldLeaveTheKeysOnDiskWhenARunHasData() throws Exception {
+        final Path data = temp.resolve("data");
+
+        final Cli.Result run = Cli.run(
+                "run",
+                "--data=" + data,
+                "--keys=50",
+                "--rate=50",
+                "--warmup=0s",
+                "--duration=200ms",
+                "--out=" + temp.resolve("run"));
+
+        try (Stream<Path> nodes = Files.list(data)) {
+            final int copies = nodes.map(
+                            node -> Cli.run("node", "check", "--data=" + node).out())
+                    .mapToInt(said -> Integer.parseInt(said.replace(" keys whole, 0 problems\n", "")))
+                    .sum();
+            assertTrue(copies >= 2 * 50, () -> copies + " copies after " + run);
+        }
     }
 }

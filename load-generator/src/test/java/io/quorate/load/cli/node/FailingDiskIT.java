@@ -9,8 +9,10 @@ import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.NodeProcesses;
+import io.quorate.load.cli.NumberedKeys;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cluster.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node whose disk refuses to sync, or is full. */
+/** A node whose disk refuses to sync, is full, or was lost. */
 @Tag("heavy")
 @Timeout(300)
 class FailingDiskIT {
@@ -95,6 +97,35 @@ class FailingDiskIT {
     }
 
     @Test
+    void shouldServeOnAndLoseNothingWhenTheSyncOfOneOfThreeNodesFails() throws Exception {
+        final PowerLoss disk = new PowerLoss(temp);
+        try (NodeProcesses nodes = NodeProcesses.start(temp, "--data=" + temp.resolve("data-") + NodeProcesses.NUMBER);
+                QuorateClient client = NodeProcesses.client(nodes.target())
+                        .requestTimeout(Duration.ofSeconds(60))
+                        .connect()) {
+            nodes.awaitVotes();
+            nodes.kill(0);
+            nodes.restart(0, disk.environment(FAILING_SYNC));
+            nodes.awaitVotes();
+            int written = 0;
+            for (;
+                    written < 4 * FAILING_SYNC
+                            || Program.isAlive(nodes.program(0).pid());
+                    written++) {
+                client.put(NumberedKeys.key(written), NumberedKeys.value(written));
+            }
+            assertEquals(ExitCode.DISK_FAILED, nodes.program(0).end().exitCode());
+
+            nodes.restart(0);
+            nodes.awaitVotes();
+            nodes.kill(1);
+
+            assertTrue(Program.eventually(60, () -> isWritten(client)), "the node does not serve again");
+            NumberedKeys.check(client, written, NumberedKeys::value);
+        }
+    }
+
+    @Test
     void shouldFailWhenTheLastSyncDoes() throws Exception {
         // The first one is for the count of starts.
         final PowerLoss disk = new PowerLoss(temp);
@@ -108,6 +139,21 @@ class FailingDiskIT {
 
             assertEquals(ExitCode.DISK_FAILED, end.exitCode(), end::toString);
             assertTrue(end.err().contains("the node stopped because its disk failed"), end::toString);
+        }
+    }
+
+    @Test
+    void shouldVoteWithoutItsPeersWhenTheOperatorAcceptsTheLoss() throws Exception {
+        final String address = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+        try (Program node = Program.start(
+                temp,
+                "node",
+                "--listen=" + address,
+                "--peers=" + address + ",127.0.0.1:1,127.0.0.1:2",
+                "--data=" + temp.resolve("data"),
+                "--accept-loss")) {
+            node.awaitErr("waits for 127.0.0.1:1");
+            node.awaitErr(" votes: .*loss");
         }
     }
 
