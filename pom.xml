@@ -126,6 +126,8 @@
       JVM would share its signals, its standard output and its clocks.
     -->
     <test.forks>2</test.forks>
+    <!-- Most tests end before the second compiler would pay. -->
+    <test.compiler.level>1</test.compiler.level>
     <!-- The classes that take longest must not begin last. By their names, that is this order in most modules. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
@@ -434,8 +436,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <!-- Most tests end before the second compiler would pay. -->
-            <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
+            <argLine>@{argLine} -XX:TieredStopAtLevel=${test.compiler.level}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>

@@ -86,6 +86,18 @@
   </build>
 
   <profiles>
+    <!-- Minutes of simulation, for which the second compiler pays. -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>quorate.thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <test.compiler.level>4</test.compiler.level>
+      </properties>
+    </profile>
     <!-- Every order of the messages of three operations, see OrderSearchTest; the command is in CONTRIBUTING.md. -->
     <profile>
       <id>exhaustive</id>
