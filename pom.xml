@@ -907,7 +907,6 @@
       <id>timed</id>
       <properties>
         <its.left.out>heavy,idle</its.left.out>
-        <test.forks>1</test.forks>
       </properties>
       <build>
         <pluginManagement>
@@ -924,6 +923,8 @@
               <artifactId>maven-failsafe-plugin</artifactId>
               <configuration>
                 <groups>timed</groups>
+                <!-- Not by test.forks, since the properties of a module beat those of this profile. -->
+                <forkCount>1</forkCount>
               </configuration>
             </plugin>
           </plugins>
@@ -1001,7 +1002,6 @@
       <id>scale</id>
       <properties>
         <its.left.out>timed</its.left.out>
-        <test.forks>1</test.forks>
       </properties>
       <build>
         <pluginManagement>
@@ -1018,6 +1018,7 @@
               <artifactId>maven-failsafe-plugin</artifactId>
               <configuration>
                 <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
+                <forkCount>1</forkCount>
                 <includes>
                   <include>**/ScaleIT.java</include>
                   <include>**/DeletedKeysIT.java</include>
