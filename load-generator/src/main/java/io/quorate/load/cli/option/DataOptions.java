@@ -47,7 +47,8 @@ public final class DataOptions {
             paramLabel = "MODE",
             description = "When a write is acknowledged. always: when it is synced to the disk, so that a power failure"
                     + " loses nothing. interval:50ms: at once, with a sync every 50 ms; a power failure loses the"
-                    + " writes of the last interval. none: at once; a power failure loses what the operating"
+                    + " writes of the last interval, and those made while a sync ran."
+                    + " none: at once; a power failure loses what the operating"
                     + " system has not written yet, usually up to 30 s. A killed node loses nothing in any mode"
                     + " (default: always).")
     private @Nullable String sync;
