@@ -65,10 +65,12 @@ final class PresentRing {
 
     /** Whether the change that is under way makes this node a member. */
     boolean isNewMember() {
-        final List<NodeDescriptor> former = node.ringState().former();
-        return !former.isEmpty()
-                && former.stream()
-                        .noneMatch(member -> member.name().equals(node.config().selfName()));
+        return node.served().isNewMember;
+    }
+
+    /** Whether this node is no member, neither before nor after a change that is under way. */
+    boolean hasLeft() {
+        return snapshot.indexOf(node.config().selfName()) < 0;
     }
 
     /** Whether the node serves a later ring already. */

@@ -18,6 +18,8 @@ final class ServedRing {
     final ByteBuffer encoded;
     final int rosterNumber;
     final Standing standing;
+    /** Whether the change that is under way makes this node a member. */
+    final boolean isNewMember;
     /** Whether its vote is from an earlier time as a member. What it holds may have been deleted since, and the tombstones be gone. */
     final boolean hasLeft;
 
@@ -28,10 +30,10 @@ final class ServedRing {
         final Roster roster = state.roster();
         this.rosterNumber = roster == null ? 0 : roster.number();
         this.standing = roster == null ? Standing.VOTES : roster.standing();
-        this.hasLeft = roster != null
-                && standing == Standing.VOTES
-                && !isAmong(state.former())
-                && (!isAmong(state.nodes()) || (!state.former().isEmpty() && roster.completeEpoch() < epoch));
+        final boolean is = isAmong(state.nodes());
+        final boolean was = state.former().isEmpty() ? is : isAmong(state.former());
+        this.isNewMember = is && !was;
+        this.hasLeft = roster != null && standing == Standing.VOTES && !was && (!is || roster.completeEpoch() < epoch);
     }
 
     private boolean isAmong(final List<NodeDescriptor> members) {

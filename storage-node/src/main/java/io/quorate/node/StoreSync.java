@@ -182,7 +182,7 @@ public final class StoreSync {
                 joinAgain();
             }
             proceed();
-            if (!votes() && !join.hasFenced(member)) {
+            if (!votes() && !join.hasFenced(member) && !ring.hasLeft()) {
                 calls.greetLater(member);
             }
         });
@@ -216,6 +216,12 @@ public final class StoreSync {
 
     private void decide() {
         if (calls.isClosed() || votes()) {
+            return;
+        }
+        if (ring.hasLeft()) {
+            // It has no keys, so it would join without witnesses. The few that heard of it would later take this store
+            // for the successor of its real successor.
+            tell();
             return;
         }
         if (ring.others().isEmpty()) {
@@ -352,6 +358,9 @@ public final class StoreSync {
     }
 
     private String waitsFor() {
+        if (ring.hasLeft()) {
+            return "has left the ring";
+        }
         final List<String> missing = new ArrayList<>();
         for (final String member : ring.others()) {
             final PeerAnswer answer = answers.of(member);

@@ -584,6 +584,60 @@ class StoreSyncTest {
     }
 
     @Test
+    void shouldJoinOnlyWhenItIsAddedAgainThoughOthersChangeMeanwhile() {
+        startAll();
+        run(SECOND_NS);
+        store(2, "deleted since", timestamp(0));
+        final List<NodeDescriptor> others = MEMBERS.subList(0, 2);
+        RingState ring = node(0).ringState();
+        // Its removal, and then a change that is none of its business.
+        for (int change = 0; change < 2; change++) {
+            ring = MemberChange.begin(ring, others, 0);
+            follow(ring, 0, 1, 2);
+            run(10 * SECOND_NS);
+            ring = MemberChange.finish(ring, 0);
+            follow(ring, 0, 1, 2);
+            run(10 * SECOND_NS);
+        }
+        assertEquals(1, ownStore(2).generation(), "nobody has to witness the join of a store without keys");
+        assertEquals(1, keyCount(2));
+
+        follow(MemberChange.begin(ring, MEMBERS, 0), 0, 1, 2);
+        run(10 * SECOND_NS);
+        assertEquals(Standing.VOTES, node(2).standing());
+        assertEquals(2, ownStore(2).generation());
+        assertEquals(0, keyCount(2));
+    }
+
+    @Test
+    void shouldNotVoteWhenItsAdditionIsTakenBackBeforeItHasJoined() {
+        startAll();
+        run(SECOND_NS);
+        store(0, "key", timestamp(0));
+        members = new ArrayList<>(MEMBERS);
+        members.add(NodeDescriptor.of("d:1"));
+        final RingState adding = MemberChange.begin(node(0).ringState(), members, 0);
+        present = adding;
+        follow(adding, 0, 1, 2);
+        fails = PeerCall::fence;
+        start(3, SyncOptions.DEFAULT);
+        run(10 * SECOND_NS);
+        final RingState undone = MemberChange.undo(adding, 0);
+        follow(undone, 0, 1, 2, 3);
+        run(SECOND_NS);
+        fails = call -> false;
+        run(10 * SECOND_NS);
+        assertEquals(Standing.ASKING, node(3).standing());
+        assertEquals("has left the ring", roster(3).progress());
+        assertEquals(3, roster(0).stores().size(), "a store that only some know could outrank a later one");
+
+        final RingState again = MemberChange.begin(undone, members, 0);
+        follow(again, 0, 1, 2, 3);
+        run(10 * SECOND_NS);
+        assertEquals(List.of(), obstacles(again));
+    }
+
+    @Test
     void shouldRefuseALateVersionOnlyOfAKeyThatItDoesNotHold() {
         tombstoneGraceMs = 3_600_000;
         startAll();

@@ -141,6 +141,13 @@ class SimulationTest {
         assertTrue(report.passed(), report::describe);
     }
 
+    @Test
+    void shouldEndAChangeWhenARemovedNodeHasKeptRunning() {
+        final SimulationReport report = run(
+                SimulationOptions.builder(4819).consistency(Consistency.QUORUM).build());
+        assertTrue(report.passed(), report::describe);
+    }
+
     /** Members change under all other faults. */
     @ParameterizedTest
     @ValueSource(longs = {24, 30})
