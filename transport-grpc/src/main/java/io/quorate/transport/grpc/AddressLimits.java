@@ -123,6 +123,12 @@ final class AddressLimits {
         return usage != null && usage.at(clock.getAsLong()).failures >= MAX_FAILURES;
     }
 
+    /** The sum of what {@link #flooded} has counted in the present window. */
+    int floodWeight(final SocketAddress address) {
+        final Usage usage = usageOf(address);
+        return usage == null ? 0 : usage.at(clock.getAsLong()).floods;
+    }
+
     /** Whether an address gets no new connection for what it has done. */
     boolean isBlocked(final SocketAddress address) {
         final Usage usage = usageOf(address);

@@ -99,7 +99,9 @@ final class ConnectionLimit {
     /** Before the first frame of a connection: makes sure that a flood on it counts against its address. */
     void guard(final Channel connection, final Http2ConnectionHandler http2) {
         final SocketAddress address = connection.remoteAddress();
-        FloodGate.guard(connection, http2, freeFrames, weight -> addresses.flooded(address, weight));
+        final int firstCredit =
+                addresses.floodWeight(address) < FloodGate.FAILURES_PER_BREACH ? freeFrames : SPARE_FRAMES;
+        FloodGate.guard(connection, http2, freeFrames, firstCredit, weight -> addresses.flooded(address, weight));
     }
 
     void failedLogin(final Channel connection) {

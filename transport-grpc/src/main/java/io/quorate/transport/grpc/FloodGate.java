@@ -21,7 +21,7 @@ import java.util.function.IntConsumer;
  *
  * <p>Each such frame costs one credit, and data in either direction earns some. So a busy client may cancel all its calls, while a flood ends after about
  * a thousand frames. Any other breach of HTTP/2 counts as much as a flood. gRPC's own limits are per connection, and an attacker just opens the next.
- * A flood that is mixed with data passes for a busy client, and Netty drops frames of closed calls before they come here.
+ * So after a breach, the next connections of that address start with little credit. A flood that is mixed with data passes for a busy client, and Netty drops frames of closed calls before they come here.
  *
  * <p><b>Threads.</b> The connection's event loop. <b>Allocation.</b> None per frame.
  */
@@ -29,7 +29,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
     /** So many breaches block an address. */
     static final int MAX_BREACHES = 5;
 
-    private static final int FAILURES_PER_BREACH = AddressLimits.MAX_FAILURES / MAX_BREACHES;
+    static final int FAILURES_PER_BREACH = AddressLimits.MAX_FAILURES / MAX_BREACHES;
     /** A call may bring a reset, a ping and window updates with it. */
     private static final int CREDIT_PER_DATA = 4;
 
@@ -45,6 +45,9 @@ final class FloodGate extends Http2FrameListenerDecorator {
     private final Channel channel;
     private final IntConsumer failures;
     private final int allowance;
+    /** The credit that it got for the present window. */
+    private int granted;
+
     private int credit;
     private long renewedNs;
     private long lastWindowBytes;
@@ -55,13 +58,15 @@ final class FloodGate extends Http2FrameListenerDecorator {
             final Http2ConnectionHandler http2,
             final Channel channel,
             final int allowance,
+            final int firstCredit,
             final IntConsumer failures) {
         super(http2.decoder().frameListener());
         this.connection = http2.connection();
         this.channel = channel;
         this.failures = failures;
         this.allowance = allowance;
-        this.credit = allowance;
+        this.granted = firstCredit;
+        this.credit = firstCredit;
         this.renewedNs = channel.eventLoop().ticker().nanoTime();
     }
 
@@ -69,6 +74,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
      * Guards a connection from its first frame on.
      *
      * @param allowance the credit that it has without earning it, renewed every {@link AddressLimits#WINDOW_NS}
+     * @param firstCredit its credit until the first renewal
      * @param failures counts failures against its address
      */
     @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the future that it was called on
@@ -76,8 +82,9 @@ final class FloodGate extends Http2FrameListenerDecorator {
             final Channel channel,
             final Http2ConnectionHandler http2,
             final int allowance,
+            final int firstCredit,
             final IntConsumer failures) {
-        final FloodGate gate = new FloodGate(http2, channel, allowance, failures);
+        final FloodGate gate = new FloodGate(http2, channel, allowance, firstCredit, failures);
         http2.decoder().frameListener(gate);
         http2.connection().addListener(new Http2ConnectionAdapter() {
             @Override
@@ -118,7 +125,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
 
     /** It must not pay to close a connection just before its credit runs out. */
     private void closed() {
-        final int owed = FAILURES_PER_BREACH * (allowance - credit) / allowance;
+        final int owed = FAILURES_PER_BREACH * (granted - credit) / allowance;
         if (!isBreached && owed > 0) {
             failures.accept(owed);
         }
@@ -137,6 +144,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
         final long nowNs = channel.eventLoop().ticker().nanoTime();
         if (nowNs - renewedNs > AddressLimits.WINDOW_NS) {
             renewedNs = nowNs;
+            granted = allowance;
             credit = Math.max(credit, allowance);
         }
         final int sentBytes = (int) (lastWindowBytes - windowBytes());

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,6 +60,15 @@ class FloodGateTest {
     }
 
     @Test
+    void shouldEndAFloodSoonerWhenItsAddressHasFloodedBefore() throws IOException {
+        try (TestNode node = new TestNode()) {
+            sendUntilClosed(node, SocketFactory.getDefault(), SETTINGS.repeat(FLOOD), true);
+
+            assertDoesNotThrow(() -> sendUntilClosed(node, SocketFactory.getDefault(), SETTINGS.repeat(200), false));
+        }
+    }
+
+    @Test
     void shouldBlockNobodyWhenKeepalivesAreTooEager() throws IOException {
         try (TestNode node = new TestNode()) {
             assertFalse(isBlockedBy(node, SocketFactory.getDefault(), PING.repeat(3), false));
@@ -95,23 +105,30 @@ class FloodGateTest {
             final TestNode node, final SocketFactory sockets, final String hexFrames, final boolean hangsUp)
             throws IOException {
         for (int i = 0; i < 4 * FloodGate.MAX_BREACHES && node.server().refusedConnectionCount() == 0; i++) {
-            try (Socket socket = sockets.createSocket("127.0.0.1", node.server().port())) {
-                socket.setSoTimeout(20_000);
-                if (socket instanceof final SSLSocket secure) {
-                    final SSLParameters parameters = secure.getSSLParameters();
-                    parameters.setApplicationProtocols(new String[] {"h2"});
-                    secure.setSSLParameters(parameters);
-                }
-                socket.getOutputStream().write(PREFACE);
-                socket.getOutputStream().write(HexFormat.of().parseHex(SETTINGS + hexFrames));
-                if (hangsUp) {
-                    socket.shutdownOutput();
-                }
-                socket.getInputStream().readAllBytes();
-            } catch (final SocketException | SSLException e) {
-                // The node has closed it without reading everything.
-            }
+            sendUntilClosed(node, sockets, hexFrames, hangsUp);
         }
         return node.server().refusedConnectionCount() > 0;
+    }
+
+    /** Throws if the node keeps the connection. */
+    private static void sendUntilClosed(
+            final TestNode node, final SocketFactory sockets, final String hexFrames, final boolean hangsUp)
+            throws IOException {
+        try (Socket socket = sockets.createSocket("127.0.0.1", node.server().port())) {
+            socket.setSoTimeout(20_000);
+            if (socket instanceof final SSLSocket secure) {
+                final SSLParameters parameters = secure.getSSLParameters();
+                parameters.setApplicationProtocols(new String[] {"h2"});
+                secure.setSSLParameters(parameters);
+            }
+            socket.getOutputStream().write(PREFACE);
+            socket.getOutputStream().write(HexFormat.of().parseHex(SETTINGS + hexFrames));
+            if (hangsUp) {
+                socket.shutdownOutput();
+            }
+            socket.getInputStream().readAllBytes();
+        } catch (final SocketException | SSLException e) {
+            // The node has closed it without reading everything.
+        }
     }
 }
