@@ -278,10 +278,10 @@ class LauncherTest {
                 "search|-Xmx64m|-Xmx64m",
                 "load|-XX:MaxRAMPercentage=50|-XX:MaxRAMPercentage=50",
                 "sweep|-XX:MaxHeapSize=64m|-XX:MaxHeapSize=64m",
-                "node||",
+                "node||-XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0",
                 "get|-Da=b|-Da=b",
             })
-    void shouldGiveLoadsTheirMemoryAtTheStartUnlessTheUserSaysWhat(
+    void shouldTuneTheJvmForItsCommandUnlessTheUserSaysHow(
             final String command, final @Nullable String asked, final @Nullable String options) throws Exception {
         beBuilt(root);
         final Path home = Files.createDirectories(temp.resolve("home"));
