@@ -326,6 +326,9 @@ final class OperationSlot extends SlotSends {
         if (!formerNodes.isFormer(cell)) {
             failures.note(replica, end == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : end, code, detail);
             node(replica).failedInEpoch(request.ringEpoch(), code);
+            if (code == ReplicaListener.CODE_NO_VOTE) {
+                state.hasNoVote(replica);
+            }
         }
         final Node node = formerNodes.of(cell, node(replica));
         engine.accounting().failed(node, operation, sentNs[cell], state.nowNs(), end, code, detail);

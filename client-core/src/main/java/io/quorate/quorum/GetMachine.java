@@ -64,7 +64,7 @@ public final class GetMachine implements QuorumMachine {
     public void onFailure(
             final OperationState op, final int replica, final int attempt, final int fate, final Effects out) {
         final Round round = op.sender.attempts.end(replica, attempt);
-        op.sender.failed(round, replica, fate, out);
+        op.sender.failed(round, replica, fate);
         proceed(op, out);
     }
 

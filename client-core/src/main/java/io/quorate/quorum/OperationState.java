@@ -142,6 +142,15 @@ public final class OperationState {
     }
 
     /**
+     * Treats a replica as sick from now on, because its node lacks data. That usually lasts far longer than an operation.
+     *
+     * @param replica its index
+     */
+    public void hasNoVote(final int replica) {
+        sender.noteSick(replica);
+    }
+
+    /**
      * Makes the operation need its quorums in two placements, because members are changing. Call it after {@link #reset} or {@link #restart}.
      *
      * @param present bit mask of the replicas after the change
@@ -420,8 +429,6 @@ public final class OperationState {
             return;
         }
         out.wakeAt(sender.deadlineNs);
-        sender.rearm(read, n, out);
-        sender.rearm(store, n, out);
         if (candidateFixed && silentAtNs - sender.nowNs > 0) {
             out.wakeAt(silentAtNs);
         }

@@ -50,7 +50,7 @@ public final class RepairMachine implements QuorumMachine {
     @Override
     public void onFailure(
             final OperationState op, final int replica, final int attempt, final int fate, final Effects out) {
-        op.sender.failed(op.sender.attempts.end(replica, attempt), replica, fate, out);
+        op.sender.failed(op.sender.attempts.end(replica, attempt), replica, fate);
         op.retireIfDone(out);
     }
 

@@ -59,6 +59,10 @@ final class Sender {
         sickMask = isSick ? sickMask | bit : sickMask & ~bit;
     }
 
+    void noteSick(final int replica) {
+        sickMask |= 1 << replica;
+    }
+
     void stop() {
         stopped = true;
     }
@@ -103,8 +107,8 @@ final class Sender {
         out.send(replica, attempt, kind, isCut ? attemptEndNs : deadlineNs);
     }
 
-    /** Handles a failed send of a round, and schedules a retry if that can help. */
-    void failed(final Round round, final int replica, final int fate, final Effects out) {
+    /** Handles a failed send of a round, and plans a retry if that can help; {@link #resend} must follow. */
+    void failed(final Round round, final int replica, final int fate) {
         if (round.stores && fate == ReplicaListener.MAYBE_APPLIED) {
             applied = true;
         }
@@ -122,7 +126,7 @@ final class Sender {
         }
         if (fate == QuorumMachine.NOT_YET) {
             round.sends[replica]--;
-            holdBack(round, replica, out);
+            holdBack(round, replica);
             return;
         }
         final boolean secondStoreHarms = round.stores && stampsItself(replica) && fate != ReplicaListener.NOT_SENT;
@@ -131,20 +135,19 @@ final class Sender {
             return;
         }
         round.heldBack[replica] = 0;
-        waitFor(round, replica, round.sends[replica], backoffCapNs, out);
+        waitFor(round, replica, round.sends[replica], backoffCapNs);
     }
 
     /** Postpones a send that backpressure or the retry budget does not allow now. */
-    private void holdBack(final Round round, final int replica, final Effects out) {
+    private void holdBack(final Round round, final int replica) {
         round.heldBack[replica]++;
         final long leftNs = deadlineNs - nowNs;
         // Cap the pause, so that the send can still go out before the deadline.
         final long capNs = leftNs > backoffBaseNs ? Math.min(backoffCapNs, leftNs / 2) : backoffCapNs;
-        waitFor(round, replica, round.heldBack[replica], capNs, out);
+        waitFor(round, replica, round.heldBack[replica], capNs);
     }
 
-    private void waitFor(
-            final Round round, final int replica, final int failures, final long capNs, final Effects out) {
+    private void waitFor(final Round round, final int replica, final int failures, final long capNs) {
         final long atNs = nowNs + Backoff.fullJitterNs(failures, backoffBaseNs, capNs, nextRandom());
         if (stopped || atNs - deadlineNs >= 0) {
             round.status[replica] = Round.EXHAUSTED;
@@ -152,7 +155,6 @@ final class Sender {
         }
         round.status[replica] = Round.WAITING;
         round.retryAtNs[replica] = atNs;
-        out.wakeAt(atNs);
     }
 
     long nextRandom() {
@@ -164,37 +166,37 @@ final class Sender {
     }
 
     /**
-     * Sends the retries that are due. Sick nodes get one only if the quorum cannot be met without them.
+     * Sends the retries that are due, and requests a tick for the others. Sick nodes get neither while the quorum can be met without them: otherwise
+     * every operation would wake the timer thread for as long as a replica is out.
      *
      * @param counted bit mask of the replicas that count already, or will without a retry
      * @param size of the quorum
      */
     void resend(final Round round, final int n, final byte kind, final int counted, final int size, final Effects out) {
-        int hopeful = counted;
-        for (int i = 0; i < n; i++) {
-            if (round.status[i] == Round.ASKED || (round.status[i] == Round.WAITING && !isSick(i))) {
-                hopeful |= 1 << i;
-            }
-        }
-        final boolean needsSick = !quorums.areMet(hopeful, size);
-        for (int i = 0; i < n; i++) {
-            if (round.status[i] == Round.WAITING && round.retryAtNs[i] - nowNs <= 0 && (!isSick(i) || needsSick)) {
-                if (round.sends[i] == 0 || out.mayRepeat()) {
-                    ask(round, i, kind, out);
+        for (int rest = worthARetry(round, n, counted, size); rest != 0; rest &= rest - 1) {
+            final int replica = Integer.numberOfTrailingZeros(rest);
+            if (round.retryAtNs[replica] - nowNs <= 0) {
+                if (round.sends[replica] == 0 || out.mayRepeat()) {
+                    ask(round, replica, kind, out);
                 } else {
-                    holdBack(round, i, out);
+                    holdBack(round, replica);
                 }
             }
         }
+        // Anew, because a replica may just have run out of time or attempts.
+        for (int rest = worthARetry(round, n, counted, size); rest != 0; rest &= rest - 1) {
+            out.wakeAt(round.retryAtNs[Integer.numberOfTrailingZeros(rest)]);
+        }
     }
 
-    /** Requests a tick at the end of every pause, because each tick clears all earlier requests. */
-    void rearm(final Round round, final int n, final Effects out) {
-        for (int i = 0; i < n; i++) {
-            if (round.status[i] == Round.WAITING && round.retryAtNs[i] - nowNs > 0) {
-                out.wakeAt(round.retryAtNs[i]);
-            }
+    /** Bit mask of the replicas that wait for a retry, without sick ones that the quorum does not need. */
+    private int worthARetry(final Round round, final int n, final int counted, final int size) {
+        final int waiting = round.mask(n, Round.WAITING);
+        if ((waiting & sickMask) == 0) {
+            return waiting;
         }
+        final int healthy = waiting & ~sickMask;
+        return quorums.areMet(counted | round.mask(n, Round.ASKED) | healthy, size) ? healthy : waiting;
     }
 
     boolean isSick(final int replica) {

@@ -72,6 +72,18 @@ class NewStoreTest {
     }
 
     @Test
+    void shouldNotAskAReplicaWithoutAVoteAgainWhenTheOthersSuffice() {
+        start();
+        final FakePeer joining = rig.replicas(KEY).get(0);
+        final Outcome outcome = rig.put(KEY, "v");
+        joining.next().fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NO_VOTE, "it joins");
+        rig.env.advance(500 * MS);
+
+        outcome.assertUndecided();
+        assertTrue(joining.pending.isEmpty());
+    }
+
+    @Test
     void shouldAskAgainWhenAReplicaHasNoVoteYet() {
         start();
         final List<FakePeer> replicas = rig.replicas(KEY);
@@ -85,12 +97,14 @@ class NewStoreTest {
             rig.env.advance(50 * MS);
         }
         outcome.assertUndecided();
-        for (final FakePeer replica : replicas) {
-            while (replica.pending.isEmpty()) {
-                rig.env.advance(50 * MS);
+        for (int i = 0; i < 20; i++) {
+            for (final FakePeer replica : replicas) {
+                while (!replica.pending.isEmpty()) {
+                    final FakePeer.Sent sent = replica.next();
+                    sent.reply(stored(sent.timestamp, sent.writerId));
+                }
             }
-            final FakePeer.Sent sent = replica.next();
-            sent.reply(stored(sent.timestamp, sent.writerId));
+            rig.env.advance(50 * MS);
         }
         outcome.assertOk();
     }

@@ -218,6 +218,15 @@ class RetryTest {
     }
 
     @Test
+    void shouldWakeTheTimerForASickReplicaOnlyWhenTheQuorumNeedsIt() {
+        final MachineRun run = MachineRun.get(3, 2).sick(0).begin().sentAnything();
+        final long deadlineAfterNs = run.wakeAfterNs();
+        assertEquals(deadlineAfterNs, run.fail(0, ReplicaListener.NOT_SENT).wakeAfterNs());
+
+        run.fail(1, ReplicaListener.REFUSED).pass(MachineRun.BACKOFF_BASE_NS).sent("READ 0");
+    }
+
+    @Test
     void shouldRetryASickReplicaAsSoonAsTheQuorumNeedsIt() {
         final MachineRun run = MachineRun.put(3, 2, T, ME).sick(0).begin().sentAnything();
         run.fail(0, ReplicaListener.NOT_SENT).pass(MachineRun.BACKOFF_CAP_NS).sent();

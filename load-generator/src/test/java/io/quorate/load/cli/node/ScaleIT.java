@@ -96,18 +96,12 @@ class ScaleIT {
     }
 
     @Test
-    void shouldServeOnWhenANodeIsRepairedAndRebuiltAndTwoAreAdded() throws Exception {
+    void shouldServeOnWhenANodeIsRepairedAndRebuilt() throws Exception {
         try (RingProcesses cluster = new RingProcesses(temp, COMPILERS)) {
-            cluster.init(3, ONLY_BY_HAND);
-            try (QuorateClient client = cluster.client().connect()) {
-                NumberedKeys.put(client, KEYS);
-            }
+            fill(cluster);
             repair(cluster);
             try (QuorateClient client = cluster.client().connect();
-                    SteadyLoad load = new SteadyLoad(client, KEYS)) {
-                // For the compilers.
-                NumberedKeys.put(client, KEYS / 50);
-                NumberedKeys.check(client, KEYS / 50, NumberedKeys::value);
+                    SteadyLoad load = warmLoad(client)) {
                 measure("rebuild", cluster, 2, load, () -> {
                     cluster.node(2).kill();
                     Files.move(cluster.data(2), temp.resolve("lost"));
@@ -116,10 +110,33 @@ class ScaleIT {
                     cluster.awaitVote(2);
                 });
                 assertEquals(KEYS, cluster.keyCount(2));
+            }
+        }
+    }
+
+    @Test
+    void shouldServeOnWhenTwoNodesAreAdded() throws Exception {
+        try (RingProcesses cluster = new RingProcesses(temp, COMPILERS)) {
+            fill(cluster);
+            try (QuorateClient client = cluster.client().connect();
+                    SteadyLoad load = warmLoad(client)) {
                 add("fourth node", cluster, 3, load);
                 add("fifth node", cluster, 4, load);
             }
         }
+    }
+
+    private static void fill(final RingProcesses cluster) throws Exception {
+        cluster.init(3, ONLY_BY_HAND);
+        try (QuorateClient client = cluster.client().connect()) {
+            NumberedKeys.put(client, KEYS);
+        }
+    }
+
+    private static SteadyLoad warmLoad(final QuorateClient client) throws Exception {
+        NumberedKeys.put(client, KEYS / 50);
+        NumberedKeys.check(client, KEYS / 50, NumberedKeys::value);
+        return new SteadyLoad(client, KEYS);
     }
 
     private static void add(final String name, final RingProcesses cluster, final int node, final SteadyLoad load)
