@@ -142,12 +142,12 @@ public final class OperationState {
     }
 
     /**
-     * Treats a replica as sick from now on, because its node lacks data. That usually lasts far longer than an operation.
+     * Notes that a replica lacks data. That usually outlasts an operation, so it gets retries only once the first attempts at the others cannot suffice.
      *
      * @param replica its index
      */
     public void hasNoVote(final int replica) {
-        sender.noteSick(replica);
+        sender.noteNoVote(replica);
     }
 
     /**

@@ -60,6 +60,17 @@ final class Round {
         return mask;
     }
 
+    /** Bit mask of the replicas that have been asked, and have not failed in this round. */
+    int firstAttemptMask(final int n) {
+        int mask = 0;
+        for (int i = 0; i < n; i++) {
+            if (status[i] == ASKED && sends[i] == 1 && heldBack[i] == 0) {
+                mask |= 1 << i;
+            }
+        }
+        return mask;
+    }
+
     boolean hasSent(final int n) {
         for (int i = 0; i < n; i++) {
             if (sends[i] > 0) {

@@ -23,6 +23,7 @@ final class Sender {
     private long randomState;
     private int stampsItselfMask;
     private int sickMask;
+    private int noVoteMask;
     /** Whether the operation is decided, so that failures are no longer retried. */
     private boolean stopped;
     /** Whether a store has been applied or is in doubt. */
@@ -42,6 +43,7 @@ final class Sender {
     void clearReplicas() {
         stampsItselfMask = 0;
         sickMask = 0;
+        noVoteMask = 0;
         quorums.clear();
         refusedForEpoch = false;
     }
@@ -59,8 +61,8 @@ final class Sender {
         sickMask = isSick ? sickMask | bit : sickMask & ~bit;
     }
 
-    void noteSick(final int replica) {
-        sickMask |= 1 << replica;
+    void noteNoVote(final int replica) {
+        noVoteMask |= 1 << replica;
     }
 
     void stop() {
@@ -166,7 +168,7 @@ final class Sender {
     }
 
     /**
-     * Sends the retries that are due, and requests a tick for the others. Sick nodes get neither while the quorum can be met without them: otherwise
+     * Sends the retries that are due, and requests a tick for the others. Nodes that are sick or lack data get neither while the quorum can be met without them: otherwise
      * every operation would wake the timer thread for as long as a replica is out.
      *
      * @param counted bit mask of the replicas that count already, or will without a retry
@@ -189,11 +191,15 @@ final class Sender {
         }
     }
 
-    /** Bit mask of the replicas that wait for a retry, without sick ones that the quorum does not need. */
+    /** Bit mask of the replicas that wait for a retry, without those that are out and that the quorum does not need. */
     private int worthARetry(final Round round, final int n, final int counted, final int size) {
         final int waiting = round.mask(n, Round.WAITING);
-        if ((waiting & sickMask) == 0) {
+        if ((waiting & (sickMask | noVoteMask)) == 0) {
             return waiting;
+        }
+        // One that lacks data may have it any moment, so it is a better hope than one that has failed.
+        if (quorums.areMet(counted | round.firstAttemptMask(n), size)) {
+            return waiting & ~(sickMask | noVoteMask);
         }
         final int healthy = waiting & ~sickMask;
         return quorums.areMet(counted | round.mask(n, Round.ASKED) | healthy, size) ? healthy : waiting;

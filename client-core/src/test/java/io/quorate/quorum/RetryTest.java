@@ -227,6 +227,19 @@ class RetryTest {
     }
 
     @Test
+    void shouldRetryAReplicaWithoutAVoteWhenAnotherOneHasFailedOnce() {
+        final MachineRun run = MachineRun.get(3, 2).begin().sentAnything();
+        run.op.hasNoVote(0);
+        run.fail(0, QuorumMachine.NOT_YET)
+                .reply(1, absent())
+                .pass(MachineRun.BACKOFF_CAP_NS)
+                .sent();
+
+        run.fail(2, ReplicaListener.MAYBE_APPLIED).sent("READ 0");
+        run.reply(0, absent()).decided(Decision.OK);
+    }
+
+    @Test
     void shouldRetryASickReplicaAsSoonAsTheQuorumNeedsIt() {
         final MachineRun run = MachineRun.put(3, 2, T, ME).sick(0).begin().sentAnything();
         run.fail(0, ReplicaListener.NOT_SENT).pass(MachineRun.BACKOFF_CAP_NS).sent();
