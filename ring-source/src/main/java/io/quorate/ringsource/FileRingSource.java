@@ -71,6 +71,9 @@ public final class FileRingSource implements RingSource {
 
     @Override
     public boolean publish(final RingState next) throws IOException {
+        if (!Files.isDirectory(folder())) {
+            throw new IOException("there is no folder " + folder() + ": create it first");
+        }
         final byte[] text = RingDocument.format(next).getBytes(StandardCharsets.UTF_8);
         try (FileChannel lockFile =
                         FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -66,6 +66,19 @@ class FileRingSourceTest extends RingSourceContract {
     }
 
     @Test
+    void shouldNameTheFolderWhenItIsMissing() {
+        try (FileRingSource source =
+                new FileRingSource(folder.resolve("missing").resolve("ring.json"))) {
+            assertEquals(
+                    "there is no folder " + folder.resolve("missing") + ": create it first",
+                    assertThrows(
+                                    IOException.class,
+                                    () -> source.publish(ring(1, List.of(NodeDescriptor.of("a:1")), List.of())))
+                            .getMessage());
+        }
+    }
+
+    @Test
     void shouldNameTheKindsOfSourcesWhenOneIsUnknown() {
         assertEquals(
                 "no ring source is called \"zk\": the address must begin with file:",

@@ -115,7 +115,11 @@ final class RingMove implements Puller {
         if (current != null && pulls.isIdle()) {
             if (current.isCoveredBy(pulls.ended())) {
                 LOG.info(
-                        "{} has all keys of the ring of epoch {}", roster.self().member(), current.epoch());
+                        ring.hasLeft()
+                                ? "{} is no member of the ring of epoch {}, and can be stopped"
+                                : "{} has all keys of the ring of epoch {}",
+                        roster.self().member(),
+                        current.epoch());
                 end(current);
             } else {
                 pulls.next(ready);

@@ -117,7 +117,8 @@ final class StorePull {
 
     /** Estimated by the part of the ring that is done, since nobody has counted the keys. */
     String progress() {
-        final String done = "has pulled " + percent() + "% of its data, " + keyCount + " keys, from " + source.member();
+        final String done = "has pulled " + percent() + "% of what it needs from " + source.member() + ", " + keyCount
+                + (keyCount == 1 ? " key" : " keys");
         final double seconds = (node.nowNs() - resumedNs) / NS_PER_SECOND;
         return seconds < 1 || keyCount == 0 || tokensLeft >= tokensWhenResumed
                 ? done
