@@ -25,7 +25,7 @@ public interface StorageEngine extends AutoCloseable {
     /** Flag of a {@link #store} that only the node itself sets: the engine forgets the key if it holds this very version. */
     int FLAG_FORGET = 1 << 16;
 
-    /** Flag of a {@link #store} that only the node itself sets: the engine refuses it if the key is absent. */
+    /** Flag of a {@link #store} that only the node itself sets: the engine refuses it if the key is absent, or has an older tombstone. */
     int FLAG_IF_HELD = 1 << 17;
 
     /** Why a store with {@link #FLAG_IF_HELD} was refused. */
@@ -70,7 +70,8 @@ public interface StorageEngine extends AutoCloseable {
      * Later stores of the purged version change nothing, as if they had lost against a newer one.
      *
      * <p>With {@link #FLAG_FORGET}, the engine forgets all of the key if it holds the version, as if nothing had ever been stored, and changes
-     * nothing otherwise. With {@link #FLAG_IF_HELD}, it refuses the store of an absent key as {@link ReplicaListener#OVERLOADED}.
+     * nothing otherwise. With {@link #FLAG_IF_HELD}, it refuses the store of a key that is absent or has an older tombstone, as
+     * {@link ReplicaListener#OVERLOADED}.
      *
      * @param request a {@link ReplicaRequest#STORE} or {@link ReplicaRequest#REPAIR}, checked by the node; valid only during the call
      * @param reply takes the answer

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * it holds nothing older. So nobody can give an older version to anybody. What could still bring one:
  *
  * <ul>
- *   <li>A late message of a client. Nodes refuse versions that are older than half of the grace for keys that they do not hold
- *       ({@link StorageNode#handle}).
+ *   <li>A late message of a client. Nodes refuse versions that are older than half of the grace for keys that have no value
+ *       ({@link StorageNode#handle}). An older tombstone is no better than none: it may have come late itself.
  *   <li>A page that a node has pulled before. A node that pulls confirms and forgets nothing ({@link PullCounts#isPulling}).
  *   <li>A store that went back in time, or that was a member before. It counts as empty, and forgets what it has ({@link StoreJoin}).
  * </ul>

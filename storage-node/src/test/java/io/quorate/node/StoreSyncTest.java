@@ -663,6 +663,10 @@ class StoreSyncTest {
                         late.flags(ReplicaRequest.FLAG_TOMBSTONE)
                                 .version(timestamp(1), 1)
                                 .key(bytes("deleted"))));
+        assertEquals(
+                ReplicaListener.CODE_OVERLOADED,
+                codeOf(0, late.flags(0).version(timestamp(2), 1).keyAndValue(bytes("deleted"), bytes("v"))),
+                "a later delete may have been forgotten");
     }
 
     @Test

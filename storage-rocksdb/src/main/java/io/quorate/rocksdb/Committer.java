@@ -311,7 +311,7 @@ final class Committer implements Runnable {
         if (isForget) {
             return forget(batch, store, slot, held, reply);
         }
-        if (held.state() == ReplicaReply.ABSENT && (batch.requestFlags(store) & StorageEngine.FLAG_IF_HELD) != 0) {
+        if ((batch.requestFlags(store) & StorageEngine.FLAG_IF_HELD) != 0 && revives(batch.record(store, sent), held)) {
             batch.takeReply(store);
             refuse(reply, ReplicaListener.CODE_OVERLOADED, StorageEngine.MAY_BE_DELETED);
             return 0;
@@ -325,6 +325,14 @@ final class Committer implements Runnable {
         batch.write(store, writes);
         changed[slot] = store + 1;
         return isNewKey ? 1 : 0;
+    }
+
+    /** Whether a request would give a value to a key that has none. */
+    private static boolean revives(final StoredRecord request, final StoredRecord held) {
+        return held.state() == ReplicaReply.ABSENT
+                || (held.state() == ReplicaReply.TOMBSTONE
+                        && Versions.compare(request.timestamp(), request.writerId(), held.timestamp(), held.writerId())
+                                > 0);
     }
 
     private int forget(

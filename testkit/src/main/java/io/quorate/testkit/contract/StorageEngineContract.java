@@ -19,6 +19,7 @@ import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -190,6 +191,30 @@ public abstract class StorageEngineContract {
         }
         assertEquals(keyCount, engine().entryCount());
         assertEquals(keyCount, scanned(SCAN_ALL).size());
+    }
+
+    @Test
+    void shouldRefuseALateValueWhenItsKeyIsAbsentOrHasAnOlderTombstone() {
+        final FakeEnv env = new FakeEnv();
+        final EngineCaller caller =
+                new EngineCaller(new StorageNode(CONFIG.withTombstoneGraceMs(1_000), engine(), env));
+        final long longAgo = HybridLogicalClock.of(env.wallMs() - 60_000, 0);
+        final byte[] key = bytes("k");
+        final TestRequest late =
+                TestRequest.store(key, bytes("late"), new Version(longAgo, 2)).withRingEpoch(CONFIG.epoch());
+        assertMayBeDeleted(caller, late);
+        // It is late too: a newer one may have been forgotten.
+        caller.ask(TestRequest.delete(key, new Version(longAgo, 1)).withRingEpoch(CONFIG.epoch()));
+        assertMayBeDeleted(caller, late);
+
+        caller.ask(TestRequest.delete(key, new Version(longAgo, 3)));
+        assertEquals(ReplicaReply.KEPT_NEWER, caller.ask(late).result());
+    }
+
+    private static void assertMayBeDeleted(final EngineCaller caller, final TestRequest request) {
+        final String failure = String.valueOf(
+                assertThrows(AssertionError.class, () -> caller.ask(request)).getMessage());
+        assertTrue(failure.contains(StorageEngine.MAY_BE_DELETED), failure);
     }
 
     private void forget(final byte[] key, final Version version) {

@@ -78,9 +78,12 @@ public enum PlantedBug {
     private static final int OF_FIVE = 5;
     private static final int FOUR = 4;
     private static final int LANES = 2;
+    private static final int MANY_CLIENTS = 8;
     private static final int MANY_KEYS = 12;
+    private static final int MOST_KEYS = 48;
     private static final int OPERATIONS = 100;
     private static final int MANY_OPERATIONS = 250;
+    private static final int MORE_OPERATIONS = 400;
     private static final int MOST_OPERATIONS = 1_000;
     private static final long SKEW_MS = 50;
 
@@ -129,14 +132,17 @@ public enum PlantedBug {
                 faults.add(FaultClass.SLOW_SYNC);
             }
             case READ_BEFORE_SYNC -> {
-                options.load(FOUR, LANES, 2, MANY_OPERATIONS);
+                // Many readers, so that one sees what is not synced; many keys, so that it is not overwritten at once.
+                options.load(MANY_CLIENTS, LANES, MANY_KEYS, MORE_OPERATIONS);
+                faults.retainAll(Set.of(FaultClass.DROP));
                 faults.add(FaultClass.POWER_LOSS);
                 faults.add(FaultClass.SLOW_SYNC);
             }
             case DAMAGE_IS_ABSENT -> faults.add(FaultClass.BIT_ROT);
             case NO_FENCE, FENCE_AFTER_PULL, OLD_ACKS_COUNT -> {
                 // So many keys that a write under way is still the latest when it arrives.
-                options.load(FOUR, LANES, MANY_KEYS, MOST_OPERATIONS).spareNodes(0);
+                options.load(FOUR, LANES, this == FENCE_AFTER_PULL ? MOST_KEYS : MANY_KEYS, MOST_OPERATIONS)
+                        .spareNodes(0);
                 faults.clear();
                 faults.add(FaultClass.LOST_STORE);
             }
@@ -145,7 +151,12 @@ public enum PlantedBug {
                 faults.add(FaultClass.LOST_STORE);
                 faults.add(FaultClass.SLOW_MESSAGE);
             }
-            case NEW_MEMBERS_ALONE, EPOCH_NOT_FENCED, MOVE_NOT_AWAITED, DROPPED_BEFORE_STABLE, DRIVERS_UNCHECKED -> {
+            case EPOCH_NOT_FENCED -> {
+                options.load(MANY_CLIENTS, LANES, MANY_KEYS, MORE_OPERATIONS).spareNodes(1);
+                faults.removeAll(Set.of(FaultClass.DUPLICATE, FaultClass.DISCONNECT));
+                faults.add(FaultClass.MEMBER_CHANGE);
+            }
+            case NEW_MEMBERS_ALONE, MOVE_NOT_AWAITED, DROPPED_BEFORE_STABLE, DRIVERS_UNCHECKED -> {
                 options.load(FOUR, LANES, 2, MANY_OPERATIONS).spareNodes(1);
                 faults.add(FaultClass.MEMBER_CHANGE);
                 faults.add(FaultClass.SLOW_MESSAGE);

@@ -133,7 +133,8 @@ final class SimulatedStore implements StorageEngine {
             forget(key, held, version, reply);
             return;
         }
-        if (held == null && (request.flags() & FLAG_IF_HELD) != 0 && bug != PlantedBug.LATE_VERSION_TAKEN) {
+        final boolean revives = held == null || (held.tombstone() && version.compareTo(held.version()) > 0);
+        if (revives && (request.flags() & FLAG_IF_HELD) != 0 && bug != PlantedBug.LATE_VERSION_TAKEN) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
             return;
         }

@@ -148,6 +148,15 @@ class SimulationTest {
         assertTrue(report.passed(), report::describe);
     }
 
+    @Test
+    void shouldNotBringBackAValueWhenALateTombstoneHasComeBeforeIt() {
+        final SimulationReport report = run(SimulationOptions.builder(213)
+                .consistency(Consistency.LINEARIZABLE)
+                .endsTombstones()
+                .build());
+        assertTrue(report.passed(), report::describe);
+    }
+
     /** Members change under all other faults. */
     @ParameterizedTest
     @ValueSource(longs = {24, 30})
