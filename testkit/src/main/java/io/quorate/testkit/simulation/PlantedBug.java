@@ -161,7 +161,13 @@ public enum PlantedBug {
                 faults.add(FaultClass.MEMBER_CHANGE);
                 faults.add(FaultClass.SLOW_MESSAGE);
             }
-            case PURGE_UNCONFIRMED, LATE_VERSION_TAKEN -> {
+            case PURGE_UNCONFIRMED -> {
+                // Many keys, so that a delete which one replica has missed stays the latest version.
+                options.load(FOUR, LANES, MOST_KEYS, MANY_OPERATIONS).endsTombstones();
+                faults.retainAll(Set.of(FaultClass.DROP, FaultClass.PARTITION, FaultClass.CUT_REQUESTS));
+                faults.addAll(Set.of(FaultClass.FLAPPING, FaultClass.NODE_PAUSE, FaultClass.RESTART));
+            }
+            case LATE_VERSION_TAKEN -> {
                 options.load(FOUR, LANES, 2, MANY_OPERATIONS).endsTombstones();
                 faults.add(FaultClass.LATE_DUPLICATE);
                 faults.add(FaultClass.SLOW_MESSAGE);
