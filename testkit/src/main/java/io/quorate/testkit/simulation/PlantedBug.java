@@ -134,7 +134,7 @@ public enum PlantedBug {
             case READ_BEFORE_SYNC -> {
                 // Many readers, so that one sees what is not synced; many keys, so that it is not overwritten at once.
                 options.load(MANY_CLIENTS, LANES, MANY_KEYS, MORE_OPERATIONS);
-                faults.retainAll(Set.of(FaultClass.DROP));
+                faults.retainAll(EnumSet.of(FaultClass.DROP));
                 faults.add(FaultClass.POWER_LOSS);
                 faults.add(FaultClass.SLOW_SYNC);
             }
@@ -153,7 +153,7 @@ public enum PlantedBug {
             }
             case EPOCH_NOT_FENCED -> {
                 options.load(MANY_CLIENTS, LANES, MANY_KEYS, MORE_OPERATIONS).spareNodes(1);
-                faults.removeAll(Set.of(FaultClass.DUPLICATE, FaultClass.DISCONNECT));
+                faults.removeAll(EnumSet.of(FaultClass.DUPLICATE, FaultClass.DISCONNECT));
                 faults.add(FaultClass.MEMBER_CHANGE);
             }
             case NEW_MEMBERS_ALONE, MOVE_NOT_AWAITED, DROPPED_BEFORE_STABLE, DRIVERS_UNCHECKED -> {
@@ -164,8 +164,8 @@ public enum PlantedBug {
             case PURGE_UNCONFIRMED -> {
                 // Many keys, so that a delete which one replica has missed stays the latest version.
                 options.load(FOUR, LANES, MOST_KEYS, MANY_OPERATIONS).endsTombstones();
-                faults.retainAll(Set.of(FaultClass.DROP, FaultClass.PARTITION, FaultClass.CUT_REQUESTS));
-                faults.addAll(Set.of(FaultClass.FLAPPING, FaultClass.NODE_PAUSE, FaultClass.RESTART));
+                faults.retainAll(EnumSet.of(FaultClass.DROP, FaultClass.PARTITION, FaultClass.CUT_REQUESTS));
+                faults.addAll(EnumSet.of(FaultClass.FLAPPING, FaultClass.NODE_PAUSE, FaultClass.RESTART));
             }
             case LATE_VERSION_TAKEN -> {
                 options.load(FOUR, LANES, 2, MANY_OPERATIONS).endsTombstones();
