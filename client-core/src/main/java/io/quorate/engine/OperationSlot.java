@@ -327,7 +327,7 @@ final class OperationSlot extends SlotSends {
             failures.note(replica, end == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : end, code, detail);
             node(replica).failedInEpoch(request.ringEpoch(), code);
             if (code == ReplicaListener.CODE_NO_VOTE) {
-                state.hasNoVote(replica);
+                state.noteNoVote(replica);
             }
         }
         final Node node = formerNodes.of(cell, node(replica));

@@ -146,7 +146,7 @@ public final class OperationState {
      *
      * @param replica its index
      */
-    public void hasNoVote(final int replica) {
+    public void noteNoVote(final int replica) {
         sender.noteNoVote(replica);
     }
 

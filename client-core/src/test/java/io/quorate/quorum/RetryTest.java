@@ -229,7 +229,7 @@ class RetryTest {
     @Test
     void shouldRetryAReplicaWithoutAVoteWhenAnotherOneHasFailedOnce() {
         final MachineRun run = MachineRun.get(3, 2).begin().sentAnything();
-        run.op.hasNoVote(0);
+        run.op.noteNoVote(0);
         run.fail(0, QuorumMachine.NOT_YET)
                 .reply(1, absent())
                 .pass(MachineRun.BACKOFF_CAP_NS)
