@@ -104,6 +104,12 @@ final class SimulateOptions {
     private @Nullable FaultChoice faults;
 
     @Option(
+            names = "--end-tombstones",
+            description = "Let nodes forget tombstones after some seconds. That needs clocks that are right, so clock"
+                    + " faults are left out, and --skew defaults to 0s.")
+    private boolean endTombstones;
+
+    @Option(
             names = "--plant",
             paramLabel = "BUG",
             defaultValue = "none",
@@ -152,6 +158,9 @@ final class SimulateOptions {
         if (plant != PlantedBug.NONE) {
             builder.plantedBug(plant);
         }
+        if (endTombstones) {
+            builder.endsTombstones();
+        }
         if (namesQuorums()) {
             final int[] quorums = quorums();
             builder.quorums(quorums[0], quorums[1], quorums[2]);
@@ -196,6 +205,9 @@ final class SimulateOptions {
         if (faults != null) {
             said.add("faults " + faults.text());
         }
+        if (endTombstones) {
+            said.add("tombstones end");
+        }
         if (plant != PlantedBug.NONE) {
             said.add("bug " + name(plant));
         }
@@ -216,7 +228,8 @@ final class SimulateOptions {
                 + " --nodes " + run.nodeCount() + " --consistency " + name(run.consistency()) + " --clients "
                 + run.clientCount() + " --lanes " + run.lanesPerClient() + " --keys " + run.keyCount()
                 + " --operations "
-                + run.operationsPerLane() + " --skew " + run.maxSkewMs() + "ms --faults " + names(run.faults());
+                + run.operationsPerLane() + " --skew " + run.maxSkewMs() + "ms --faults " + names(run.faults())
+                + (run.endsTombstones() ? " --end-tombstones" : "");
     }
 
     private boolean namesQuorums() {

@@ -85,6 +85,16 @@ class SimulateCommandTest {
     }
 
     @Test
+    void shouldLeaveOutClockFaultsWhenTombstonesEnd() {
+        final Cli.Result result =
+                simulate("--seeds=3", "--consistency=linearizable", "--faults=all", "--end-tombstones");
+
+        assertEquals(ExitCode.OK, result.exitCode(), result.toString());
+        find("(?m)^simulated .*(tombstones end)", result.out());
+        assertFalse(find("(?m)^faults +(.*)", result.out()).contains("clock"), result.out());
+    }
+
+    @Test
     void shouldRefuseLinearizableWhenQuorumsNeedNotMeet() {
         final Cli.Result result = simulate("--n=3", "--r=1", "--w=2", "--consistency=linearizable");
 
