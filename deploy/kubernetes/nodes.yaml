@@ -64,9 +64,6 @@ spec:
             - name: POD
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            # As the launcher does: otherwise a node compiles its code again when a client connects or members change.
-            - name: JDK_JAVA_OPTIONS
-              value: -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0
           args:
             - node
             - --listen=0.0.0.0:7000

@@ -278,10 +278,10 @@ class LauncherTest {
                 "search|-Xmx64m|-Xmx64m",
                 "load|-XX:MaxRAMPercentage=50|-XX:MaxRAMPercentage=50",
                 "sweep|-XX:MaxHeapSize=64m|-XX:MaxHeapSize=64m",
-                "node||-XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0",
+                "node||",
                 "get|-Da=b|-Da=b",
             })
-    void shouldTuneTheJvmForItsCommandUnlessTheUserSaysHow(
+    void shouldGiveLoadsTheirMemoryAtTheStartUnlessTheUserSaysWhat(
             final String command, final @Nullable String asked, final @Nullable String options) throws Exception {
         beBuilt(root);
         final Path home = Files.createDirectories(temp.resolve("home"));

@@ -34,14 +34,11 @@ class ScaleIT {
     private static final int MISSED = KEYS / 5_000;
     private static final long DATA_BYTES =
             (long) KEYS * (NumberedKeys.key(0).length() + NumberedKeys.value(0).length());
-    /** Compilers as the launcher sets them, unless the environment says otherwise. A node that is held back keeps the defaults of the whole machine. */
+    /** Compilers as in production, unless the environment says otherwise. A node that is held back keeps the defaults of the whole machine. */
     private static final Map<String, String> COMPILERS = Map.of(
             "_JAVA_OPTIONS",
-            System.getenv()
-                            .getOrDefault(
-                                    "_JAVA_OPTIONS",
-                                    "-XX:TieredStopAtLevel=4 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0")
-                    + " -XX:ActiveProcessorCount=" + Runtime.getRuntime().availableProcessors());
+            System.getenv().getOrDefault("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4") + " -XX:ActiveProcessorCount="
+                    + Runtime.getRuntime().availableProcessors());
     /** Otherwise a repair would be part of what is measured. */
     private static final String ONLY_BY_HAND = "--repair-every=0s";
 
