@@ -205,10 +205,6 @@ final class Sender {
         return quorums.areMet(counted | round.mask(n, Round.ASKED) | healthy, size) ? healthy : waiting;
     }
 
-    boolean isSick(final int replica) {
-        return (sickMask & (1 << replica)) != 0;
-    }
-
     boolean stampsItself(final int replica) {
         return (stampsItselfMask & (1 << replica)) != 0;
     }

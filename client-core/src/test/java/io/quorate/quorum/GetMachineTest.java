@@ -222,7 +222,6 @@ class GetMachineTest {
             assertFalse(run.op.held(i).hasVersion());
             assertFalse(run.op.isOutstanding(i));
             assertEquals(0, run.op.sends(i));
-            assertFalse(run.op.sender.isSick(i));
             assertFalse(run.op.sender.stampsItself(i));
         }
     }
