@@ -321,8 +321,9 @@ final class OperationSlot extends SlotSends {
 
     private void takeFailure(final int cell, final int fate, final int code, final @Nullable String detail) {
         final int replica = replicaOf(cell);
-        // A node that lacks data may have it before the deadline.
-        final int end = code == ReplicaListener.CODE_NO_VOTE ? QuorumMachine.NOT_YET : fate;
+        // A node that lacks data may have it before the deadline. But a send that is in doubt stays so.
+        final boolean isEarly = code == ReplicaListener.CODE_NO_VOTE && fate != ReplicaListener.MAYBE_APPLIED;
+        final int end = isEarly ? QuorumMachine.NOT_YET : fate;
         if (!formerNodes.isFormer(cell)) {
             failures.note(replica, end == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : end, code, detail);
             node(replica).failedInEpoch(request.ringEpoch(), code);

@@ -2,10 +2,12 @@ package io.quorate.engine;
 
 import static io.quorate.engine.Rig.KEY;
 import static io.quorate.engine.Rig.MS;
+import static io.quorate.error.Outcome.INDETERMINATE;
 import static io.quorate.transport.FakeReply.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.error.QuorateException;
 import io.quorate.ring.RingStateCodec;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
@@ -81,6 +83,18 @@ class NewStoreTest {
 
         outcome.assertUndecided();
         assertTrue(joining.pending.isEmpty());
+    }
+
+    @Test
+    void shouldLeaveAPutInDoubtWhenACopyMayStillReachAReplicaWithoutAVote() {
+        start();
+        final List<FakePeer> replicas = rig.replicas(KEY);
+        final Outcome outcome = rig.put(KEY, "v");
+        replicas.get(0).next().fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NO_VOTE, "it joins");
+        replicas.get(1).next().fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNKNOWN, "no");
+        replicas.get(2).next().fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNKNOWN, "no");
+
+        assertEquals(INDETERMINATE, outcome.failure(QuorateException.class).outcome());
     }
 
     @Test

@@ -157,6 +157,15 @@ class SimulationTest {
         assertTrue(report.passed(), report::describe);
     }
 
+    @Test
+    void shouldLeaveAPutInDoubtWhenItsDuplicateArrivesAfterTheNodeHasItsVote() {
+        final SimulationReport report = run(SimulationOptions.builder(5063)
+                .consistency(Consistency.QUORUM)
+                .endsTombstones()
+                .build());
+        assertTrue(report.passed(), report::describe);
+    }
+
     /** Members change under all other faults. */
     @ParameterizedTest
     @ValueSource(longs = {24, 30})
