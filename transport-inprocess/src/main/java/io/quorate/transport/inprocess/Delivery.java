@@ -24,6 +24,7 @@ final class Delivery extends TimedTask implements ReplySink {
     private @Nullable Call call;
     private long message;
     private boolean answered;
+    private boolean hasDuplicate;
     private int fate;
     private int code;
     private @Nullable String detail;
@@ -35,6 +36,7 @@ final class Delivery extends TimedTask implements ReplySink {
     void load(final ReplicaRequest source, final long newBytes) {
         bytes = newBytes;
         answered = false;
+        hasDuplicate = false;
         failWith(NO_FATE, ReplicaListener.CODE_UNKNOWN, null);
         request.copyOf(source);
     }
@@ -53,6 +55,11 @@ final class Delivery extends TimedTask implements ReplySink {
     void begin(final @Nullable Call waiting, final long number) {
         call = waiting;
         message = number;
+    }
+
+    /** Leaves any failure in doubt, because the node may still apply the other copy. */
+    void noteDuplicate() {
+        hasDuplicate = true;
     }
 
     long message() {
@@ -103,7 +110,7 @@ final class Delivery extends TimedTask implements ReplySink {
             return;
         }
         if (isFailed()) {
-            waiting.onFailure(reply, fate, code, detail);
+            waiting.onFailure(reply, hasDuplicate ? ReplicaListener.MAYBE_APPLIED : fate, code, detail);
         } else {
             waiting.onReply(reply);
         }

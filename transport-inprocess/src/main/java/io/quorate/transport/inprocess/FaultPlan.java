@@ -72,7 +72,7 @@ public record FaultPlan(
     }
 
     /**
-     * Returns a copy with another rate of duplicates.
+     * Returns a copy with another rate of duplicates. If such a request fails, it is always in doubt.
      *
      * @param chance probability that a request reaches the node twice
      * @return the changed copy

@@ -164,6 +164,7 @@ final class NodePort {
             duplicate = delivery.target().pool.take(delivery.request());
         }
         if (duplicate != null) {
+            delivery.noteDuplicate();
             duplicate.begin(null, message);
             scheduler.schedule(duplicate, nowNs + dice.delayNs(plan, message, FaultDice.DELAY_OF_DUPLICATE));
         }

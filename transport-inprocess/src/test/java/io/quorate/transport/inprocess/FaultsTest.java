@@ -142,6 +142,19 @@ class FaultsTest {
     }
 
     @Test
+    void shouldLeaveARefusalInDoubtWhenTheRequestHasADuplicate() {
+        node.faults().requests(FaultPlan.NONE.withDuplicate(1).withOverload(1));
+        final long twice = link.send(Link.storing("k", "v", 1));
+        env.advance(SECOND);
+        link.assertFailed(twice, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_OVERLOADED);
+
+        node.faults().requests(FaultPlan.NONE.withOverload(1));
+        final List<Long> once = List.of(link.send(Link.storing("a", "v", 1)), link.send(Link.storing("b", "v", 1)));
+        env.advance(SECOND);
+        once.forEach(id -> link.assertFailed(id, ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED));
+    }
+
+    @Test
     void shouldReorderWithoutLosing() {
         node.faults().requests(FaultPlan.NONE.withReorder(0.3, Duration.ofMillis(50)));
         final List<String> sent = new ArrayList<>();
