@@ -112,8 +112,8 @@
     <!-- What we build with. -->
     <checkstyle.version>12.3.1</checkstyle.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <!-- Arrays indexed by an enum's ordinal are how hot paths count without boxing. -->
-    <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:EnumOrdinal:OFF</errorprone.flags>
+    <!-- Arrays indexed by an enum's ordinal are how hot paths count without boxing. @InlineMe on deprecated methods would be a dependency. -->
+    <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:EnumOrdinal:OFF -Xep:InlineMeSuggester:OFF</errorprone.flags>
     <nullaway.version>0.13.8</nullaway.version>
     <!-- For a module with annotations of its own that NullAway should know. -->
     <nullaway.flags/>

@@ -27,4 +27,43 @@ public record NodeStatus(
         long lastSuccessAgoNs,
         @Nullable String lastProblem,
         @Nullable String noVote,
-        LatencySnapshot replyLatency) {}
+        LatencySnapshot replyLatency) {
+
+    /**
+     * Creates the status of a node that votes.
+     *
+     * @param name as in the canonical constructor
+     * @param address as in the canonical constructor
+     * @param connected as in the canonical constructor
+     * @param olderServer as in the canonical constructor
+     * @param sick as in the canonical constructor
+     * @param failuresInRow as in the canonical constructor
+     * @param lastSuccessAgoNs as in the canonical constructor
+     * @param lastProblem as in the canonical constructor
+     * @param replyLatency as in the canonical constructor
+     * @deprecated use the canonical constructor, which also takes {@code noVote}
+     */
+    @Deprecated
+    public NodeStatus(
+            final String name,
+            final String address,
+            final boolean connected,
+            final boolean olderServer,
+            final boolean sick,
+            final int failuresInRow,
+            final long lastSuccessAgoNs,
+            final @Nullable String lastProblem,
+            final LatencySnapshot replyLatency) {
+        this(
+                name,
+                address,
+                connected,
+                olderServer,
+                sick,
+                failuresInRow,
+                lastSuccessAgoNs,
+                lastProblem,
+                null,
+                replyLatency);
+    }
+}

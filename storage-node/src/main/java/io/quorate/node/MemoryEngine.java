@@ -72,6 +72,19 @@ public final class MemoryEngine implements StorageEngine {
     }
 
     /**
+     * Creates an empty store with limits, for a ring with the default hash.
+     *
+     * @param env source of the store's identity
+     * @param maxEntriesCount most keys, tombstones included, 1 or more
+     * @param maxBytes most bytes, as {@link #usedBytes()} counts them, 1 or more
+     * @deprecated use {@link #MemoryEngine(Env, KeyHash, long, long)}, which also takes the ring's hash
+     */
+    @Deprecated
+    public MemoryEngine(final Env env, final long maxEntriesCount, final long maxBytes) {
+        this(env, RingConfig.DEFAULT.hash(), maxEntriesCount, maxBytes);
+    }
+
+    /**
      * Creates an empty store with limits.
      *
      * @param env provides random bits for the store's UUID

@@ -39,6 +39,19 @@ public final class NodeReply extends ReplyFields implements Refusals {
     public NodeReply() {}
 
     /**
+     * Sets the outcome of a store, and the version that the key has afterwards.
+     *
+     * @param outcome the reply's {@link #result()}
+     * @param heldTimestamp timestamp of that version
+     * @param heldWriterId writer ID of that version
+     * @deprecated use {@link #setHeld}, which does the same
+     */
+    @Deprecated
+    public void setStored(final int outcome, final long heldTimestamp, final long heldWriterId) {
+        setHeld(outcome, heldTimestamp, heldWriterId);
+    }
+
+    /**
      * Copies a value into the reply. Called by engines.
      *
      * @param source array with the value

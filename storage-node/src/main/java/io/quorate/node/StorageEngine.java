@@ -46,11 +46,14 @@ public interface StorageEngine extends AutoCloseable {
     long incarnationLow();
 
     /**
-     * What the store remembers beside its keys.
+     * What the store remembers beside its keys. By default they are kept in memory, so the store looks new after each start. An engine whose keys
+     * outlast the process must keep its facts as long.
      *
      * @return the facts, the same object each time
      */
-    StoreFacts facts();
+    default StoreFacts facts() {
+        return DefaultFacts.of(this);
+    }
 
     /**
      * Reads a key. Calls {@link NodeReply#setHeld}, sets the value unless the kind is {@link ReplicaRequest#READ_VERSION}, then calls

@@ -79,6 +79,62 @@ public record SimulationOptions(
     }
 
     /**
+     * Creates the options of a run whose nodes keep their tombstones.
+     *
+     * @param seed as in the canonical constructor
+     * @param replicationFactor as in the canonical constructor
+     * @param readQuorum as in the canonical constructor
+     * @param writeQuorum as in the canonical constructor
+     * @param nodeCount as in the canonical constructor
+     * @param clientCount as in the canonical constructor
+     * @param lanesPerClient as in the canonical constructor
+     * @param keyCount as in the canonical constructor
+     * @param operationsPerLane as in the canonical constructor
+     * @param consistency as in the canonical constructor
+     * @param minDelayNs as in the canonical constructor
+     * @param maxSkewMs as in the canonical constructor
+     * @param faults as in the canonical constructor
+     * @param plantedBug as in the canonical constructor
+     * @param log as in the canonical constructor
+     * @deprecated use the canonical constructor, which also takes {@code endsTombstones}
+     */
+    @Deprecated
+    public SimulationOptions(
+            final long seed,
+            final int replicationFactor,
+            final int readQuorum,
+            final int writeQuorum,
+            final int nodeCount,
+            final int clientCount,
+            final int lanesPerClient,
+            final int keyCount,
+            final int operationsPerLane,
+            final Consistency consistency,
+            final long minDelayNs,
+            final long maxSkewMs,
+            final Set<FaultClass> faults,
+            final PlantedBug plantedBug,
+            final @Nullable Consumer<String> log) {
+        this(
+                seed,
+                replicationFactor,
+                readQuorum,
+                writeQuorum,
+                nodeCount,
+                clientCount,
+                lanesPerClient,
+                keyCount,
+                operationsPerLane,
+                consistency,
+                minDelayNs,
+                maxSkewMs,
+                faults,
+                false,
+                plantedBug,
+                log);
+    }
+
+    /**
      * Draws everything from a seed, to be run as it is.
      *
      * @param seed any number
