@@ -66,7 +66,7 @@ final class ClusterStart {
             return null;
         }
         if (found != null) {
-            return mustSettle(nowNs, found) ? null : end(handler, null);
+            return mustSettle(nowNs, found) || mayBeStray(nowNs, found, nodes) ? null : end(handler, null);
         }
         if (refusal != null) {
             return end(handler, refusal);
@@ -93,6 +93,11 @@ final class ClusterStart {
         }
         engine.env().wakeAt(settleAtNs - nowNs > 0 ? settleAtNs : deadlineNs);
         return true;
+    }
+
+    /** Whether a node that calls itself a whole cluster may be a member of the one that another of the user's servers has yet to report. */
+    private boolean mayBeStray(final long nowNs, final Topology found, final Collection<Node> nodes) {
+        return found.ring().nodeCount() == 1 && deadlineNs - nowNs > 0 && !noneIsLeft(nodes);
     }
 
     /** The number of members whose reachability is still unknown. */

@@ -4,6 +4,7 @@ import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,13 @@ final class NodeTrust {
             "its store is older than at an earlier start, so it has no vote; restart it with an empty store, and it"
                     + " pulls its data from the others";
 
+    private static final String ALONE =
+            "it votes on its own, with a store that the other members do not know; start it with their --ring or"
+                    + " --peers";
+
+    /** The history in which the peer has said that it votes as this member, or null. */
+    private @Nullable UUID votedHistory;
+
     private volatile StoreId store = StoreId.UNKNOWN;
     private volatile int roster;
     private volatile boolean open;
@@ -64,6 +72,26 @@ final class NodeTrust {
         noVote = newRoster == null || newRoster.standing() == Standing.VOTES ? null : newRoster.progress();
         roster = number;
         return changed;
+    }
+
+    /** Notes in which history the peer votes as this member; null if it does not. */
+    void noteVote(final @Nullable UUID history) {
+        votedHistory = history;
+    }
+
+    boolean votesIn(final @Nullable UUID history) {
+        return history != null && history.equals(votedHistory);
+    }
+
+    /** Forgets what the peer has told of stores: generations of two histories cannot be compared. */
+    void forgetStores() {
+        own = null;
+        told = List.of();
+    }
+
+    /** Whether the peer votes without knowing any other member, although others know another store of this one. */
+    boolean isStrangerTo(final StoreRecord mine, final StoreRecord known) {
+        return noVote == null && told.size() == 1 && (mine.high() != known.high() || mine.low() != known.low());
     }
 
     /** Whether an answer comes from the store that reported the ring. */
@@ -131,6 +159,10 @@ final class NodeTrust {
                 final String text = wentBack ? WENT_BACK : REPLACED;
                 distrust(text);
                 return text;
+            }
+            if (known != null && isStrangerTo(newOwn, known) && !newOwn.isLaterThan(known)) {
+                distrust(ALONE);
+                return ALONE;
             }
             own = newOwn;
         } else if (pinned && before.isKnown() && !before.equals(newStore) && pinnedEpoch == epoch) {

@@ -228,7 +228,7 @@ final class OperationSlot extends SlotSends {
     /** Restarts the operation on the newest ring, unless nothing has changed since it was refused. */
     private void moveToNewerRing() {
         final Topology current = engine.topology();
-        if (current == null || (current.ring().epoch() <= request.ringEpoch() && !hasStaleRoster())) {
+        if (current == null || (current.ring().epoch() == request.ringEpoch() && !hasStaleRoster())) {
             return;
         }
         final RingSnapshot ring = current.ring();

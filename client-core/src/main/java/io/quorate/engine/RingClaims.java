@@ -1,6 +1,7 @@
 package io.quorate.engine;
 
 import io.quorate.quorum.Consistency;
+import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingSnapshot;
@@ -31,6 +32,23 @@ final class RingClaims {
         final RingFingerprint cluster = RingFingerprint.parse(state.fingerprintText());
         return state.fingerprintWith(config.ring(), config.consistency() == Consistency.LINEARIZABLE)
                 .differenceTo(cluster);
+    }
+
+    /** A warning if the cluster may lose writes that this client's quorums promise to keep; null otherwise. */
+    @Nullable
+    String unsafeWriteQuorum(final RingState state) {
+        final ClusterFacts cluster = state.cluster();
+        final int replicas =
+                Math.min(config.ring().replicationFactor(), state.members().size());
+        if (cluster == null
+                || config.writeQuorum() >= cluster.safeWriteQuorum()
+                || config.readQuorum() + config.writeQuorum() <= replicas) {
+            return null;
+        }
+        return "writeQuorum=" + config.writeQuorum() + " is below " + cluster.safeWriteQuorum()
+                + ", which this cluster counts on when it rebuilds a lost replica, so acknowledged writes may then be"
+                + " lost without an error: raise writeQuorum, or give the cluster a write quorum of "
+                + config.writeQuorum();
     }
 
     /** Whether this state replaces the current ring. */

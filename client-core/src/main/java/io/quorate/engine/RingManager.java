@@ -15,6 +15,7 @@ import io.quorate.transport.ReplicaReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ final class RingManager {
     private final RingTrust trust;
     private final RingClaims claims;
     private final ClusterStart start;
+    private final ClusterChoice choice = new ClusterChoice();
     private final RingAsks asks = new RingAsks();
     private final Members members;
     private boolean closed;
@@ -333,6 +335,63 @@ final class RingManager {
             refuse(node, problem, afterwards);
             return problem;
         }
+        final boolean isThisMember = node.name().equals(state.selfName());
+        final UUID history = ClusterChoice.historyOf(state);
+        final boolean isNews = !node.trust().votesIn(history);
+        node.trust().noteVote(isThisMember && ClusterChoice.votes(state) ? history : null);
+        if (current != null && current.quorate()) {
+            if ((isThisMember || !current.includes(node)) && choice.givesWayTo(state, current)) {
+                startOver(node, state, afterwards);
+            } else {
+                final String objection = choice.objection(node, state, current);
+                if (objection != null) {
+                    if (isNews && node.trust().votesIn(history) && choice.isOfOtherHistory(state)) {
+                        // If most members say the same, the cluster has been founded anew.
+                        askOthers(node, afterwards);
+                    }
+                    node.trust().roster(state.roster());
+                    node.trust().forgetStores();
+                    return contradiction(node, objection, afterwards);
+                }
+            }
+        } else {
+            choice.start(state);
+        }
+        return adoptFromMember(node, state, store, prepared, afterwards);
+    }
+
+    /** Replaces the ring in use by this node's. Every other node has to prove again that it is a member. */
+    private void startOver(final Node node, final RingState state, final List<Runnable> afterwards) {
+        for (final Node other : members.all()) {
+            other.trust().doubt();
+            other.trust().forgetStores();
+        }
+        if (choice.isOfOtherHistory(state)) {
+            final String text = "node " + node.name() + " belongs to a cluster of another history, "
+                    + ClusterChoice.historyOf(state) + ", which this client uses from now on";
+            afterwards.add(() -> engine.listener().onConfigurationWarning(text));
+        }
+        choice.start(state);
+        members.identify(node, state, afterwards);
+        askOthers(node, afterwards);
+        publish(RingSnapshot.of(state, engine.config().ring()), true, afterwards);
+    }
+
+    private void askOthers(final Node node, final List<Runnable> afterwards) {
+        for (final Node other : members.all()) {
+            if (other != node && other.isConnected()) {
+                afterwards.add(other::askAtOnce);
+            }
+        }
+    }
+
+    private @Nullable String adoptFromMember(
+            final Node node,
+            final RingState state,
+            final StoreId store,
+            final @Nullable RingSnapshot prepared,
+            final List<Runnable> afterwards) {
+        final Topology current = engine.topology();
         final String wrong = claims.contradiction(node, state, store, current, members);
         if (wrong != null) {
             node.trust().refute(wrong);
@@ -348,6 +407,11 @@ final class RingManager {
             return contradiction(node, "node " + node.name() + ": " + replaced, afterwards);
         }
         trust.agrees(node.name());
+        if (state.epoch() == used.ring().epoch()) {
+            choice.agreed(state);
+            final String unsafe = claims.unsafeWriteQuorum(state);
+            afterwards.add(() -> trust.warnOfCluster(unsafe));
+        }
         return state.epoch() < used.ring().epoch() ? "its ring is of the older epoch " + state.epoch() : null;
     }
 
@@ -368,7 +432,12 @@ final class RingManager {
                 continue;
             }
             final StoreRecord own = member.trust().own();
-            if (own != null && !own.isSameStore(known) && known.isLaterThan(own)) {
+            if (own != null
+                    && !own.isSameStore(known)
+                    && (known.isLaterThan(own)
+                            || (member.trust().isOpen()
+                                    && member.trust().isStrangerTo(own, known)
+                                    && !own.isLaterThan(known)))) {
                 member.trust().doubt();
                 afterwards.add(member::askAtOnce);
             }

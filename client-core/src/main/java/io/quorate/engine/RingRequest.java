@@ -19,7 +19,7 @@ final class RingRequest implements ReplicaRequest {
 
     @Override
     public int flags() {
-        return 0;
+        return FLAG_WANT_CLUSTER;
     }
 
     @Override

@@ -2,8 +2,11 @@ package io.quorate.engine;
 
 import io.quorate.metrics.Counter;
 import io.quorate.ring.RingSnapshot;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +35,9 @@ final class RingTrust {
     /** What operators should know of members that work, by member. */
     private final Map<String, String> warnings = new TreeMap<>();
 
+    /** What operators should know of the whole cluster, or null. */
+    private @Nullable String clusterWarning;
+
     RingTrust(final QuorumEngine engine) {
         this.engine = engine;
     }
@@ -59,6 +65,19 @@ final class RingTrust {
             warnings.remove(node);
         } else {
             warnings.put(node, "node " + node + ": " + text);
+        }
+    }
+
+    /** Records what operators should know of the whole cluster, or that there is nothing any more. */
+    void warnOfCluster(final @Nullable String text) {
+        synchronized (this) {
+            if (Objects.equals(text, clusterWarning)) {
+                return;
+            }
+            clusterWarning = text;
+        }
+        if (text != null) {
+            engine.listener().onConfigurationWarning(text);
         }
     }
 
@@ -109,10 +128,14 @@ final class RingTrust {
             why = "last confirmed " + TimeUnit.NANOSECONDS.toSeconds(agoNs) + " s ago, more than "
                     + TimeUnit.NANOSECONDS.toSeconds(STALE_NS) + " s";
         }
+        final List<String> all = new ArrayList<>(warnings.values());
+        if (clusterWarning != null) {
+            all.add(clusterWarning);
+        }
         return new RingHealth(
                 why == null,
                 why,
-                warnings.isEmpty() ? null : String.join("; ", warnings.values()),
+                all.isEmpty() ? null : String.join("; ", all),
                 topology.ring().epoch(),
                 topology.ring().nodeCount(),
                 adoptedWallMs,

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param fingerprintText {@link RingFingerprint#text()} of the node's ring, null if unknown
  * @param updatedAtMs time of the ring's last change on the node's wall clock, in milliseconds since 1970; 0 if unknown
  * @param roster what the node says of its own and other stores; null if it does not keep track of them
+ * @param cluster what the node says of its cluster; null if it says nothing
  */
 public record RingState(
         boolean legacy,
@@ -30,7 +31,8 @@ public record RingState(
         List<NodeDescriptor> former,
         @Nullable String fingerprintText,
         long updatedAtMs,
-        @Nullable Roster roster) {
+        @Nullable Roster roster,
+        @Nullable ClusterFacts cluster) {
 
     /** Checks the ranges and copies the list. */
     public RingState {
@@ -44,6 +46,30 @@ public record RingState(
         former = List.copyOf(former);
         checkNames(members.stream().map(RingMember::node).toList());
         checkNames(former);
+    }
+
+    /**
+     * Creates the state of a node that says nothing of its cluster.
+     *
+     * @param legacy whether the node is an older server
+     * @param epoch the ring's epoch
+     * @param selfName member name of the reporting node, null if unknown
+     * @param members the members that it knows
+     * @param former the members before the change that is under way; empty if there is none
+     * @param fingerprintText {@link RingFingerprint#text()} of the node's ring, null if unknown
+     * @param updatedAtMs time of the ring's last change, in milliseconds since 1970; 0 if unknown
+     * @param roster what the node says of its own and other stores; null for nothing
+     */
+    public RingState(
+            final boolean legacy,
+            final long epoch,
+            final @Nullable String selfName,
+            final List<RingMember> members,
+            final List<NodeDescriptor> former,
+            final @Nullable String fingerprintText,
+            final long updatedAtMs,
+            final @Nullable Roster roster) {
+        this(legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, null);
     }
 
     /**
@@ -83,7 +109,19 @@ public record RingState(
      * @return a copy
      */
     public RingState withRoster(final @Nullable Roster newRoster) {
-        return new RingState(legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, newRoster);
+        return new RingState(
+                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, newRoster, cluster);
+    }
+
+    /**
+     * The same state with other facts of the cluster.
+     *
+     * @param newCluster what the node says of its cluster; null for nothing
+     * @return a copy
+     */
+    public RingState withCluster(final @Nullable ClusterFacts newCluster) {
+        return new RingState(
+                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, newCluster);
     }
 
     /**
@@ -123,6 +161,6 @@ public record RingState(
      * @return the state
      */
     public RingState reportedBy(final @Nullable String name) {
-        return new RingState(legacy, epoch, name, members, former, fingerprintText, updatedAtMs, roster);
+        return new RingState(legacy, epoch, name, members, former, fingerprintText, updatedAtMs, roster, cluster);
     }
 }

@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  format 1, big-endian; text = u16 length, then that many bytes of ASCII
- *  u8  format      u8 flags: 1 legacy, 2 has own name, 4 has fingerprint, 8 has roster, 16 has former members
+ *  u8  format      u8 flags: 1 legacy, 2 has own name, 4 has fingerprint, 8 has roster, 16 has former members,
+ *                            32 has facts of the cluster
  *  i64 epoch       i64 updatedAtMs
  *  [text own name] [text fingerprint]
  *  i32 number of members, then for each:
@@ -24,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  *  [the same for the former members, all of them active]
  *  [roster: i32 number    u8 standing    text progress    i32 number of stores, then for each:
  *    text member    i64 high    i64 low    i32 generation    i64 startCount    i64 start]
+ *  [facts of the cluster: i64 i64 history, both 0 if unknown    u8 safe write quorum]
  * </pre>
+ *
+ * <p>A reader refuses flags that it does not know. So a node sends the facts of the cluster only to a client that asks for them, with
+ * {@code ReplicaRequest.FLAG_WANT_CLUSTER}.
  */
 public final class RingStateCodec {
     /** Longest text of a fingerprint, in bytes. */
@@ -36,7 +42,9 @@ public final class RingStateCodec {
     private static final int HAS_FINGERPRINT = 4;
     private static final int HAS_ROSTER = 8;
     private static final int HAS_FORMER = 16;
-    private static final int KNOWN_FLAGS = LEGACY | HAS_SELF | HAS_FINGERPRINT | HAS_ROSTER | HAS_FORMER;
+    private static final int HAS_CLUSTER = 32;
+    private static final int KNOWN_FLAGS = LEGACY | HAS_SELF | HAS_FINGERPRINT | HAS_ROSTER | HAS_FORMER | HAS_CLUSTER;
+    private static final int CLUSTER_BYTES = 2 * Long.BYTES + Byte.BYTES;
     private static final int ACTIVE = 1;
     private static final int HEADER_BYTES = 2 * Byte.BYTES + 2 * Long.BYTES + Integer.BYTES;
     private static final int TEXT_LENGTH_BYTES = Short.BYTES;
@@ -61,6 +69,7 @@ public final class RingStateCodec {
                 length += lengthOf(node);
             }
         }
+        length += state.cluster() == null ? 0 : CLUSTER_BYTES;
         final Roster roster = state.roster();
         return roster == null ? length : length + RosterCodec.encodedLength(roster);
     }
@@ -110,6 +119,7 @@ public final class RingStateCodec {
                 | (self != null ? HAS_SELF : 0)
                 | (fingerprint != null ? HAS_FINGERPRINT : 0)
                 | (state.roster() != null ? HAS_ROSTER : 0)
+                | (state.cluster() != null ? HAS_CLUSTER : 0)
                 | (state.former().isEmpty() ? 0 : HAS_FORMER)));
         out.putLong(state.epoch()).putLong(state.updatedAtMs());
         if (self != null) {
@@ -132,7 +142,25 @@ public final class RingStateCodec {
         if (roster != null) {
             RosterCodec.encode(roster, out);
         }
+        final ClusterFacts cluster = state.cluster();
+        if (cluster != null) {
+            putCluster(out, cluster);
+        }
         return length;
+    }
+
+    private static void putCluster(final ByteBuffer out, final ClusterFacts cluster) {
+        final UUID history = cluster.history();
+        out.putLong(history == null ? 0 : history.getMostSignificantBits());
+        out.putLong(history == null ? 0 : history.getLeastSignificantBits());
+        out.put((byte) cluster.safeWriteQuorum());
+    }
+
+    private static ClusterFacts getCluster(final ByteBuffer in) {
+        require(in, CLUSTER_BYTES);
+        final long high = in.getLong();
+        final long low = in.getLong();
+        return new ClusterFacts((high | low) == 0 ? null : new UUID(high, low), in.get());
     }
 
     private static void putMember(final ByteBuffer out, final NodeDescriptor node, final boolean active) {
@@ -175,10 +203,12 @@ public final class RingStateCodec {
                     ? getMembers(in).stream().map(RingMember::node).toList()
                     : List.of();
             final Roster roster = (flags & HAS_ROSTER) != 0 ? RosterCodec.decode(in) : null;
+            final ClusterFacts cluster = (flags & HAS_CLUSTER) != 0 ? getCluster(in) : null;
             if (in.hasRemaining()) {
                 throw malformed(in.remaining() + " bytes follow its end", null);
             }
-            return new RingState((flags & LEGACY) != 0, epoch, self, members, former, fingerprint, updatedAtMs, roster);
+            return new RingState(
+                    (flags & LEGACY) != 0, epoch, self, members, former, fingerprint, updatedAtMs, roster, cluster);
         } catch (final RingStateFormatException e) {
             throw e;
         } catch (final IllegalArgumentException e) {

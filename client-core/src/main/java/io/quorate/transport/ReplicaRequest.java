@@ -40,6 +40,9 @@ public interface ReplicaRequest {
      */
     int FLAG_PURGE = 1 << 2;
 
+    /** Flag of {@link #RING_STATE}: the state may include {@link io.quorate.ring.ClusterFacts}. A replica may ignore it. */
+    int FLAG_WANT_CLUSTER = 1 << 3;
+
     /**
      * The kind of request.
      *

@@ -15,6 +15,7 @@ import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.proto.kvstore.StoreResult;
 import io.quorate.proto.v1.Ring;
+import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.RingMember;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
@@ -157,7 +158,7 @@ final class KvStoreMethods {
     private static final class GetRingState implements NodeMethod<RingStateRequest, RingStateResponse> {
         @Override
         public NodeRequest request(final RingStateRequest message) {
-            return new NodeRequest().begin(ReplicaRequest.RING_STATE);
+            return new NodeRequest().begin(ReplicaRequest.RING_STATE).flags(ReplicaRequest.FLAG_WANT_CLUSTER);
         }
 
         @Override
@@ -182,6 +183,10 @@ final class KvStoreMethods {
             final Roster roster = state.roster();
             if (roster != null) {
                 out.setRoster(StoreMessages.of(roster));
+            }
+            final ClusterFacts cluster = state.cluster();
+            if (cluster != null) {
+                out.setCluster(RingMessages.clusterOf(cluster));
             }
             return out.build();
         }

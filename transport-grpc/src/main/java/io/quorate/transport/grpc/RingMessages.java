@@ -4,6 +4,7 @@ import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.proto.v1.Member;
 import io.quorate.proto.v1.Ring;
 import io.quorate.proto.v1.RingParameters;
+import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingMember;
@@ -11,6 +12,7 @@ import io.quorate.ring.RingState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** Converts ring states to messages and back. */
@@ -43,7 +45,24 @@ final class RingMessages {
                 ring.getFormerMembersList().stream().map(RingMessages::nodeOf).toList(),
                 ring.getFingerprint().isEmpty() ? null : ring.getFingerprint(),
                 Math.max(0, TimeUnit.SECONDS.toMillis(response.getUpdatedAt())),
-                response.hasRoster() ? StoreMessages.of(response.getRoster()) : null);
+                response.hasRoster() ? StoreMessages.of(response.getRoster()) : null,
+                response.hasCluster() ? clusterOf(response.getCluster()) : null);
+    }
+
+    static io.quorate.proto.v1.ClusterFacts clusterOf(final ClusterFacts cluster) {
+        final UUID history = cluster.history();
+        return io.quorate.proto.v1.ClusterFacts.newBuilder()
+                .setHistoryHigh(history == null ? 0 : history.getMostSignificantBits())
+                .setHistoryLow(history == null ? 0 : history.getLeastSignificantBits())
+                .setSafeWriteQuorum(cluster.safeWriteQuorum())
+                .build();
+    }
+
+    private static ClusterFacts clusterOf(final io.quorate.proto.v1.ClusterFacts cluster) {
+        final boolean isKnown = (cluster.getHistoryHigh() | cluster.getHistoryLow()) != 0;
+        return new ClusterFacts(
+                isKnown ? new UUID(cluster.getHistoryHigh(), cluster.getHistoryLow()) : null,
+                cluster.getSafeWriteQuorum());
     }
 
     /** Converts the ring, without the fields that belong to the surrounding response. */
