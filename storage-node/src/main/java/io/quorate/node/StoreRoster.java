@@ -31,6 +31,9 @@ final class StoreRoster {
         VOTED
     }
 
+    /** What a store's facts say of its data. */
+    record Summary(Phase phase, long completeEpoch) {}
+
     private final Consumer<Roster> publisher;
     private final StoreFacts facts;
     /** Replaced as a whole. */
@@ -93,10 +96,19 @@ final class StoreRoster {
                 others.put(record.member(), record);
             }
         }
-        // Absent if an earlier version wrote it.
-        if ((words.length - 2) % RECORD_FIELDS != 0) {
-            completeEpoch = Long.parseLong(words[words.length - 1]);
-        }
+        completeEpoch = completeEpochOf(words);
+    }
+
+    /** Absent if an earlier version wrote the fact. */
+    private static long completeEpochOf(final String[] words) {
+        return (words.length - 2) % RECORD_FIELDS == 0 ? 0 : Long.parseLong(words[words.length - 1]);
+    }
+
+    /** Reads facts without changing them; null if no {@link StoreSync} has ever looked after the store. */
+    static @Nullable Summary summaryOf(final StoreFacts facts) {
+        final String known = facts.recall(FACT);
+        final String[] words = known == null ? null : known.split(SEPARATOR, -1);
+        return words == null ? null : new Summary(Phase.valueOf(words[1]), completeEpochOf(words));
     }
 
     private void write() {
@@ -150,7 +162,8 @@ final class StoreRoster {
         publisher.accept(new Roster(number, standing, progress, completeEpoch, stores()));
     }
 
-    private List<StoreRecord> stores() {
+    /** The stores of the other members, and this one. */
+    synchronized List<StoreRecord> stores() {
         final List<StoreRecord> all = new ArrayList<>(others.values());
         all.add(self);
         return all;
@@ -167,6 +180,14 @@ final class StoreRoster {
         }
         if (!next.equals(others)) {
             remember(next, number);
+            publish();
+        }
+    }
+
+    /** Forgets the stores of other members, because they were those of another cluster. */
+    synchronized void forgetOthers() {
+        if (!others.isEmpty()) {
+            remember(new TreeMap<>(), number);
             publish();
         }
     }

@@ -1,0 +1,89 @@
+package io.quorate.node;
+
+import io.quorate.ring.RingConfig;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What every store of a cluster remembers of the cluster's past. Nodes tell it to each other with each call. Its facts move in one direction
+ * only, so they merge in any order.
+ *
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param id tells this cluster from every other one, also from a later one with the same members; only a proposal until it is settled
+ * @param origin how the cluster got its ID
+ * @param writeQuorum the smallest W that an operator has declared; 0 if none has
+ * @param purgedUpTo no tombstone with a higher timestamp has been forgotten, compared unsigned; 0 if none has
+ * @param lossAcceptedMs when a store last got its vote without all its data, in milliseconds since 1970; 0 if none has
+ */
+public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purgedUpTo, long lossAcceptedMs) {
+
+    /** Nothing is known. */
+    public static final ClusterHistory UNKNOWN = new ClusterHistory(new UUID(0, 0), Origin.PROPOSED, 0, 0, 0);
+
+    /** How a cluster got its ID. */
+    public enum Origin {
+        /** It has none yet, as far as this store knows. */
+        PROPOSED,
+        /** With its first stores. So all its folders and backups have the ID. */
+        FOUNDED,
+        /** When it had data already, because an older release has founded it. Its older backups have no ID. */
+        UPGRADED
+    }
+
+    /** Checks the ranges. */
+    public ClusterHistory {
+        Objects.requireNonNull(id, "id");
+        Objects.requireNonNull(origin, "origin");
+        if (writeQuorum < 0 || writeQuorum > RingConfig.MAX_REPLICATION_FACTOR) {
+            throw new IllegalArgumentException(
+                    "writeQuorum=" + writeQuorum + " must be 0 to " + RingConfig.MAX_REPLICATION_FACTOR);
+        }
+    }
+
+    /** {@return whether the ID is more than a proposal} */
+    public boolean isSettled() {
+        return origin != Origin.PROPOSED;
+    }
+
+    /**
+     * Whether two histories are known to be those of two clusters.
+     *
+     * @param other another history, or null for none
+     * @return true if both are settled, with different IDs
+     */
+    public boolean contradicts(final @Nullable ClusterHistory other) {
+        return other != null && isSettled() && other.isSettled() && !id.equals(other.id);
+    }
+
+    /**
+     * Declares a write quorum. The lowest one counts, because writes with it may exist.
+     *
+     * @param declared W, or 0 for none
+     * @return the changed copy
+     */
+    public ClusterHistory withWriteQuorum(final int declared) {
+        final int lowest = writeQuorum == 0 || declared == 0 ? writeQuorum + declared : Math.min(writeQuorum, declared);
+        return new ClusterHistory(id, origin, lowest, purgedUpTo, lossAcceptedMs);
+    }
+
+    ClusterHistory withId(final UUID newId, final Origin newOrigin) {
+        return new ClusterHistory(newId, newOrigin, writeQuorum, purgedUpTo, lossAcceptedMs);
+    }
+
+    ClusterHistory withPurge(final long timestamp) {
+        return Long.compareUnsigned(timestamp, purgedUpTo) > 0
+                ? new ClusterHistory(id, origin, writeQuorum, timestamp, lossAcceptedMs)
+                : this;
+    }
+
+    ClusterHistory withLoss(final long atMs) {
+        return new ClusterHistory(id, origin, writeQuorum, purgedUpTo, Math.max(lossAcceptedMs, atMs));
+    }
+
+    /** This ID, with all that either knows of the past. */
+    ClusterHistory withFactsOf(final ClusterHistory other) {
+        return withWriteQuorum(other.writeQuorum).withPurge(other.purgedUpTo).withLoss(other.lossAcceptedMs);
+    }
+}

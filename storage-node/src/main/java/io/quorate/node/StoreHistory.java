@@ -1,0 +1,136 @@
+package io.quorate.node;
+
+import io.quorate.node.ClusterHistory.Origin;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * What one store remembers of its cluster's history, as durably as its data.
+ *
+ * <p><b>How stores agree on an ID.</b> Each proposes its own UUID, and moves to any lower proposal that it hears. A store settles when all other
+ * members have answered with its proposal. Proposals only fall, so two stores cannot settle on different ones: each would have had the other's
+ * before its own.
+ *
+ * <p><b>Threads.</b> Thread-safe. Methods that change something wait for the disk.
+ */
+final class StoreHistory {
+    static final String FACT = "history";
+
+    private static final String SEPARATOR = " ";
+    private static final int PURGED = 3;
+    private static final int LOSS = 4;
+    private static final int LOSS_AT_VOTE = 5;
+
+    private final StoreFacts facts;
+    private final Consumer<ClusterHistory> publisher;
+    private ClusterHistory history;
+    /** The latest accepted loss that the store's data has lived through. */
+    private long lossAtVoteMs;
+
+    /**
+     * Reads what the store remembers.
+     *
+     * @param first the history of a store that remembers none
+     * @param publisher takes the history now and after each change; called with this object locked
+     */
+    StoreHistory(final StoreFacts facts, final ClusterHistory first, final Consumer<ClusterHistory> publisher) {
+        this.facts = facts;
+        this.publisher = publisher;
+        final String text = facts.recall(FACT);
+        this.history = text == null ? first : parse(text);
+        this.lossAtVoteMs = text == null ? 0 : Long.parseLong(text.split(SEPARATOR, -1)[LOSS_AT_VOTE]);
+        change(history.withWriteQuorum(first.writeQuorum()), lossAtVoteMs);
+        publisher.accept(history);
+    }
+
+    /** Reads the fact. A later release may add words. */
+    static ClusterHistory parse(final String text) {
+        final String[] words = text.split(SEPARATOR, -1);
+        return new ClusterHistory(
+                UUID.fromString(words[0]),
+                Origin.valueOf(words[1]),
+                Integer.parseInt(words[2]),
+                Long.parseLong(words[PURGED]),
+                Long.parseLong(words[LOSS]));
+    }
+
+    synchronized ClusterHistory get() {
+        return history;
+    }
+
+    boolean isSettled() {
+        return get().isSettled();
+    }
+
+    /** Takes over what another store or the ring's source knows: the past if both have one history, the lower proposal if neither has any. */
+    synchronized void hear(final ClusterHistory told) {
+        if (history.isSettled() != told.isSettled() || history.contradicts(told)) {
+            return;
+        }
+        final boolean isLower = told.id().compareTo(history.id()) < 0;
+        change((isLower ? history.withId(told.id(), told.origin()) : history).withFactsOf(told), lossAtVoteMs);
+    }
+
+    /** Makes the proposal the ID, unless it has fallen meanwhile. Returns whether it is the ID now. */
+    synchronized boolean settle(final UUID agreed, final Origin origin) {
+        if (!history.isSettled() && history.id().equals(agreed)) {
+            change(history.withId(agreed, origin), lossAtVoteMs);
+        }
+        return history.isSettled();
+    }
+
+    /** This store turns out to belong to a settled history. What it knew of another one does not count. */
+    synchronized void adopt(final ClusterHistory settled) {
+        final ClusterHistory own =
+                history.contradicts(settled) ? ClusterHistory.UNKNOWN.withWriteQuorum(history.writeQuorum()) : history;
+        change(settled.withFactsOf(own), lossAtVoteMs);
+    }
+
+    synchronized void declare(final int writeQuorum) {
+        change(history.withWriteQuorum(writeQuorum), lossAtVoteMs);
+    }
+
+    /** These tombstones may be forgotten from now on. */
+    synchronized void notePurge(final List<PeerEntry> tombstones) {
+        ClusterHistory next = history;
+        for (final PeerEntry tombstone : tombstones) {
+            next = next.withPurge(tombstone.timestamp());
+        }
+        change(next, lossAtVoteMs);
+    }
+
+    /** This store goes on without all its data. */
+    synchronized void noteLoss(final long nowMs) {
+        change(history.withLoss(Math.max(nowMs, history.lossAcceptedMs() + 1)), lossAtVoteMs);
+    }
+
+    /** The store votes, so its data is as good as the cluster's. */
+    synchronized void noteVote() {
+        change(history, history.lossAcceptedMs());
+    }
+
+    /** Whether the cluster has given up data since this store voted. Then a key that the others lack may be lost, instead of deleted. */
+    synchronized boolean predatesALoss() {
+        return lossAtVoteMs < history.lossAcceptedMs();
+    }
+
+    /** Changes all of it, or nothing if the disk fails. */
+    private void change(final ClusterHistory next, final long nextLossAtVoteMs) {
+        if (next.equals(history) && nextLossAtVoteMs == lossAtVoteMs && facts.recall(FACT) != null) {
+            return;
+        }
+        final String text = String.join(
+                SEPARATOR,
+                next.id().toString(),
+                next.origin().name(),
+                Integer.toString(next.writeQuorum()),
+                Long.toString(next.purgedUpTo()),
+                Long.toString(next.lossAcceptedMs()),
+                Long.toString(nextLossAtVoteMs));
+        facts.remember(FACT, text);
+        history = next;
+        lossAtVoteMs = nextLossAtVoteMs;
+        publisher.accept(next);
+    }
+}
