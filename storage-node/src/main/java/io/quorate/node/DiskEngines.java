@@ -45,7 +45,7 @@ public interface DiskEngines {
      *
      * @param folder where the data is
      * @param target folder to create for the copy
-     * @throws StoreRefusedException if there is no store in the folder, or the target exists
+     * @throws StoreRefusedException if there is no store in the folder, the store lacks data, or the target exists
      * @throws IOException if the copy fails; the target is incomplete then
      */
     void backup(Path folder, Path target) throws IOException;
@@ -60,4 +60,28 @@ public interface DiskEngines {
      * @throws IOException if the disk fails
      */
     long check(Path folder, Consumer<String> problems) throws IOException;
+
+    /**
+     * Tells what a store or a backup says of itself, whether or not a node uses it. Changes nothing.
+     *
+     * @param folder where the data is
+     * @return its label
+     * @throws StoreRefusedException if there is no store in the folder
+     * @throws IOException if the disk fails, or these engines cannot tell
+     */
+    default StoreLabel label(final Path folder) throws IOException {
+        throw new StoreRefusedException(getClass().getName() + " cannot tell what " + folder + " holds");
+    }
+
+    /**
+     * Opens a backup, or a store that no node uses, to read its records. Changes nothing.
+     *
+     * @param folder where the data is
+     * @return the reader, to be closed by the caller
+     * @throws StoreRefusedException if there is no store in the folder, it is in use, or it cannot be opened
+     * @throws IOException if the disk fails, or these engines cannot read
+     */
+    default StoreReader read(final Path folder) throws IOException {
+        throw new StoreRefusedException(getClass().getName() + " cannot read the records of " + folder);
+    }
 }

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
  * @param sync how durable a store is when it is acknowledged
  * @param memoryBytes memory for cached blocks and for stores that are not yet in the sorted files, in bytes, {@link #LEAST_MEMORY_BYTES} or more;
  *     outside the heap
- * @param onFailure called once, on any thread, with the reason when the disk has failed: the engine refuses everything from then on, and the
- *     process should end; must not block
+ * @param onFailure called once, on any thread, when the disk has failed or the folder is gone: the engine refuses everything from then on, and
+ *     the process should end. The text has cause and advice, and goes on from "the node stopped because". Must not block
  */
 public record DiskOptions(SyncMode sync, long memoryBytes, Consumer<String> onFailure) {
     /** Default memory, in bytes: 256 MiB. */

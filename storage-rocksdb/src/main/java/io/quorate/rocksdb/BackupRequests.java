@@ -3,10 +3,16 @@ package io.quorate.rocksdb;
 import io.quorate.node.StoreRefusedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -40,24 +46,42 @@ final class BackupRequests {
         try (DirectoryStream<Path> requests = Files.newDirectoryStream(folder, PREFIX + "*" + REQUEST)) {
             for (final Path request : requests) {
                 final String name = request.getFileName().toString();
-                final String target = Files.readString(request, StandardCharsets.UTF_8);
-                Files.delete(request);
                 String problem = "";
                 try {
+                    final String target = take(request);
                     maker.copyTo(Path.of(target));
                     LOG.info("made a backup in {}", target);
                 } catch (final Throwable e) {
                     // Whatever it is, somebody waits for the answer.
-                    problem = e instanceof StoreRefusedException
-                            ? String.valueOf(e.getMessage())
-                            : "the backup failed: " + e;
-                    LOG.warn("a backup failed", e);
+                    problem = problemOf(e);
+                    LOG.warn("no backup was made: {}", problem);
+                    LOG.debug("the backup ended here", e);
                 }
                 put(folder.resolve(name.substring(0, name.length() - REQUEST.length()) + DONE), problem);
             }
+        } catch (final NoSuchFileException e) {
+            LOG.debug("the folder is gone, which stops the store", e);
         } catch (final IOException e) {
             LOG.warn("requests for backups cannot be read", e);
         }
+    }
+
+    /** Deletes a request even if it cannot be read, so that it is answered once. */
+    private static String take(final Path request) throws IOException {
+        try {
+            return Files.readString(request, StandardCharsets.UTF_8);
+        } finally {
+            Files.deleteIfExists(request);
+        }
+    }
+
+    private static String problemOf(final Throwable e) {
+        if (e instanceof AccessDeniedException denied) {
+            return "the running node makes the backup, and its account " + System.getProperty("user.name")
+                    + " has no permission for " + denied.getFile()
+                    + ": put the backup in a folder that this account may write";
+        }
+        return e instanceof StoreRefusedException ? String.valueOf(e.getMessage()) : "the backup failed: " + e;
     }
 
     /** Asks the node that uses a folder, and waits until the backup is there. The node must be up; if it ends, so does the wait. */
@@ -111,7 +135,13 @@ final class BackupRequests {
     /** So that nobody reads half of it. */
     private static void put(final Path file, final String text) throws IOException {
         final Path next = file.resolveSibling(file.getFileName() + ".next");
-        Files.writeString(next, text, StandardCharsets.UTF_8);
+        Files.writeString(next, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+        // The other side may have another account: root asks a node that runs as its own. The folder keeps others out.
+        final PosixFileAttributeView rights =
+                Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (rights != null) {
+            rights.setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
+        }
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -39,6 +39,8 @@ final class Committer implements Runnable {
 
     private final boolean syncs;
     private final Damages damages;
+    private final FolderWatch watch;
+    private final StopReasons reasons;
     private final Consumer<String> onFailure;
 
     private final Object lock = new Object();
@@ -76,6 +78,8 @@ final class Committer implements Runnable {
             final DiskSpace space,
             final StoreSummary stored,
             final Damages damages,
+            final FolderWatch watch,
+            final StopReasons reasons,
             final Consumer<String> onFailure,
             final IntFunction<ByteBuffer> allocator) {
         this.database = database;
@@ -84,6 +88,8 @@ final class Committer implements Runnable {
         this.bootCount = stored.bootCount();
         this.keyCount = stored.keyCount();
         this.damages = damages;
+        this.watch = watch;
+        this.reasons = reasons;
         this.onFailure = onFailure;
         this.lookup = new Lookup(allocator);
         this.filling = new StoreBatch(maxBatchBytes, allocator);
@@ -245,6 +251,12 @@ final class Committer implements Runnable {
             space.written(writes.getDataSize());
             commits++;
             commitCount = commits;
+        }
+        final String lost = watch.glance();
+        if (lost != null) {
+            stop(lost);
+            answerAll(batch, ReplicaListener.MAYBE_APPLIED, "the folder of the store is gone");
+            return;
         }
         for (int store = 0; store < count; store++) {
             final NodeReply reply = batch.takeReply(store);
@@ -417,6 +429,19 @@ final class Committer implements Runnable {
     }
 
     private void fail(final Throwable cause) {
+        LOG.debug("a write or a sync has failed", cause);
+        String reason = String.valueOf(cause.getMessage());
+        try {
+            reason = reasons.of(cause);
+        } catch (final Throwable e) {
+            // For want of memory, for example. The store must stop all the same.
+            LOG.warn("the cause of the failure cannot be looked into", e);
+        }
+        stop(reason);
+    }
+
+    /** Refuses everything from now on, and tells why. On any thread; only the first reason counts. */
+    void stop(final String reason) {
         synchronized (lock) {
             if (isFailed) {
                 return;
@@ -424,11 +449,11 @@ final class Committer implements Runnable {
             isFailed = true;
         }
         try {
-            onFailure.accept(String.valueOf(cause.getMessage()));
+            onFailure.accept(reason);
         } catch (final Throwable e) {
             LOG.error("the listener of disk failures threw, which it must not", e);
         }
-        LOG.error("the disk has failed; this store no longer answers", cause);
+        LOG.error("this store no longer answers, because {}", reason);
     }
 
     private static void answerAll(final StoreBatch batch, final int fate, final String detail) {

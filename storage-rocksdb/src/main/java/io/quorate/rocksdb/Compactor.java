@@ -28,10 +28,13 @@ final class Compactor {
 
     private final Database database;
     private final Committer committer;
+    private final Damages damages;
     private final LongSupplier spareBytes;
     private final CompactRangeOptions options;
 
-    Compactor(final Database database, final Committer committer, final LongSupplier spareBytes) {
+    Compactor(
+            final Database database, final Committer committer, final Damages damages, final LongSupplier spareBytes) {
+        this.damages = damages;
         this.spareBytes = spareBytes;
         this.database = database;
         this.committer = committer;
@@ -45,7 +48,7 @@ final class Compactor {
         long compacted = -forgottenBeforeStart();
         long seen = 0;
         long pauseS = QUIET_S;
-        while (!closing.await(pauseS, TimeUnit.SECONDS) && !committer.isFailed()) {
+        while (!closing.await(pauseS, TimeUnit.SECONDS) && !committer.isFailed() && !damages.hasDamagedBlock()) {
             final long forgotten = committer.forgottenCount();
             pauseS = QUIET_S;
             if (forgotten == seen && (forgotten - compacted) * KEPT_PER_FORGOTTEN > committer.keyCount()) {

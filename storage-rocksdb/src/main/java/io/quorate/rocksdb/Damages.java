@@ -1,17 +1,37 @@
 package io.quorate.rocksdb;
 
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells of keys that are there but cannot be read. Logs ever more seldom, since a key may be asked for again and again. Thread-safe. */
+/**
+ * Hears of keys that are there but cannot be read, and keeps the store running in spite of them. Logs ever more seldom, since a key may be asked for
+ * again and again. Thread-safe.
+ */
 final class Damages {
     private static final Logger LOG = LoggerFactory.getLogger(Damages.class);
 
+    private final Database database;
+    private final DamageMark mark;
     private final AtomicLong count = new AtomicLong();
+    private volatile @Nullable Throwable damagedBlock;
+    private boolean isContained;
 
-    /** Counts a failure, and returns what to answer. */
+    Damages(final Database database, final DamageMark mark) {
+        this.database = database;
+        this.mark = mark;
+        this.isContained = !database.compacts();
+        if (isContained) {
+            warn();
+        }
+    }
+
+    /** Counts a failure, and returns what to answer. Does not wait for the disk. */
     String tell(final Exception problem) {
+        note(problem);
         final String what = problem instanceof DamagedRecordException ? "" : "cannot be read: ";
         final String text =
                 "the record of this key " + what + problem.getMessage() + "; run 'quorate node check' on this node";
@@ -20,5 +40,55 @@ final class Damages {
             LOG.error("{} requests so far have met a damaged record, the last one: {}", now, text);
         }
         return text;
+    }
+
+    /** Notes why something could not be read, for {@link #contain}. */
+    void note(final @Nullable Throwable problem) {
+        if (problem != null && DamageMark.isDamage(problem)) {
+            damagedBlock = problem;
+        }
+    }
+
+    /** Whether a compaction would meet damage, as far as anybody has seen. */
+    boolean hasDamagedBlock() {
+        return damagedBlock != null;
+    }
+
+    /** Ends compactions if a damaged block was met, before one of them meets it too. Waits for the disk. */
+    synchronized void contain() {
+        final Throwable damage = damagedBlock;
+        if (damage == null || isContained) {
+            return;
+        }
+        isContained = true;
+        mark.set(damage);
+        warn();
+        try {
+            database.setCompacting(false);
+        } catch (final RocksDBException e) {
+            LOG.warn("compactions go on, and the node stops if one meets the damage: {}", e.getMessage());
+        }
+    }
+
+    /** All keys were read without a fault. So damage from before this start is gone, for example because it was in a cable. */
+    synchronized void foundNone() {
+        if (!isContained || hasDamagedBlock()) {
+            return;
+        }
+        try {
+            mark.clear();
+            database.setCompacting(true);
+            isContained = false;
+            LOG.info("the store is no longer damaged");
+        } catch (final IOException | RocksDBException e) {
+            LOG.warn("the store is no longer damaged, but is not compacted before its next start", e);
+        }
+    }
+
+    private static void warn() {
+        LOG.warn(
+                "a file of the store is damaged. The node serves its other keys, but frees no disk space and gets slower"
+                        + " as it writes: {}",
+                DamageMark.CURE);
     }
 }

@@ -15,6 +15,7 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Logger;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -43,6 +44,7 @@ final class Database implements AutoCloseable {
     private final ReadOptions cached;
     private final WriteOptions synced;
     private final WriteOptions unsynced;
+    private volatile boolean compacts;
 
     /** What to do with a folder. */
     enum Access {
@@ -50,6 +52,8 @@ final class Database implements AutoCloseable {
         CREATE,
         /** Read and write one that must be there, so that lost files never pass for an empty store. */
         OPEN,
+        /** The same for one with a damaged block, which no compaction may meet. */
+        OPEN_DAMAGED,
         /** Change nothing. */
         READ_ONLY
     }
@@ -57,6 +61,7 @@ final class Database implements AutoCloseable {
     private Database(final Path folder, final Access access, final long memoryBytes) throws RocksDBException {
         boolean ok = false;
         logs = new LogSync(folder);
+        compacts = access != Access.OPEN_DAMAGED;
         try {
             everywhere = own(new ReadOptions());
             cached = own(new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER));
@@ -124,6 +129,7 @@ final class Database implements AutoCloseable {
         return options.setCreateIfMissing(access == Access.CREATE)
                 .setErrorIfExists(access == Access.CREATE)
                 .setParanoidChecks(true)
+                .setDisableAutoCompactions(!compacts)
                 // Every crash may tear the last write of the log, which nobody was told of. WriteAheadLogs looks for
                 // damage before that.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
@@ -162,6 +168,24 @@ final class Database implements AutoCloseable {
     /** Writes that reach the operating system. */
     WriteOptions unsynced() {
         return unsynced;
+    }
+
+    boolean compacts() {
+        return compacts;
+    }
+
+    /** Lets RocksDB begin compactions, or not. Without them, it does not hold writes back for them either. */
+    void setCompacting(final boolean isWanted) throws RocksDBException {
+        db.setOptions(MutableColumnFamilyOptions.builder()
+                .setDisableAutoCompactions(!isWanted)
+                .build());
+        compacts = isWanted;
+    }
+
+    /** Keeps RocksDB from making and deleting files, whose names may lead into another store by now. Waits for what it is doing. */
+    void leaveFilesAlone() throws RocksDBException {
+        db.disableFileDeletions();
+        db.pauseBackgroundWork();
     }
 
     /** Syncs what was written by {@link #unsynced()}. */

@@ -44,8 +44,22 @@ final class FolderLock implements AutoCloseable {
      * @throws StoreRefusedException if it is locked
      */
     static FolderLock take(final Path folder) throws IOException {
+        return take(folder, false);
+    }
+
+    /**
+     * Keeps nodes out of a folder without writing to it; other readers may be there too.
+     *
+     * @return null if no node was ever started here, as in a backup: there is no file to lock then
+     * @throws StoreRefusedException if a node has it locked
+     */
+    static @Nullable FolderLock share(final Path folder) throws IOException {
+        return Files.exists(folder.resolve(FILE)) ? take(folder, true) : null;
+    }
+
+    private static FolderLock take(final Path folder, final boolean isShared) throws IOException {
         for (int tries = 1; ; tries++) {
-            final FolderLock taken = take(folder, tries == TRIES);
+            final FolderLock taken = take(folder, isShared, tries == TRIES);
             if (taken != null) {
                 return taken;
             }
@@ -55,22 +69,25 @@ final class FolderLock implements AutoCloseable {
     }
 
     /** Locks a folder; null if another process has it locked and this is not the last try. */
-    private static synchronized @Nullable FolderLock take(final Path folder, final boolean isLast) throws IOException {
+    private static synchronized @Nullable FolderLock take(
+            final Path folder, final boolean isShared, final boolean isLast) throws IOException {
         final Path real = folder.toRealPath();
         if (LOCKED_HERE.containsKey(real)) {
             throw new StoreRefusedException(folder + " is in use by another node of this process");
         }
-        final FileChannel file = open(real);
+        final FileChannel file = open(real, isShared);
         boolean ok = false;
         try {
-            if (file.tryLock() == null) {
+            if (file.tryLock(0, Long.MAX_VALUE, isShared) == null) {
                 if (isLast) {
                     throw new StoreRefusedException(
                             folder + " is in use by process " + textOf(file) + ": stop it, or name another folder");
                 }
                 return null;
             }
-            OwnerOnly.restrictFile(real.resolve(FILE));
+            if (!isShared) {
+                OwnerOnly.restrictFile(real.resolve(FILE));
+            }
             final FolderLock taken = new FolderLock(real, file);
             LOCKED_HERE.put(real, taken);
             ok = true;
@@ -82,7 +99,7 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    /** Whether someone has a folder locked. */
+    /** Whether a node has a folder locked. */
     static synchronized boolean isTaken(final Path folder) throws IOException {
         if (!Files.exists(folder.resolve(FILE))) {
             return false;
@@ -91,14 +108,19 @@ final class FolderLock implements AutoCloseable {
         if (LOCKED_HERE.containsKey(real)) {
             return true;
         }
-        try (FileChannel file = open(real)) {
-            return file.tryLock() == null;
+        try (FileChannel file = open(real, true)) {
+            return file.tryLock(0, Long.MAX_VALUE, true) == null;
         }
     }
 
-    private static FileChannel open(final Path folder) throws IOException {
-        return FileChannel.open(
-                folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    private static FileChannel open(final Path folder, final boolean isShared) throws IOException {
+        return isShared
+                ? FileChannel.open(folder.resolve(FILE))
+                : FileChannel.open(
+                        folder.resolve(FILE),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE);
     }
 
     /** Notes this process as the owner, for messages. */

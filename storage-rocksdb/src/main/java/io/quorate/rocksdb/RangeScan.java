@@ -48,8 +48,9 @@ final class RangeScan {
         final NodeReply shown = new NodeReply();
         final StoredRecord record = new StoredRecord();
         int visited = 0;
+        byte[] place = null;
         for (; at.isValid(); at.next()) {
-            final byte[] place = at.key();
+            place = at.key();
             if (visited == limitCount) {
                 return place;
             }
@@ -64,8 +65,16 @@ final class RangeScan {
             }
             visited++;
         }
-        // An iterator that meets damage ends as if there were no more keys.
-        at.status();
-        return null;
+        try {
+            // An iterator that meets damage ends as if there were no more keys.
+            at.status();
+            return null;
+        } catch (final RocksDBException e) {
+            if (place == null || visited < limitCount) {
+                throw e;
+            }
+            // This page is whole: the damage belongs to the next one.
+            return Arrays.copyOf(place, place.length + 1);
+        }
     }
 }

@@ -38,6 +38,7 @@ final class RocksEngine implements StorageEngine {
     private static final long READER_IDLE_S = 10;
     private static final long CLOSE_TIMEOUT_MS = 30_000;
     private static final long COPY_REQUESTS_MS = 250;
+    private static final long WATCH_MS = 250;
     private static final long SMALLEST_RESERVE_BYTES = 32L << 20;
 
     private final StoreFolder folder;
@@ -47,7 +48,8 @@ final class RocksEngine implements StorageEngine {
     private final Thread committing;
     private final Users users;
     private final LookupPool lookups;
-    private final Damages damages = new Damages();
+    private final Damages damages;
+    private final FolderWatch watch;
     private final ThreadPoolExecutor diskReaders;
     private final ScheduledExecutorService keeper;
     private final TreeBuilder treeBuilder;
@@ -69,6 +71,9 @@ final class RocksEngine implements StorageEngine {
         this.database = database;
         this.ringHash = ringHash;
         this.users = new Users(this::closeNatives);
+        this.damages = new Damages(database, folder.damageMark());
+        this.watch = new FolderWatch(folder.path(), folder.database());
+        folder.identity().guardBy(watch);
         final long reserveBytes = Math.max(SMALLEST_RESERVE_BYTES, options.memoryBytes() / 4);
         this.committer = new Committer(
                 database,
@@ -77,6 +82,8 @@ final class RocksEngine implements StorageEngine {
                 new DiskSpace(folder.path(), reserveBytes),
                 summary,
                 damages,
+                watch,
+                new StopReasons(watch, folder.damageMark()),
                 options.onFailure(),
                 allocator);
         this.lookups = new LookupPool(allocator);
@@ -91,9 +98,9 @@ final class RocksEngine implements StorageEngine {
         diskReaders.allowCoreThreadTimeOut(true);
         // Two: a long copy must not keep the other from syncing.
         this.keeper = Executors.newScheduledThreadPool(2, threads("quorate-store"));
-        this.compactor =
-                new Compactor(database, committer, () -> folder.path().toFile().getUsableSpace() - reserveBytes);
-        this.treeBuilder = new TreeBuilder(database, committer.tree().adder(ringHash));
+        this.compactor = new Compactor(
+                database, committer, damages, () -> folder.path().toFile().getUsableSpace() - reserveBytes);
+        this.treeBuilder = new TreeBuilder(database, committer.tree().adder(ringHash), damages);
         users.enter();
         threads("quorate-upkeep").newThread(() -> keepUp(env)).start();
         users.enter();
@@ -102,7 +109,9 @@ final class RocksEngine implements StorageEngine {
             final long everyNs = options.sync().intervalNs();
             keeper.scheduleWithFixedDelay(this::syncNow, everyNs, everyNs, TimeUnit.NANOSECONDS);
         }
-        keeper.scheduleWithFixedDelay(this::copyAsRequested, COPY_REQUESTS_MS, COPY_REQUESTS_MS, TimeUnit.MILLISECONDS);
+        keeper.scheduleWithFixedDelay(this::lookAfterFolder, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
+        keeper.scheduleWithFixedDelay(
+                () -> copyAsRequested(env), COPY_REQUESTS_MS, COPY_REQUESTS_MS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -218,6 +227,9 @@ final class RocksEngine implements StorageEngine {
         }
         try {
             return RangeScan.run(database, null, start, end, limitCount, wantValues, visitor);
+        } catch (final IllegalStateException e) {
+            damages.note(e.getCause());
+            throw e;
         } finally {
             users.leave();
         }
@@ -302,6 +314,7 @@ final class RocksEngine implements StorageEngine {
 
     /** Called once, when nobody uses the database any more. */
     private void closeNatives() {
+        stopIfFolderIsLost();
         committer.syncNow();
         if (committer.isFailed()) {
             // Leave its files as they are: closing the database would write and sync again. So it stays open, and the
@@ -309,6 +322,7 @@ final class RocksEngine implements StorageEngine {
             return;
         }
         try {
+            damages.contain();
             database.closeCleanly();
         } catch (final RocksDBException e) {
             LOG.error("the last stores could not be moved to the sorted files; they are in the log", e);
@@ -328,10 +342,40 @@ final class RocksEngine implements StorageEngine {
         }
     }
 
-    private void copyAsRequested() {
+    private void lookAfterFolder() {
         if (users.enter()) {
             try {
-                BackupRequests.serve(folder.path(), target -> folder.backup(database, target));
+                if (!stopIfFolderIsLost()) {
+                    damages.contain();
+                }
+            } catch (final Throwable e) {
+                // Thrown, it would end the repetition.
+                LOG.warn("the folder of the store cannot be looked at", e);
+            } finally {
+                users.leave();
+            }
+        }
+    }
+
+    /** Returns whether it is lost. */
+    private boolean stopIfFolderIsLost() {
+        final String lost = watch.problem();
+        if (lost == null) {
+            return false;
+        }
+        committer.stop(lost);
+        try {
+            database.leaveFilesAlone();
+        } catch (final RocksDBException e) {
+            LOG.warn("RocksDB may go on writing to {}", folder.path(), e);
+        }
+        return true;
+    }
+
+    private void copyAsRequested(final Env env) {
+        if (!committer.isFailed() && users.enter()) {
+            try {
+                BackupRequests.serve(folder.path(), target -> StoreBackup.ofOpen(folder, database, target, env));
             } catch (final Throwable e) {
                 // Thrown, it would end the repetition, and nobody would serve the next request.
                 LOG.warn("requests for backups cannot be served", e);

@@ -4,12 +4,12 @@ import io.quorate.node.DiskEngines;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageEngine;
-import io.quorate.node.StoreRefusedException;
+import io.quorate.node.StoreLabel;
+import io.quorate.node.StoreReader;
 import io.quorate.node.SyncMode;
 import io.quorate.time.Env;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -60,18 +60,25 @@ public final class RocksEngines implements DiskEngines {
 
     @Override
     public void backup(final Path folder, final Path target) throws IOException {
-        StoreFolder.requireStore(folder);
-        if (Files.exists(target)) {
-            throw new StoreRefusedException(target + " exists: name a new folder for the backup");
-        }
+        // Here too, so that the answer comes at once, and also if the node is of an earlier release.
+        StoreBackup.requirePossible(folder, StoreFolder.identityOf(folder), target);
         if (FolderLock.isTaken(folder)) {
             BackupRequests.ask(folder, target);
             return;
         }
-        try (StoreFolder opened = StoreFolder.openUnused(folder);
-                Database database = opened.openDatabase(DiskOptions.DEFAULT_MEMORY_BYTES)) {
-            opened.backup(database, target);
+        try (StoreFolder opened = StoreFolder.openUnused(folder)) {
+            StoreBackup.ofUnused(opened, target);
         }
+    }
+
+    @Override
+    public StoreLabel label(final Path folder) throws IOException {
+        return StoreLabels.of(folder, StoreFolder.identityOf(folder));
+    }
+
+    @Override
+    public StoreReader read(final Path folder) throws IOException {
+        return RocksReader.open(folder);
     }
 
     @Override

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 
 /**
  * The folder of a store: a lock, the identity, and the database in a folder of its own.
@@ -26,7 +26,7 @@ import org.rocksdb.Status;
  * <p>Everything that can be wrong with a folder is found before anything in it is changed.
  */
 final class StoreFolder implements AutoCloseable {
-    private static final String DATABASE = "db";
+    static final String DATABASE = "db";
     /**
      * What an empty folder may have: the rest of a first start that was killed before the store had an identity, when nobody was served, and what
      * a file system puts into its root.
@@ -35,11 +35,12 @@ final class StoreFolder implements AutoCloseable {
             Set.of(FolderLock.FILE, StoreIdentity.FILE + ".next", "lost+found");
 
     private final Path path;
-    private final FolderLock lock;
+    private final @Nullable FolderLock lock;
     private final StoreIdentity identity;
     private final boolean isNew;
 
-    private StoreFolder(final Path path, final FolderLock lock, final StoreIdentity identity, final boolean isNew) {
+    private StoreFolder(
+            final Path path, final @Nullable FolderLock lock, final StoreIdentity identity, final boolean isNew) {
         this.path = path;
         this.lock = lock;
         this.identity = identity;
@@ -69,6 +70,7 @@ final class StoreFolder implements AutoCloseable {
             } else {
                 identity = found.isBackup() ? found.withStore(newUuid(env)) : found;
             }
+            identity.noteGrace(config.tombstoneGraceMs());
             ok = true;
             return new StoreFolder(path, lock, identity, !isBackup(found) && identity.isUnborn());
         } finally {
@@ -82,26 +84,33 @@ final class StoreFolder implements AutoCloseable {
         return found != null && found.isBackup();
     }
 
-    /** Locks the folder of a store that no node uses. */
+    /** Opens the folder of a store that no node uses, only to read it. It may be another account's, or on read-only media. */
     static StoreFolder openUnused(final Path path) throws IOException {
         requireStore(path);
-        final FolderLock lock = FolderLock.take(path);
+        final FolderLock lock = FolderLock.share(path);
         boolean ok = false;
         try {
-            final StoreIdentity identity = StoreIdentity.read(path);
-            if (identity == null) {
-                throw noStore(path);
-            }
+            final StoreIdentity identity = identityOf(path);
             ok = true;
             return new StoreFolder(path, lock, identity, false);
         } finally {
-            if (!ok) {
+            if (!ok && lock != null) {
                 lock.close();
             }
         }
     }
 
-    static void requireStore(final Path path) throws IOException {
+    /** Reads the identity of a store as it is now, whether or not a node uses it. */
+    static StoreIdentity identityOf(final Path path) throws IOException {
+        requireStore(path);
+        final StoreIdentity identity = StoreIdentity.read(path);
+        if (identity == null) {
+            throw noStore(path);
+        }
+        return identity;
+    }
+
+    private static void requireStore(final Path path) throws IOException {
         if (!Files.isDirectory(path) || isUnused(path)) {
             throw noStore(path);
         }
@@ -156,18 +165,24 @@ final class StoreFolder implements AutoCloseable {
             deleteAll(database);
             OwnerOnly.createFolder(database);
         } else {
-            final List<String> damages = new ArrayList<>();
-            checkLogs(damages::add);
-            if (!damages.isEmpty()) {
-                throw damaged(path, damages.get(0), null);
-            }
-            checkFiles(memoryBytes);
+            requireUsable(memoryBytes);
         }
+        final Database.Access existing = damageMark().isSet() ? Database.Access.OPEN_DAMAGED : Database.Access.OPEN;
         try {
-            return Database.open(database, isNew ? Database.Access.CREATE : Database.Access.OPEN, memoryBytes);
+            return Database.open(database, isNew ? Database.Access.CREATE : existing, memoryBytes);
         } catch (final RocksDBException e) {
             throw cannotOpen(path, e);
         }
+    }
+
+    /** Refuses a store that no node could start from. Changes nothing. */
+    void requireUsable(final long memoryBytes) throws IOException {
+        final List<String> damages = new ArrayList<>();
+        checkLogs(damages::add);
+        if (!damages.isEmpty()) {
+            throw damaged(path, damages.get(0), null);
+        }
+        checkFiles(memoryBytes);
     }
 
     /** Read-only first: RocksDB replaces files as it opens, also in a folder that is then refused. */
@@ -234,11 +249,12 @@ final class StoreFolder implements AutoCloseable {
             final StoreSummary now = new StoreSummary(boots, before.keyCount());
             now.write(database);
             identity.countBoot(now.bootCount(), alwaysSyncs);
-            lock.sign();
+            Objects.requireNonNull(lock, "a node locks its folder").sign();
             return now;
         } catch (final RocksDBException e) {
-            if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption) {
-                throw damaged(path, String.valueOf(e.getMessage()), e);
+            if (DamageMark.isDamage(e)) {
+                // A compaction was faster than this write.
+                throw new IOException(damageMark().stopped(e), e);
             }
             throw diskFails(path, e);
         } catch (final DamagedRecordException e) {
@@ -251,22 +267,8 @@ final class StoreFolder implements AutoCloseable {
                 + " beside it: files are missing or were replaced; restore a backup, or start with an empty folder";
     }
 
-    /**
-     * Copies the store. The copy gets no UUID: it is drawn at its first start, since the copy lacks what is acknowledged from now on.
-     *
-     * @param target folder to create
-     */
-    void backup(final Database database, final Path target) throws IOException {
-        if (Files.exists(target)) {
-            throw new StoreRefusedException(target + " exists: name a new folder for the backup");
-        }
-        OwnerOnly.createFolder(target);
-        try {
-            database.copyTo(target.resolve(DATABASE));
-        } catch (final RocksDBException e) {
-            throw new IOException("the backup to " + target + " failed: " + e.getMessage(), e);
-        }
-        identity.writeCopy(target);
+    DamageMark damageMark() {
+        return new DamageMark(path);
     }
 
     Path path() {
@@ -283,10 +285,12 @@ final class StoreFolder implements AutoCloseable {
 
     @Override
     public void close() {
-        lock.close();
+        if (lock != null) {
+            lock.close();
+        }
     }
 
-    private static void deleteAll(final Path folder) throws IOException {
+    static void deleteAll(final Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;
         }

@@ -1,6 +1,6 @@
 package io.quorate.rocksdb;
 
-import io.quorate.node.ServedEpoch;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.StoreRefusedException;
 import java.io.IOException;
@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -37,7 +38,11 @@ final class StoreIdentity implements StoreFacts {
     private static final String STORE = "store";
     private static final String BOOTS = "boots";
     private static final String ALWAYS_SYNCED = "always-synced";
+    private static final String GRACE = "shortest-tombstone-grace-ms";
     private static final String FACT = "fact.";
+    /** Among the facts, since earlier versions would copy any other line into later backups. */
+    private static final String BACKUP_TIME = FACT + "backup-time-ms";
+
     private static final String CHECKSUM = "checksum=";
     private static final Pattern FACT_NAME = Pattern.compile("[A-Za-z0-9.-]{1,100}");
     private static final boolean CAN_SYNC_FOLDERS =
@@ -46,6 +51,7 @@ final class StoreIdentity implements StoreFacts {
     private final Path folder;
     private final @Nullable UUID store;
     private final Map<String, String> lines;
+    private @Nullable FolderWatch watch;
 
     private StoreIdentity(final Path folder, final Map<String, String> lines) {
         this.folder = folder;
@@ -68,10 +74,18 @@ final class StoreIdentity implements StoreFacts {
         return created;
     }
 
-    /** Writes the identity of a backup, which has no UUID yet and no facts but the ring that was served. */
-    synchronized void writeCopy(final Path target) throws IOException {
+    /**
+     * Writes the identity of a backup, which has no UUID yet.
+     *
+     * @param facts all the facts that it gets
+     * @param timeMs when its store had this data, in milliseconds since 1970; empty if nobody knows
+     */
+    synchronized void writeCopy(final Path target, final Map<String, String> facts, final OptionalLong timeMs)
+            throws IOException {
         final Map<String, String> copied = new TreeMap<>(lines);
-        copied.keySet().removeIf(key -> key.startsWith(FACT) && !key.equals(FACT + ServedEpoch.FACT));
+        copied.keySet().removeIf(key -> key.startsWith(FACT));
+        facts.forEach((name, value) -> copied.put(FACT + name, value));
+        timeMs.ifPresent(ms -> copied.put(BACKUP_TIME, Long.toString(ms)));
         copied.remove(STORE);
         copied.put(BOOTS, "0");
         new StoreIdentity(target, copied).write();
@@ -81,6 +95,7 @@ final class StoreIdentity implements StoreFacts {
     synchronized StoreIdentity withStore(final UUID drawn) {
         final Map<String, String> named = new TreeMap<>(lines);
         named.put(STORE, drawn.toString());
+        named.remove(BACKUP_TIME);
         return new StoreIdentity(folder, named);
     }
 
@@ -123,6 +138,33 @@ final class StoreIdentity implements StoreFacts {
     /** Whether this is a backup that no node has started from. */
     boolean isBackup() {
         return store == null;
+    }
+
+    /** {@return when the store of a backup had its data, in milliseconds since 1970; empty if it does not say} */
+    OptionalLong backupTimeMs() {
+        return isBackup() ? number(BACKUP_TIME) : OptionalLong.empty();
+    }
+
+    /** {@return the shortest time for which a node has kept the tombstones of this store, in milliseconds; empty if none has said} */
+    OptionalLong shortestGraceMs() {
+        return number(GRACE);
+    }
+
+    /** Notes how long this start keeps tombstones. It is written with the count of starts. */
+    synchronized void noteGrace(final long graceMs) {
+        if (graceMs < shortestGraceMs().orElse(NodeConfig.KEEP_TOMBSTONES)) {
+            lines.put(GRACE, Long.toString(graceMs));
+        }
+    }
+
+    private OptionalLong number(final String key) {
+        final String text = line(key);
+        return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
+    }
+
+    /** From now on, writes nothing once the folder is another one: a backup that was put in its place would pass for this store. */
+    synchronized void guardBy(final FolderWatch newWatch) {
+        watch = newWatch;
     }
 
     /** Whether no node was ever started here, so that nothing can be lost. */
@@ -178,7 +220,11 @@ final class StoreIdentity implements StoreFacts {
     }
 
     /** Writes a new file, syncs it, puts it in place of the old one, and syncs the folder. After a crash there is the one or the other. */
-    private void write() throws IOException {
+    private synchronized void write() throws IOException {
+        final String lost = watch == null ? null : watch.problem();
+        if (lost != null) {
+            throw new IOException(lost);
+        }
         final StringBuilder text = new StringBuilder(HEADING).append('\n');
         lines.forEach((key, value) -> text.append(key).append('=').append(value).append('\n'));
         final String sum = checksum(text.toString());

@@ -20,10 +20,12 @@ final class TreeBuilder {
     private final Database database;
     private final Snapshot atStart;
     private final StorageEngine.Visitor adder;
+    private final Damages damages;
     private volatile boolean isDone;
 
     /** To be created before the first store. {@link #run} must follow before the database is closed. */
-    TreeBuilder(final Database database, final StorageEngine.Visitor adder) {
+    TreeBuilder(final Database database, final StorageEngine.Visitor adder, final Damages damages) {
+        this.damages = damages;
         this.database = database;
         this.atStart = database.db().getSnapshot();
         this.adder = adder;
@@ -41,9 +43,12 @@ final class TreeBuilder {
             isDone = next == null;
             if (isDone) {
                 LOG.info("the hash tree is complete: repairs read only what differs");
+                damages.foundNone();
             }
         } catch (final IllegalStateException e) {
             LOG.warn("the store has no hash tree, so repairs read all its keys: {}", e.getMessage());
+            damages.note(e.getCause());
+            damages.contain();
         } finally {
             if (isDone) {
                 release();

@@ -1,0 +1,51 @@
+package io.quorate.node;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the records of a store that no node uses, in the order of the ring. It steps over damage, and tells where that is.
+ *
+ * <p><b>Threads.</b> One at a time; every method waits for the disk. <b>Allocation.</b> Each record has arrays of its own.
+ */
+public interface StoreReader extends AutoCloseable {
+
+    /** Hears of records that cannot be read. */
+    interface DamageListener {
+        /**
+         * The store may lack records in a range. Called before any record behind the range is returned.
+         *
+         * @param firstToken first token of the range, unsigned
+         * @param lastToken its last token, included
+         * @param problem what is wrong
+         */
+        void onDamage(long firstToken, long lastToken, String problem);
+    }
+
+    /**
+     * What the store says of itself.
+     *
+     * @return its label
+     */
+    StoreLabel label();
+
+    /**
+     * Goes to a place, from which {@link #next} reads.
+     *
+     * @param start a {@link RingPlace}, included; empty for the lowest
+     * @param listener hears of the damage from there on
+     */
+    void seek(byte[] start, DamageListener listener);
+
+    /**
+     * Reads a value or a tombstone.
+     *
+     * @return the record; null at the end
+     * @throws IOException if the disk fails
+     */
+    @Nullable
+    PeerEntry next() throws IOException;
+
+    @Override
+    void close();
+}

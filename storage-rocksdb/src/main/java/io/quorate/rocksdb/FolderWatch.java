@@ -1,0 +1,74 @@
+package io.quorate.rocksdb;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notices that the folder of a running node is no longer the one that it has opened. Writes to open files go on working then, but the next start
+ * would not find them. Thread-safe.
+ *
+ * <p>It watches RocksDB's lock file. Nothing writes to that, and since it stays open, no other file can get its number.
+ */
+final class FolderWatch {
+    private final Path folder;
+    private final Path database;
+    private final File witness;
+    private final @Nullable Object witnessNumber;
+    private volatile long witnessChangedMs;
+
+    /** Watches a folder whose database is open. */
+    FolderWatch(final Path folder, final Path database) throws IOException {
+        this.folder = folder;
+        this.database = database;
+        this.witness = database.resolve("LOCK").toFile();
+        this.witnessNumber = numberOfWitness();
+        this.witnessChangedMs = witness.lastModified();
+    }
+
+    /** Like {@link #problem()}, but cheap enough for each commit: one call to the system, and no allocation. It misses single lost files. */
+    @Nullable
+    String glance() {
+        return witness.lastModified() == witnessChangedMs ? null : problem();
+    }
+
+    /** {@return what has become of the folder and what to do about it; null if it is in its place} */
+    @Nullable
+    String problem() {
+        final long changedMs = witness.lastModified();
+        try {
+            if (!Objects.equals(witnessNumber, numberOfWitness())) {
+                return lost("was replaced");
+            }
+            if (Files.notExists(folder.resolve(StoreIdentity.FILE))) {
+                return lost("has lost " + StoreIdentity.FILE);
+            }
+            // Twice, since one listing may miss both the log that goes and the one that comes.
+            if (LogSync.logsOf(database).isEmpty() && LogSync.logsOf(database).isEmpty()) {
+                return "the *.log files in " + database + " were deleted, which held its latest writes: start the"
+                        + " node with an empty folder, and it gets its keys from the other replicas";
+            }
+        } catch (final NoSuchFileException e) {
+            return lost("was deleted, moved or unmounted");
+        } catch (final IOException e) {
+            // Too many open files, for example, say nothing about the folder. A disk that fails also fails the writes.
+            return null;
+        }
+        witnessChangedMs = changedMs;
+        return null;
+    }
+
+    private String lost(final String how) {
+        return "its folder " + folder + " " + how + ": put the folder back and start the node again; if it is gone"
+                + " for good, start the node with an empty folder, and it gets its keys from the other replicas";
+    }
+
+    private @Nullable Object numberOfWitness() throws IOException {
+        return Files.readAttributes(witness.toPath(), BasicFileAttributes.class).fileKey();
+    }
+}
