@@ -151,6 +151,7 @@ public final class GrpcNodeServer implements AutoCloseable {
                 .addTransportFilter(new StreamsPerConnection())
                 .addService(KvStoreMethods.service(handler))
                 .addService(ReplicaMethods.service(node, handler, scans))
+                .addService(new RestoreService(node))
                 .addService(NodeStream.service(handler, threads, options, clients))
                 .addService(health.getHealthService());
         final MessageMemory memory = new MessageMemory(options.maxMessageBytesInFlight(), clients, addresses);

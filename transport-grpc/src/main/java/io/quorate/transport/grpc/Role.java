@@ -10,7 +10,7 @@ enum Role {
     READ,
     /** Put and delete keys. */
     WRITE,
-    /** Scan all keys, purge versions, and start repairs. */
+    /** Scan all keys, purge versions, start repairs, and restore backups. */
     ADMIN;
 
     static Role parse(final String name) {

@@ -1,0 +1,156 @@
+package io.quorate.node;
+
+import io.quorate.ring.RingState;
+import io.quorate.transport.ReplicaListener;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the records of backups in a node, with their versions.
+ *
+ * <p>Unlike a client's write, a record is taken however old it is. So it may bring back a key whose tombstone is gone: only an operator may send it.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Guarantee.</b> The higher version wins, so records may be sent again.
+ */
+public final class RecordImport {
+    /** Most records of one call. */
+    public static final int MAX_RECORDS = 4_096;
+
+    /**
+     * Why records were not all taken. Some of them may have been.
+     *
+     * @param reason for people
+     * @param mayPass whether the same records may be taken later
+     */
+    public record Refusal(String reason, boolean mayPass) {}
+
+    private final StorageNode node;
+
+    /**
+     * Serves a node.
+     *
+     * @param node takes the records
+     */
+    public RecordImport(final StorageNode node) {
+        this.node = node;
+    }
+
+    /**
+     * Tells whose data the node has. May wait for the disk.
+     *
+     * @return what its store says
+     */
+    public StoreOrigin origin() {
+        return StoreOrigin.of(node.engine().facts());
+    }
+
+    /**
+     * Stores records. Does not block.
+     *
+     * @param epoch epoch of the ring by which the sender has placed the keys
+     * @param fingerprint that ring's fingerprint
+     * @param records at most {@link #MAX_RECORDS}
+     * @param then called once, on any thread: with null when all records are durable
+     */
+    public void take(
+            final long epoch,
+            final String fingerprint,
+            final List<PeerEntry> records,
+            final Consumer<@Nullable Refusal> then) {
+        final Refusal ofRecords = check(records);
+        final Refusal refusal = ofRecords == null ? check(epoch, fingerprint) : ofRecords;
+        if (refusal != null) {
+            then.accept(refusal);
+            return;
+        }
+        // As with a pull, no tombstone may go while older versions are on their way.
+        node.pulls().begin();
+        final Tally tally = new Tally(records.size() + 1, failed -> {
+            node.pulls().end();
+            // Again, since a change of members that has begun meanwhile may have moved these keys already.
+            then.accept(failed == null ? check(epoch, fingerprint) : failed);
+        });
+        records.forEach(record -> node.take(record, tally));
+        tally.ended();
+    }
+
+    private @Nullable Refusal check(final long epoch, final String fingerprint) {
+        final RingState ring = node.ringState();
+        if (ring.epoch() != epoch || !fingerprint.equals(ring.fingerprintText())) {
+            return new Refusal(
+                    ring.epoch() == epoch
+                            ? "it serves another ring of epoch " + epoch
+                            : "it serves the ring of epoch " + ring.epoch() + ", not of epoch " + epoch,
+                    ring.epoch() < epoch);
+        }
+        final String notReady = node.notReady();
+        return notReady == null ? null : new Refusal(notReady, true);
+    }
+
+    private @Nullable Refusal check(final List<PeerEntry> records) {
+        if (records.size() > MAX_RECORDS) {
+            return new Refusal("a call has " + records.size() + " records, this node takes " + MAX_RECORDS, false);
+        }
+        for (final PeerEntry record : records) {
+            final String problem =
+                    problemOf(record, node.config().maxKeyBytes(), node.config().maxValueBytes());
+            if (problem != null) {
+                return new Refusal(problem, false);
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Checks a record against the limits of a node.
+     *
+     * @param record the record
+     * @param maxKeyBytes the node's longest key
+     * @param maxValueBytes its longest value
+     * @return why the node would refuse it, or null
+     */
+    public static @Nullable String problemOf(final PeerEntry record, final int maxKeyBytes, final int maxValueBytes) {
+        final int keyBytes = record.key().length;
+        final int valueBytes = record.value().length;
+        if (keyBytes == 0 || keyBytes > maxKeyBytes) {
+            return "a key has " + keyBytes + " bytes, and the node takes 1 to " + maxKeyBytes;
+        }
+        if (valueBytes > maxValueBytes) {
+            return "a value has " + valueBytes + " bytes, and the node takes " + maxValueBytes;
+        }
+        return record.tombstone() && valueBytes > 0 ? "a tombstone has a value, and must have none" : null;
+    }
+
+    /** Waits for the stores of a call, and keeps the first failure. */
+    private static final class Tally implements ReplySink {
+        private final AtomicInteger left;
+        private final AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
+        private final Consumer<@Nullable Refusal> then;
+
+        Tally(final int count, final Consumer<@Nullable Refusal> then) {
+            this.left = new AtomicInteger(count);
+            this.then = then;
+        }
+
+        @Override
+        public void onReply(final NodeReply reply) {
+            ended();
+        }
+
+        @Override
+        public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
+            failure.compareAndSet(
+                    null, new Refusal(detail == null ? "a store failed" : detail, fate != ReplicaListener.REFUSED));
+            ended();
+        }
+
+        void ended() {
+            if (left.decrementAndGet() == 0) {
+                then.accept(failure.get());
+            }
+        }
+    }
+}

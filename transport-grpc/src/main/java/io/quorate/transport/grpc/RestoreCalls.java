@@ -1,0 +1,240 @@
+package io.quorate.transport.grpc;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.RecordImport;
+import io.quorate.proto.kvstore.KVStoreGrpc;
+import io.quorate.proto.kvstore.RingStateRequest;
+import io.quorate.proto.kvstore.RingStateResponse;
+import io.quorate.proto.v1.DescribeRequest;
+import io.quorate.proto.v1.DescribeResponse;
+import io.quorate.proto.v1.ImportRequest;
+import io.quorate.proto.v1.NodeInfo;
+import io.quorate.proto.v1.ReplicaGrpc;
+import io.quorate.proto.v1.RestoreGrpc;
+import io.quorate.proto.v1.ScanRequest;
+import io.quorate.proto.v1.ScanResponse;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads all records of one node, or writes records to it with their versions. Both need the role admin.
+ *
+ * <p><b>Threads.</b> One at a time; calls block. <b>Ownership.</b> The caller closes the transport, after this.
+ *
+ * <p><b>Errors.</b> Once the node has answered, calls are repeated while it is away or busy. What remains is an {@link IOException} with a message
+ * for people. <b>Guarantee.</b> All records are of one store, or go to one: a call fails if the node has another one than before.
+ */
+public final class RestoreCalls implements AutoCloseable {
+    private static final long FIRST_PAUSE_MS = 10;
+    private static final long LONGEST_PAUSE_MS = 1_000;
+
+    /**
+     * What a restore must know of a node before it writes.
+     *
+     * @param store the UUID of its store
+     * @param history the history ID of its cluster; null if it has none
+     * @param tombstoneGraceMs for how long the cluster remembers a deleted key, in milliseconds; 0 if it has never forgotten any
+     * @param maxKeyBytes the longest key that it takes
+     * @param maxValueBytes the longest value
+     */
+    public record Description(
+            UUID store, @Nullable UUID history, long tombstoneGraceMs, int maxKeyBytes, int maxValueBytes) {}
+
+    /**
+     * Some records of a node.
+     *
+     * @param records values and tombstones, in the node's order
+     * @param next where the next page starts; null at the end
+     * @param store the UUID of the node's store
+     * @param ringEpoch the epoch of the ring that it serves
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Page(List<PeerEntry> records, byte @Nullable [] next, UUID store, long ringEpoch) {}
+
+    private final Supplier<ManagedChannel> dial;
+    private final Duration patience;
+    private ManagedChannel channel;
+    private boolean hasAnswered;
+    private @Nullable UUID store;
+
+    /**
+     * Prepares a connection; the first call makes it.
+     *
+     * @param transport how to reach the node
+     * @param node the node
+     * @param patience the longest wait for each call, with its repetitions
+     */
+    public RestoreCalls(final GrpcTransport transport, final NodeDescriptor node, final Duration patience) {
+        this.dial = () -> transport.newChannel(node, false, () -> {});
+        this.patience = patience;
+        this.channel = dial.get();
+    }
+
+    /**
+     * Asks for the ring that the node serves. Nodes of all releases answer.
+     *
+     * @return the ring, with a fingerprint
+     * @throws IOException if the node does not answer, or is no Quorate node
+     */
+    public RingState ring() throws IOException {
+        final RingStateResponse response =
+                call("it is no Quorate node", deadline -> KVStoreGrpc.newBlockingStub(channel)
+                        .withDeadline(deadline)
+                        .getRingState(RingStateRequest.getDefaultInstance()));
+        if (response.getRing().getFingerprint().isEmpty()) {
+            throw new IOException("it is no Quorate node, and cannot list its keys");
+        }
+        try {
+            return RingMessages.stateOf(response, false);
+        } catch (final IllegalArgumentException e) {
+            throw new IOException("its ring cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Reads a page. Nodes of all releases answer; those of the first one go by the order of the keys, not of the ring.
+     *
+     * @param start where an earlier page has said, or empty for the first one
+     * @param limitCount most records; 0 for as many as the node sees fit
+     * @return the page
+     * @throws IOException if the node does not answer, or meets damage
+     */
+    public Page scan(final byte[] start, final int limitCount) throws IOException {
+        final ScanRequest request = ScanRequest.newBuilder()
+                .setStartKey(ByteString.copyFrom(start))
+                .setLimitCount(limitCount)
+                .setWantValues(true)
+                .build();
+        final ScanResponse page = call("it cannot list its keys", deadline -> ReplicaGrpc.newBlockingStub(channel)
+                .withDeadline(deadline)
+                .scan(request));
+        return new Page(
+                page.getEntriesList().stream().map(RecordMessages::of).toList(),
+                page.getNextKey().isEmpty() ? null : page.getNextKey().toByteArray(),
+                sameStore(page.getNode()),
+                page.getNode().getRingEpoch());
+    }
+
+    /**
+     * Asks what a restore must know.
+     *
+     * @return the answer
+     * @throws IOException if the node does not answer, or is of a release that cannot restore
+     */
+    public Description describe() throws IOException {
+        final DescribeResponse said = call(
+                "it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(channel)
+                        .withDeadline(deadline)
+                        .describe(DescribeRequest.getDefaultInstance()));
+        try {
+            return new Description(
+                    sameStore(said.getNode()),
+                    said.getHistory().isEmpty() ? null : UUID.fromString(said.getHistory()),
+                    said.getTombstoneGraceMs(),
+                    said.getMaxKeyBytes(),
+                    said.getMaxValueBytes());
+        } catch (final IllegalArgumentException e) {
+            throw new IOException("its history ID cannot be read", e);
+        }
+    }
+
+    /**
+     * Stores records, however old they are, and returns when they are durable. With none, it only waits until the node would take some.
+     *
+     * @param ring the ring by which the keys were placed
+     * @param records at most {@link RecordImport#MAX_RECORDS}; together no larger than the node's longest value and 32 KiB, unless there is only one
+     * @throws IOException if the node has not taken them all
+     */
+    public void write(final RingState ring, final List<PeerEntry> records) throws IOException {
+        final ImportRequest.Builder builder = ImportRequest.newBuilder()
+                .setRingEpoch(ring.epoch())
+                .setFingerprint(Objects.requireNonNull(ring.fingerprintText(), "the ring has no fingerprint"));
+        records.forEach(record -> builder.addEntries(RecordMessages.of(record)));
+        final ImportRequest request = builder.build();
+        sameStore(call("it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(
+                                channel)
+                        .withDeadline(deadline)
+                        .importRecords(request))
+                .getNode());
+    }
+
+    private UUID sameStore(final NodeInfo node) throws IOException {
+        final UUID answering = new UUID(node.getIncarnationHigh(), node.getIncarnationLow());
+        if (store != null && !store.equals(answering)) {
+            throw new IOException("it has lost its store meanwhile");
+        }
+        store = answering;
+        return answering;
+    }
+
+    private <T> T call(final String ifUnknown, final Function<Deadline, T> call) throws IOException {
+        final Deadline deadline = Deadline.after(patience.toNanos(), TimeUnit.NANOSECONDS);
+        StatusRuntimeException earlier = null;
+        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+            try {
+                final T answer = call.apply(deadline);
+                hasAnswered = true;
+                return answer;
+            } catch (final StatusRuntimeException e) {
+                final Status.Code code = e.getStatus().getCode();
+                if (!mayPass(code) || deadline.timeRemaining(TimeUnit.MILLISECONDS) <= pauseMs) {
+                    // That time has run out says less than why it was spent.
+                    throw failure(code == Status.Code.DEADLINE_EXCEEDED && earlier != null ? earlier : e, ifUnknown);
+                }
+                earlier = e;
+                pause(pauseMs);
+                if (code == Status.Code.UNAVAILABLE) {
+                    channel.shutdownNow();
+                    channel = dial.get();
+                }
+            }
+        }
+    }
+
+    private boolean mayPass(final Status.Code code) {
+        return code == Status.Code.ABORTED
+                || code == Status.Code.RESOURCE_EXHAUSTED
+                || (code == Status.Code.UNAVAILABLE && hasAnswered);
+    }
+
+    private static IOException failure(final StatusRuntimeException e, final String ifUnknown) {
+        final Status status = e.getStatus();
+        return new IOException(
+                switch (status.getCode()) {
+                    case UNIMPLEMENTED -> ifUnknown;
+                    case ABORTED, FAILED_PRECONDITION -> PeerText.clean(status.getDescription());
+                    case PERMISSION_DENIED -> Causes.ofHandshake(status) + ": that needs the role admin";
+                    default -> Causes.ofHandshake(status);
+                },
+                e);
+    }
+
+    private static void pause(final long ms) throws InterruptedIOException {
+        try {
+            TimeUnit.MILLISECONDS.sleep(ms);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while it was waited for");
+        }
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}
