@@ -1,12 +1,14 @@
 package io.quorate.load.cli.cluster;
 
+import io.quorate.load.cli.restore.RestoreCommand;
 import picocli.CommandLine.Command;
 
 /** Groups the commands for the members of a cluster. */
 @Command(
         name = "cluster",
         description =
-                "Creates a cluster whose nodes take their members from one place, shows its state, and changes its members.",
+                "Creates a cluster whose nodes take their members from one place, shows its state, changes its members, and"
+                        + " restores backups into it.",
         subcommands = {
             InitCommand.class,
             StatusCommand.class,
@@ -16,6 +18,7 @@ import picocli.CommandLine.Command;
             ReweightCommand.class,
             RezoneCommand.class,
             RepairCommand.class,
+            RestoreCommand.class,
             ResumeCommand.class,
             RollbackCommand.class
         },

@@ -1,7 +1,10 @@
 package io.quorate.load.cli.node;
 
 import io.quorate.load.cli.option.DataOptions;
+import io.quorate.load.cli.option.StoreText;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.DiskEngines;
+import io.quorate.node.StoreLabel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -17,8 +20,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Takes a consistent snapshot of a node's data, even while the node runs. On the same file system as the"
                     + " data, it takes a moment and hardly any space.",
-            "To restore, stop the node, move its folder away, and put a copy of the backup in its place. The node then"
-                    + " counts as a new store, because the backup lacks what was written later."
+            "Refuses a node that still lacks keys. A running node makes the backup itself, so its account must be"
+                    + " allowed to create TARGET.",
+            "To restore one node, stop it, move its folder away, and put a copy of the backup in its place. To restore"
+                    + " a whole cluster, use 'quorate cluster restore' (docs/backup.md)."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class BackupCommand implements Callable<Integer> {
@@ -33,12 +38,16 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        final StoreLabel label;
         try {
-            DataOptions.engines().backup(data, target);
+            final DiskEngines engines = DataOptions.engines();
+            engines.backup(data, target);
+            label = engines.label(target);
         } catch (final IOException e) {
             throw DataOptions.failure(e);
         }
         spec.commandLine().getOut().println("backup of " + data + " in " + target);
+        StoreText.tell(spec, target, label);
         return ExitCode.OK;
     }
 }

@@ -2,7 +2,10 @@ package io.quorate.load.cli.node;
 
 import io.quorate.load.cli.option.DataOptions;
 import io.quorate.load.cli.option.Numbers;
+import io.quorate.load.cli.option.StoreText;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.DiskEngines;
+import io.quorate.node.StoreLabel;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -17,8 +20,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check",
         description = {
-            "Reads and verifies everything that a stopped node, or a backup, has on disk. Changes nothing.",
-            "Prints a line for each damaged item. Exits with 4 if there are any."
+            "Reads and verifies everything that a stopped node, or a backup, has on disk. Changes nothing, and"
+                    + " works on read-only media.",
+            "Prints a line for each damaged item. Exits with 4 if there are any. On standard error, it says whose"
+                    + " store this is, and whether it was complete."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class CheckCommand implements Callable<Integer> {
@@ -33,8 +38,12 @@ public final class CheckCommand implements Callable<Integer> {
         final PrintWriter out = spec.commandLine().getOut();
         final AtomicLong problems = new AtomicLong();
         final long keys;
+        final StoreLabel label;
         try {
-            keys = DataOptions.engines().check(data, problem -> {
+            final DiskEngines engines = DataOptions.engines();
+            label = engines.label(data);
+            StoreText.tell(spec, data, label);
+            keys = engines.check(data, problem -> {
                 problems.incrementAndGet();
                 out.println(problem);
             });
@@ -42,6 +51,15 @@ public final class CheckCommand implements Callable<Integer> {
             throw DataOptions.failure(e);
         }
         out.println(Numbers.counted(keys, "key") + " whole, " + Numbers.counted(problems.get(), "problem"));
-        return problems.get() == 0 ? ExitCode.OK : ExitCode.VIOLATION;
+        if (problems.get() == 0) {
+            return ExitCode.OK;
+        }
+        spec.commandLine()
+                .getErr()
+                .println((label.isBackup()
+                                ? "make a new backup, or use those of other members"
+                                : "start the node with an empty folder, and it gets its keys from the other replicas")
+                        + "; if there are none, 'quorate cluster restore --accept-loss' saves what can be read");
+        return ExitCode.VIOLATION;
     }
 }

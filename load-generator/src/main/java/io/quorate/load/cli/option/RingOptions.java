@@ -1,28 +1,19 @@
 package io.quorate.load.cli.option;
 
-import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
-import io.quorate.load.file.ByteOrderMark;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Options of the ring; all clients and nodes of a cluster must agree on them. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RingOptions {
-
-    private static final int MAX_KEY_FILE_BYTES = 1_024;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -94,37 +85,12 @@ public final class RingOptions {
                                 : "--" + message);
             }
         }
-        final KeyHash keyed = KeyHash.keyed(key(file));
+        final KeyHash keyed = HashKeyFile.read(spec, file);
         if (!keyed.name().equals(hash)) {
             throw new UsageError(
                     spec, "--hash=" + hash + " takes no key: remove --hash-key-file, or use --hash=" + keyed.name());
         }
         return keyed;
-    }
-
-    private byte[] key(final Path file) {
-        try {
-            if (Files.size(file) <= MAX_KEY_FILE_BYTES) {
-                final String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-                final byte[] key =
-                        HexFormat.of().parseHex(ByteOrderMark.strip(text).strip());
-                if (key.length == KeyHash.KEY_BYTES) {
-                    return key;
-                }
-            }
-        } catch (final IOException e) {
-            throw new UsageError(spec, "--hash-key-file=" + file + " cannot be read: " + FileErrors.of(e));
-        } catch (final IllegalArgumentException e) {
-            throw notAKey(file);
-        }
-        throw notAKey(file);
-    }
-
-    private ParameterException notAKey(final Path file) {
-        return new UsageError(
-                spec,
-                "--hash-key-file=" + file + " does not contain a key: it must consist of " + 2 * KeyHash.KEY_BYTES
-                        + " hexadecimal digits");
     }
 
     private void range(final String option, final int value, final int max) {

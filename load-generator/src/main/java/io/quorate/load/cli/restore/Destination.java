@@ -1,0 +1,166 @@
+package io.quorate.load.cli.restore;
+
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.RecordImport;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
+import io.quorate.transport.grpc.RestoreCalls;
+import io.quorate.transport.grpc.RestoreCalls.Description;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** The cluster that takes the records. Each goes to all replicas of its key, so that nothing is left for a repair. One thread. */
+final class Destination implements AutoCloseable {
+
+    private static final int MOST_CALLS_AT_ONCE = 32;
+    private static final int BATCH_BYTES = 512 << 10;
+    /** What any node takes in one message beside its longest value. */
+    private static final int SPARE_BYTES = 32 << 10;
+    /** Version, lengths and field numbers of a record. */
+    private static final int RECORD_OVERHEAD_BYTES = 40;
+
+    private final RingState state;
+    private final RingSnapshot ring;
+    /** By node index. */
+    private final List<Member> members = new ArrayList<>();
+
+    private final ExecutorService callers = Executors.newFixedThreadPool(MOST_CALLS_AT_ONCE, task -> {
+        final Thread thread = new Thread(task, "quorate-restore");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /** Connects to all members, and waits until they take records. */
+    Destination(final Nodes nodes, final RingState state, final Placements placements) {
+        if (!state.former().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the members of the cluster are changing: let 'quorate cluster resume' end that, then restore");
+        }
+        this.state = state;
+        this.ring = placements.of(state, "the cluster to restore into");
+        for (final NodeDescriptor node : ring.nodes()) {
+            final RestoreCalls calls = nodes.callsTo(node);
+            try {
+                Nodes.ringOf(node, calls);
+                calls.write(state, List.of());
+                members.add(new Member(node.name(), calls, calls.describe()));
+            } catch (final IOException e) {
+                throw new CommandFailure(
+                        ExitCode.CANNOT_CONNECT,
+                        node.name() + " takes no records: " + e.getMessage()
+                                + "; a restore needs all members up and voting, and nothing was written",
+                        e);
+            }
+        }
+    }
+
+    /** {@return what the members have said of themselves} */
+    List<Description> descriptions() {
+        return members.stream().map(member -> member.description).toList();
+    }
+
+    /** {@return a text that differs for another ring, and when a member has lost what was written to it} */
+    String identity() {
+        return state.epoch() + " " + state.fingerprintText() + " "
+                + descriptions().stream().map(Description::store).toList();
+    }
+
+    /** Whether a record can be added before the next {@link #flush}. */
+    boolean hasRoomFor(final PeerEntry record) {
+        return replicasOf(record).stream().allMatch(member -> member.hasRoomFor(record));
+    }
+
+    /** Keeps a record for the next {@link #flush}. */
+    void add(final PeerEntry record) throws IOException {
+        for (final Member member : replicasOf(record)) {
+            member.add(record);
+        }
+    }
+
+    /** Returns when all that was added is durable at all its replicas. Each call has a deadline of its own. */
+    void flush() throws IOException, InterruptedException {
+        final List<Callable<Member>> calls = members.stream()
+                .filter(member -> !member.batch.isEmpty())
+                .<Callable<Member>>map(member -> () -> member.send(state))
+                .toList();
+        for (final Future<Member> call : callers.invokeAll(calls)) {
+            try {
+                call.get();
+            } catch (final ExecutionException e) {
+                throw new IOException(
+                        e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
+            }
+        }
+    }
+
+    private List<Member> replicasOf(final PeerEntry record) {
+        final int slot = ring.slotOf(ring.hash(record.key(), 0, record.key().length));
+        final List<Member> replicas = new ArrayList<>(ring.replicaCount());
+        for (int rank = 0; rank < ring.replicaCount(); rank++) {
+            replicas.add(members.get(ring.replica(slot, rank)));
+        }
+        return replicas;
+    }
+
+    @Override
+    public void close() {
+        callers.shutdownNow();
+    }
+
+    /** A member, and what waits to be sent to it. */
+    private static final class Member {
+        private final String name;
+        private final RestoreCalls calls;
+        private final Description description;
+        private final long mostBytes;
+        private final List<PeerEntry> batch = new ArrayList<>();
+        private long bytes;
+
+        Member(final String name, final RestoreCalls calls, final Description description) {
+            this.name = name;
+            this.calls = calls;
+            this.description = description;
+            this.mostBytes = Math.min(BATCH_BYTES, (long) description.maxValueBytes() + SPARE_BYTES);
+        }
+
+        boolean hasRoomFor(final PeerEntry record) {
+            return batch.isEmpty() || (batch.size() < RecordImport.MAX_RECORDS && bytes + sizeOf(record) <= mostBytes);
+        }
+
+        void add(final PeerEntry record) throws IOException {
+            // Here too, since gRPC would refuse a message that is too large with words that say nothing.
+            final String problem =
+                    RecordImport.problemOf(record, description.maxKeyBytes(), description.maxValueBytes());
+            if (problem != null) {
+                throw new IOException(name + " needs the limits of the old cluster's nodes: " + problem);
+            }
+            batch.add(record);
+            bytes += sizeOf(record);
+        }
+
+        Member send(final RingState ring) throws IOException {
+            try {
+                calls.write(ring, batch);
+            } catch (final IOException e) {
+                throw new IOException(name + " takes no records: " + e.getMessage(), e);
+            }
+            batch.clear();
+            bytes = 0;
+            return this;
+        }
+
+        private static long sizeOf(final PeerEntry record) {
+            return (long) record.key().length + record.value().length + RECORD_OVERHEAD_BYTES;
+        }
+    }
+}

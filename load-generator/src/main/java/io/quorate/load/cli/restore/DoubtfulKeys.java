@@ -1,0 +1,14 @@
+package io.quorate.load.cli.restore;
+
+/** What to do with keys that may have been deleted since their backup. */
+enum DoubtfulKeys {
+    REFUSE,
+    KEEP,
+    DROP;
+
+    static final String OPTION = "--doubtful-keys";
+
+    boolean restores(final Merge.Fate fate) {
+        return fate == Merge.Fate.CERTAIN || (fate == Merge.Fate.DOUBTFUL && this == KEEP);
+    }
+}

@@ -1,0 +1,145 @@
+package io.quorate.load.cli.restore;
+
+import io.quorate.node.PeerEntry;
+import io.quorate.ring.KeyHash;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Versions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the copies of a cluster side by side, and gives the highest version of each key. It keeps one record of each copy in memory.
+ *
+ * <p><b>Why no deleted key comes back.</b> A tombstone is a version like any other, and wins against the values that it has deleted. That leaves two
+ * ways:
+ *
+ * <ul>
+ *   <li>A member keeps keys that it no longer owns, and hears of no delete. Such records are left out.
+ *   <li>An older copy has the value, and the cluster had forgotten the tombstone when the newer ones were made. Then these lack the key although it
+ *       is older than the grace. If as many replicas lack it as a get would ask, it was deleted or never acknowledged. If fewer do, they may just
+ *       as well have missed the write: the key is doubtful.
+ * </ul>
+ */
+final class Merge {
+
+    /** What the copies say of a key. */
+    enum Fate {
+        /** This is its last version. */
+        CERTAIN,
+        /** It may have been deleted since this version. */
+        DOUBTFUL,
+        /** It has been deleted since. */
+        DELETED
+    }
+
+    /** A key with its highest version. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Merged(byte[] position, PeerEntry record, Fate fate) {}
+
+    /** The next record of a copy. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Head(Copy copy, long token, byte[] position, PeerEntry record) {}
+
+    private final Source source;
+    private final KeyHash hash;
+    private final int neededCopies;
+    private final byte[] after;
+    private final PriorityQueue<Head> heads =
+            new PriorityQueue<>((one, other) -> Arrays.compareUnsigned(one.position(), other.position()));
+    private long unownedCount;
+
+    /** Begins behind a position; behind the empty one are all keys. */
+    Merge(final Source source, final byte[] after) throws IOException {
+        this.source = source;
+        this.hash = source.hash();
+        this.neededCopies = source.neededCopies();
+        this.after = after;
+        for (final Copy copy : source.copies()) {
+            copy.records().seek(after, copy::noteDamage);
+            advance(copy, null);
+        }
+    }
+
+    /** Null at the end. */
+    @Nullable
+    Merged next() throws IOException {
+        Head highest = heads.peek();
+        if (highest == null) {
+            return null;
+        }
+        final byte[] position = highest.position();
+        final List<Copy> holders = new ArrayList<>();
+        while (!heads.isEmpty() && Arrays.equals(heads.element().position(), position)) {
+            final Head head = heads.remove();
+            holders.add(head.copy());
+            highest = isHigher(head.record(), highest.record()) ? head : highest;
+            advance(head.copy(), position);
+        }
+        return new Merged(position, highest.record(), fateOf(highest, holders));
+    }
+
+    /** {@return how many records were left out so far because their member did not own them} */
+    long unownedCount() {
+        return unownedCount;
+    }
+
+    private void advance(final Copy copy, final byte @Nullable [] previous) throws IOException {
+        for (PeerEntry record = copy.records().next();
+                record != null;
+                record = copy.records().next()) {
+            final long token = hash.hash(record.key(), 0, record.key().length);
+            final byte[] position = source.order().positionOf(token, record.key());
+            if (previous != null && Arrays.compareUnsigned(position, previous) <= 0) {
+                throw new IOException(copy.name() + " does not list its keys in the same order as the others");
+            }
+            if (Arrays.compareUnsigned(position, after) <= 0) {
+                continue;
+            }
+            if (copy.rankAt(token) >= 0) {
+                heads.add(new Head(copy, token, position, record));
+                return;
+            }
+            unownedCount++;
+        }
+    }
+
+    private static boolean isHigher(final PeerEntry one, final PeerEntry other) {
+        return Versions.compare(one.timestamp(), one.writerId(), other.timestamp(), other.writerId()) > 0;
+    }
+
+    private Fate fateOf(final Head highest, final List<Copy> holders) {
+        if (highest.record().tombstone() || holders.size() == source.copies().size()) {
+            return Fate.CERTAIN;
+        }
+        final List<Copy> witnesses = new ArrayList<>();
+        for (final Copy copy : source.copies()) {
+            if (!holders.contains(copy) && mayHaveForgotten(copy, highest, holders)) {
+                witnesses.add(copy);
+            }
+        }
+        if (witnesses.isEmpty()) {
+            return Fate.CERTAIN;
+        }
+        witnesses.removeIf(witness -> !witness.age().isExact());
+        final boolean isOrderKnown =
+                holders.stream().allMatch(holder -> holder.age().isExact());
+        return isOrderKnown && Coverage.membersAt(witnesses, highest.token()).size() >= neededCopies
+                ? Fate.DELETED
+                : Fate.DOUBTFUL;
+    }
+
+    /** Whether a copy may lack a key because its tombstone has come and gone since the others had the value. */
+    private static boolean mayHaveForgotten(final Copy copy, final Head value, final List<Copy> holders) {
+        final long timeMs = copy.age().timeMs();
+        return timeMs - HybridLogicalClock.wallMsOf(value.record().timestamp())
+                        > copy.age().graceMs()
+                && copy.vouchesFor(value.token())
+                && holders.stream()
+                        .noneMatch(
+                                holder -> holder.age().isExact() && holder.age().timeMs() > timeMs);
+    }
+}

@@ -1,0 +1,15 @@
+package io.quorate.load.cli.restore;
+
+import io.quorate.node.RingPlace;
+
+/** In which order a store lists its keys: the unsigned order of their positions. */
+enum Order {
+    /** By token, then by key. */
+    RING,
+    /** By key, as nodes of the first release do. */
+    KEYS;
+
+    byte[] positionOf(final long token, final byte[] key) {
+        return this == RING ? RingPlace.of(token, key, key.length) : key;
+    }
+}

@@ -1,0 +1,177 @@
+package io.quorate.load.cli.restore;
+
+import io.quorate.load.cli.option.Numbers;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.transport.grpc.RestoreCalls.Description;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Says what a restore would bring, before anything is written, and refuses one that would lose keys or bring deleted ones back. */
+final class Preflight {
+
+    private static final int MOST_GAPS_SHOWN = 5;
+
+    private final boolean acceptsLoss;
+    private final DoubtfulKeys doubtful;
+    private final boolean listsRanges;
+    private final Consumer<String> say;
+    private final Pulse pulse;
+
+    Preflight(
+            final boolean acceptsLoss,
+            final DoubtfulKeys doubtful,
+            final boolean listsRanges,
+            final Consumer<String> say,
+            final Pulse pulse) {
+        this.acceptsLoss = acceptsLoss;
+        this.doubtful = doubtful;
+        this.listsRanges = listsRanges;
+        this.say = say;
+        this.pulse = pulse;
+    }
+
+    static void requireOneCluster(final List<Source> sources) {
+        if (sources.size() > 1) {
+            throw refusal("the backups are of " + sources.size() + " different clusters, "
+                    + String.join(
+                            " and ",
+                            sources.stream()
+                                    .map(source -> source.names().toString())
+                                    .toList())
+                    + ": name only those of one, or add --mix-clusters to restore all");
+        }
+    }
+
+    /** Refuses to put backups into their own cluster when that has had the time to forget the deletes since. */
+    void checkAge(final Source source, final List<Description> destination, final long nowMs) {
+        for (final Copy copy : source.copies()) {
+            final UUID history = copy.origin().history();
+            final long ageMs = nowMs - copy.age().timeMs();
+            if (doubtful != DoubtfulKeys.KEEP
+                    && history != null
+                    && destination.stream()
+                            .anyMatch(node -> history.equals(node.history())
+                                    && node.tombstoneGraceMs() > 0
+                                    && ageMs
+                                            > Math.min(
+                                                    node.tombstoneGraceMs(),
+                                                    copy.age().graceMs()))) {
+                throw refusal(copy.name() + " is a backup of this very cluster, and older than its --tombstone-grace,"
+                        + " so keys that were deleted since would come back: restore into a new cluster, or add "
+                        + DoubtfulKeys.OPTION + "=keep");
+            }
+        }
+    }
+
+    /** Reads backups to their end, and returns how many keys they will bring. */
+    long checkBackups(final Source source) throws IOException {
+        final List<String> incomplete = source.copies().stream()
+                .filter(copy -> !copy.origin().isComplete())
+                .map(Copy::name)
+                .toList();
+        if (!acceptsLoss && !incomplete.isEmpty()) {
+            throw refusal("the stores of " + incomplete + " were incomplete: leave these backups out, or add"
+                    + " --accept-loss to take what they have");
+        }
+        if (!acceptsLoss && !new Coverage(source).gaps().isEmpty()) {
+            // No need to read for hours first.
+            checkCoverage(source);
+        }
+        final Survey survey = survey(source);
+        for (final Copy copy : source.copies()) {
+            copy.damage().forEach((range, why) -> say.accept(copy.name() + " is damaged in " + range + ": " + why));
+        }
+        checkCoverage(source);
+        survey.tell();
+        if (survey.doubtfulCount > 0 && doubtful == DoubtfulKeys.REFUSE) {
+            throw refusal("newer backups lack " + Numbers.counted(survey.doubtfulCount, "key")
+                    + " of older ones, which may have been deleted in between: use backups of one day, or add "
+                    + DoubtfulKeys.OPTION + "=drop so that no deleted key comes back, or " + DoubtfulKeys.OPTION
+                    + "=keep so that no key is lost");
+        }
+        return survey.restoredCount;
+    }
+
+    /** Says which ranges are covered how often. */
+    void checkCoverage(final Source source) {
+        final Coverage coverage = new Coverage(source);
+        coverage.summary().forEach(say);
+        final List<Coverage.Part> shown = listsRanges
+                ? coverage.parts()
+                : coverage.gaps().stream().limit(MOST_GAPS_SHOWN).toList();
+        shown.forEach(part -> say.accept("  " + part.range() + " " + Numbers.counted(part.copyCount(), "time")));
+        if (shown.size() < coverage.gaps().size()) {
+            say.accept("  and " + (coverage.gaps().size() - shown.size()) + " more; --dry-run lists all ranges");
+        }
+        final String gaps = gapsOf(source);
+        if (!gaps.isEmpty()) {
+            throw refusal(gaps);
+        }
+    }
+
+    /** {@return what is wrong with the coverage, and what helps; empty if it is enough, or the loss is accepted} */
+    String gapsOf(final Source source) {
+        final Coverage coverage = new Coverage(source);
+        if (acceptsLoss || coverage.gaps().isEmpty()) {
+            return "";
+        }
+        return Coverage.shareOf(coverage.gaps()) + " of the ring is covered less than "
+                + Numbers.counted(coverage.neededCount(), "time")
+                + ", which it takes to have every write that was acknowledged with W = " + source.writeQuorum()
+                + ": add the data of more of the members " + coverage.missingMembers()
+                + ", or add --accept-loss to restore what is there";
+    }
+
+    private Survey survey(final Source source) throws IOException {
+        final Survey survey = new Survey();
+        final Merge merge = new Merge(source, Checkpoint.Point.START.position());
+        long readCount = 0;
+        for (Merge.Merged key = merge.next(); key != null; key = merge.next()) {
+            survey.count(key);
+            readCount++;
+            if (pulse.isDue()) {
+                pulse.tell("checked " + Numbers.counted(readCount, "key"));
+            }
+        }
+        survey.unownedCount = merge.unownedCount();
+        return survey;
+    }
+
+    private static CommandFailure refusal(final String message) {
+        return new CommandFailure(ExitCode.USAGE, message + "; nothing was written");
+    }
+
+    /** What the backups hold. */
+    private final class Survey {
+        private long restoredCount;
+        private long tombstoneCount;
+        private long doubtfulCount;
+        private long deletedCount;
+        private long unownedCount;
+
+        void count(final Merge.Merged key) {
+            restoredCount += doubtful.restores(key.fate()) ? 1 : 0;
+            tombstoneCount += key.record().tombstone() ? 1 : 0;
+            doubtfulCount += key.fate() == Merge.Fate.DOUBTFUL ? 1 : 0;
+            deletedCount += key.fate() == Merge.Fate.DELETED ? 1 : 0;
+        }
+
+        void tell() {
+            say.accept("to restore: " + Numbers.counted(restoredCount - tombstoneCount, "value") + " and "
+                    + Numbers.counted(tombstoneCount, "tombstone"));
+            if (unownedCount > 0) {
+                say.accept("left out: " + Numbers.counted(unownedCount, "record") + " that members no longer owned");
+            }
+            if (deletedCount > 0) {
+                say.accept("left out: " + Numbers.counted(deletedCount, "key") + " deleted since the older backups");
+            }
+            if (doubtfulCount > 0 && doubtful != DoubtfulKeys.REFUSE) {
+                say.accept((doubtful == DoubtfulKeys.KEEP ? "included: " : "left out: ")
+                        + Numbers.counted(doubtfulCount, "key") + " that may have been deleted");
+            }
+        }
+    }
+}

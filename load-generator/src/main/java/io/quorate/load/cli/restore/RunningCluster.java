@@ -1,0 +1,152 @@
+package io.quorate.load.cli.restore;
+
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.RingPlace;
+import io.quorate.node.StoreReader.DamageListener;
+import io.quorate.ring.KeyHash;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingFingerprint;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
+import io.quorate.ring.Roster;
+import io.quorate.ring.Standing;
+import io.quorate.transport.grpc.RestoreCalls;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the nodes of a running cluster, of any release, for copies. */
+final class RunningCluster {
+
+    static final String OPTION = "--from";
+
+    private static final byte[] FIRST = new byte[0];
+
+    private RunningCluster() {}
+
+    /** Asks all members, and says what each is. Those that cannot be read are left out, which the coverage shows. */
+    static Source read(
+            final Nodes nodes,
+            final List<NodeDescriptor> servers,
+            final Placements placements,
+            final int writeQuorum,
+            final Consumer<String> say) {
+        final RingState state = asPlaced(nodes.ringOfAny(servers, OPTION));
+        final RingSnapshot ring = placements.of(state, "the cluster of " + OPTION);
+        final List<Copy> copies = new ArrayList<>();
+        final Set<Order> orders = EnumSet.noneOf(Order.class);
+        for (final NodeDescriptor member : ring.nodes()) {
+            try {
+                final RestoreCalls calls = nodes.callsTo(member);
+                requireVote(Nodes.ringOf(member, calls), state);
+                final RestoreCalls.Page first = calls.scan(FIRST, 1);
+                final byte[] next = first.next();
+                if (next != null) {
+                    orders.add(orderOf(next, ring.config().hash()));
+                }
+                copies.add(new Copy(
+                        member.name(),
+                        first.store().toString(),
+                        new Copy.Origin(member.name(), null, Placements.fingerprintOf(state), ring, true),
+                        Copy.Age.LIVE,
+                        new Scan(member.name(), calls, ring.epoch(), next != null)));
+                say.accept(member.name() + ": running node, epoch " + ring.epoch());
+            } catch (final IOException e) {
+                say.accept(member.name() + " is left out: " + e.getMessage());
+            }
+        }
+        if (copies.isEmpty()) {
+            throw new CommandFailure(ExitCode.CANNOT_CONNECT, "no node of " + OPTION + " can be read");
+        }
+        if (orders.size() > 1) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "the nodes of " + OPTION + " are of releases that list keys in different orders: stop those of"
+                            + " the later one");
+        }
+        return new Source(copies, orders.contains(Order.KEYS) ? Order.KEYS : Order.RING, writeQuorum);
+    }
+
+    /** The first release reports zones, but neither places keys by them nor has them in its fingerprint. */
+    private static RingState asPlaced(final RingState reported) {
+        final RingFingerprint fingerprint = Placements.fingerprintOf(reported);
+        final MemberLists lists = new MemberLists();
+        lists.add(reported.nodes().stream().map(node -> node.withZone("")).toList());
+        final RingState withoutZones = lists.find(reported.epoch(), fingerprint);
+        return withoutZones == null ? reported : withoutZones;
+    }
+
+    private static void requireVote(final RingState own, final RingState cluster) throws IOException {
+        if (own.epoch() != cluster.epoch()
+                || !String.valueOf(own.fingerprintText()).equals(cluster.fingerprintText())) {
+            throw new IOException("it serves another ring, of epoch " + own.epoch());
+        }
+        final Roster roster = own.roster();
+        if (roster != null
+                && (roster.standing() != Standing.VOTES
+                        || (!own.former().isEmpty() && roster.completeEpoch() < own.epoch()))) {
+            throw new IOException("it lacks keys");
+        }
+    }
+
+    /** By where a node begins its second page: at a key, or at its token and the key. */
+    private static Order orderOf(final byte[] next, final KeyHash hash) {
+        final boolean isPlace = next.length > Long.BYTES
+                && Arrays.equals(
+                        RingPlace.of(hash.hash(next, Long.BYTES, next.length - Long.BYTES)),
+                        Arrays.copyOf(next, Long.BYTES));
+        return isPlace ? Order.RING : Order.KEYS;
+    }
+
+    /** The records of a node, page by page. */
+    private static final class Scan implements Records {
+        private final String member;
+        private final RestoreCalls calls;
+        private final long epoch;
+        /** False if the node has too few keys to show its order. */
+        private final boolean canSeek;
+
+        private final Queue<PeerEntry> page = new ArrayDeque<>();
+        private byte @Nullable [] next;
+
+        Scan(final String member, final RestoreCalls calls, final long epoch, final boolean canSeek) {
+            this.member = member;
+            this.calls = calls;
+            this.epoch = epoch;
+            this.canSeek = canSeek;
+        }
+
+        @Override
+        public void seek(final byte[] position, final DamageListener listener) {
+            page.clear();
+            next = canSeek ? position : FIRST;
+        }
+
+        @Override
+        public @Nullable PeerEntry next() throws IOException {
+            for (byte[] start = next; page.isEmpty() && start != null; start = next) {
+                final RestoreCalls.Page read;
+                try {
+                    read = calls.scan(start, 0);
+                } catch (final IOException e) {
+                    throw new IOException(member + " cannot be read: " + e.getMessage(), e);
+                }
+                if (read.ringEpoch() != epoch) {
+                    throw new IOException("the members of " + OPTION + " have changed meanwhile");
+                }
+                page.addAll(read.records());
+                next = read.next();
+            }
+            return page.poll();
+        }
+    }
+}

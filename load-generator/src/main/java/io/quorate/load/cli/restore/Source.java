@@ -1,0 +1,58 @@
+package io.quorate.load.cli.restore;
+
+import io.quorate.ring.KeyHash;
+import io.quorate.ring.RingSnapshot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The copies of one cluster, which are merged.
+ *
+ * @param copies one or more
+ * @param writeQuorum the smallest W that its clients have used
+ */
+record Source(List<Copy> copies, Order order, int writeQuorum) {
+
+    /** Sorts backups by their clusters. */
+    static List<Source> ofBackups(final List<Copy> backups, final int writeQuorum) {
+        final List<Source> sources = new ArrayList<>();
+        for (final Copy backup : backups) {
+            final Source same = sources.stream()
+                    .filter(source -> source.copies.stream().allMatch(backup::mayShareClusterWith))
+                    .findFirst()
+                    .orElse(null);
+            if (same == null) {
+                sources.add(new Source(new ArrayList<>(List.of(backup)), Order.RING, writeQuorum));
+            } else {
+                same.copies.add(backup);
+            }
+        }
+        return sources;
+    }
+
+    KeyHash hash() {
+        return newestRing().config().hash();
+    }
+
+    RingSnapshot newestRing() {
+        return copies.stream()
+                .map(copy -> copy.origin().ring())
+                .max(Comparator.comparingLong(RingSnapshot::epoch))
+                .orElseThrow();
+    }
+
+    /** Of how many replicas of a key one surely has its last acknowledged write: W have it, so all but W - 1 are needed. */
+    int neededCopies() {
+        final int replicas = copies.stream()
+                .map(copy -> copy.origin().ring())
+                .mapToInt(ring -> Math.max(ring.replicaCount(), ring.formerReplicaCount()))
+                .max()
+                .orElseThrow();
+        return Math.max(1, replicas - writeQuorum + 1);
+    }
+
+    List<String> names() {
+        return copies.stream().map(Copy::name).toList();
+    }
+}
