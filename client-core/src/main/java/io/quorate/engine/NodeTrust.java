@@ -36,10 +36,6 @@ final class NodeTrust {
             "its store is older than at an earlier start, so it has no vote; restart it with an empty store, and it"
                     + " pulls its data from the others";
 
-    private static final String ALONE =
-            "it votes on its own, with a store that the other members do not know; start it with their --ring or"
-                    + " --peers";
-
     /** The history in which the peer has said that it votes as this member, or null. */
     private @Nullable UUID votedHistory;
 
@@ -87,11 +83,6 @@ final class NodeTrust {
     void forgetStores() {
         own = null;
         told = List.of();
-    }
-
-    /** Whether the peer votes without knowing any other member, although others know another store of this one. */
-    boolean isStrangerTo(final StoreRecord mine, final StoreRecord known) {
-        return noVote == null && told.size() == 1 && (mine.high() != known.high() || mine.low() != known.low());
     }
 
     /** Whether an answer comes from the store that reported the ring. */
@@ -159,10 +150,6 @@ final class NodeTrust {
                 final String text = wentBack ? WENT_BACK : REPLACED;
                 distrust(text);
                 return text;
-            }
-            if (known != null && isStrangerTo(newOwn, known) && !newOwn.isLaterThan(known)) {
-                distrust(ALONE);
-                return ALONE;
             }
             own = newOwn;
         } else if (pinned && before.isKnown() && !before.equals(newStore) && pinnedEpoch == epoch) {

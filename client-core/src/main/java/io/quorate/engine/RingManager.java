@@ -257,9 +257,11 @@ final class RingManager {
     /** Handles the end of a ring request; {@code problem} is null on success. */
     private void ended(final Node node, final boolean partOfRefresh, final @Nullable String problem) {
         final boolean inVain;
+        final boolean isConfirmed;
         final List<Node> toForget;
         synchronized (this) {
             inVain = asks.endsRefreshInVain(partOfRefresh, problem == null);
+            isConfirmed = choice.isConfirmed();
             final Topology current = engine.topology();
             toForget = problem == null && current != null && current.includes(node)
                     ? members.takeExtraSeeds(current)
@@ -269,6 +271,10 @@ final class RingManager {
         node.ringAnswered(problem);
         if (problem == null) {
             trust.confirmed(engine.nowNs());
+            if (!isConfirmed) {
+                // Only a node with a vote can tell whether this is the cluster's ring and history.
+                refreshSoon();
+            }
         } else if (inVain) {
             trust.refreshFailed(node.name() + ": " + problem);
         }
@@ -340,7 +346,7 @@ final class RingManager {
         final boolean isNews = !node.trust().votesIn(history);
         node.trust().noteVote(isThisMember && ClusterChoice.votes(state) ? history : null);
         if (current != null && current.quorate()) {
-            if ((isThisMember || !current.includes(node)) && choice.givesWayTo(state, current)) {
+            if ((isThisMember || !current.includes(node)) && choice.startsOver(state, current)) {
                 startOver(node, state, afterwards);
             } else {
                 final String objection = choice.objection(node, state, current);
@@ -432,12 +438,7 @@ final class RingManager {
                 continue;
             }
             final StoreRecord own = member.trust().own();
-            if (own != null
-                    && !own.isSameStore(known)
-                    && (known.isLaterThan(own)
-                            || (member.trust().isOpen()
-                                    && member.trust().isStrangerTo(own, known)
-                                    && !own.isLaterThan(known)))) {
+            if (own != null && !own.isSameStore(known) && known.isLaterThan(own)) {
                 member.trust().doubt();
                 afterwards.add(member::askAtOnce);
             }
