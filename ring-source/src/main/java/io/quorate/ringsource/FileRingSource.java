@@ -1,5 +1,6 @@
 package io.quorate.ringsource;
 
+import io.quorate.node.HistoryRecord;
 import io.quorate.ring.RingState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchEvent;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the ring in a file, for nodes on one machine. A file beside it, with {@code .lock} at the end of its name, lets one process write at a time.
+ * Another one, with {@code .history}, holds the cluster's history.
  *
  * <p><b>Threads.</b> As {@link RingSource}; one more thread per watch. <b>Guarantee.</b> The file is replaced as a whole and synced, so that a
  * crash leaves either the old ring or the new one. File systems of a network may not keep the lock's promise.
@@ -35,6 +38,8 @@ public final class FileRingSource implements RingSource {
     private static final Logger LOG = LoggerFactory.getLogger(FileRingSource.class);
     private static final long LOCK_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private static final String HISTORY = ".history";
 
     private final Path file;
     private @Nullable WatchService watcher;
@@ -51,54 +56,102 @@ public final class FileRingSource implements RingSource {
 
     @Override
     public @Nullable RingState read() throws IOException {
+        return read(file, RingDocument::parse);
+    }
+
+    private interface Parser<T> {
+        T parse(String text) throws IOException;
+    }
+
+    private static <T> @Nullable T read(final Path from, final Parser<T> parser) throws IOException {
         final byte[] bytes;
         try {
-            final long size = Files.size(file);
+            final long size = Files.size(from);
             if (size > RingDocument.MAX_BYTES) {
                 throw new IOException(
-                        file + " has " + size + " bytes, limit " + RingDocument.MAX_BYTES + ": it is not a ring");
+                        from + " has " + size + " bytes, limit " + RingDocument.MAX_BYTES + ": it is not a ring");
             }
-            bytes = Files.readAllBytes(file);
+            bytes = Files.readAllBytes(from);
         } catch (final NoSuchFileException e) {
             return null;
         }
         try {
-            return RingDocument.parse(new String(bytes, StandardCharsets.UTF_8));
+            return parser.parse(new String(bytes, StandardCharsets.UTF_8));
         } catch (final IOException e) {
-            throw new IOException(file + ": " + e.getMessage(), e);
+            throw new IOException(from + ": " + e.getMessage(), e);
         }
     }
 
     @Override
     public boolean publish(final RingState next) throws IOException {
-        if (!Files.isDirectory(folder())) {
-            throw new IOException("there is no folder " + folder() + ": create it first");
-        }
-        final byte[] text = RingDocument.format(next).getBytes(StandardCharsets.UTF_8);
-        try (FileChannel lockFile =
-                        FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock lock = lock(lockFile)) {
-            LOG.debug("got {}", lock);
+        final String text = RingDocument.format(next);
+        return locked(() -> {
             final RingState current = read();
             if (!RingSource.isSuccessor(current, next)) {
                 return next.equals(current);
             }
-            final Path written = beside(".next");
-            try (FileChannel out = FileChannel.open(
-                    written,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE)) {
-                final ByteBuffer bytes = ByteBuffer.wrap(text);
-                while (bytes.hasRemaining()) {
-                    out.write(bytes);
-                }
-                out.force(true);
-            }
-            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            syncFolder();
+            replace(file, text);
             return true;
+        });
+    }
+
+    @Override
+    public HistoryRecord readHistory() throws IOException {
+        return Objects.requireNonNullElse(read(beside(HISTORY), HistoryDocument::parse), HistoryRecord.EMPTY);
+    }
+
+    @Override
+    public HistoryRecord rememberHistory(final HistoryRecord more) throws IOException {
+        return locked(() -> {
+            final HistoryRecord before = readHistory();
+            final HistoryRecord after = before.merge(more);
+            if (!after.equals(before)) {
+                replace(beside(HISTORY), HistoryDocument.format(after));
+            }
+            return after;
+        });
+    }
+
+    @Override
+    public void forgetHistory() throws IOException {
+        if (locked(() -> Files.deleteIfExists(beside(HISTORY)))) {
+            syncFolder();
         }
+    }
+
+    @Override
+    public String historyLocation() {
+        return "the file " + beside(HISTORY);
+    }
+
+    private interface Change<T> {
+        T make() throws IOException;
+    }
+
+    private <T> T locked(final Change<T> change) throws IOException {
+        if (!Files.isDirectory(folder())) {
+            throw new IOException("there is no folder " + folder() + ": create it first");
+        }
+        try (FileChannel lockFile =
+                        FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock lock = lock(lockFile)) {
+            LOG.debug("got {}", lock);
+            return change.make();
+        }
+    }
+
+    private void replace(final Path target, final String text) throws IOException {
+        final Path written = beside(".next");
+        try (FileChannel out = FileChannel.open(
+                written, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+            final ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
+            while (bytes.hasRemaining()) {
+                out.write(bytes);
+            }
+            out.force(true);
+        }
+        Files.move(written, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        syncFolder();
     }
 
     /** Waits for the lock. Another thread of this JVM that has it makes {@code tryLock} throw, another process makes it return null. */

@@ -164,7 +164,7 @@ public final class RingDocument {
                 member.has("zone") ? member.get("zone").getAsString() : "");
     }
 
-    private static JsonElement field(final JsonObject in, final String name) {
+    static JsonElement field(final JsonObject in, final String name) {
         final JsonElement value = in.get(name);
         if (value == null) {
             throw new IllegalArgumentException("it has no field \"" + name + "\"");

@@ -1,13 +1,18 @@
 package io.quorate.ringsource;
 
+import io.quorate.node.HistoryRecord;
+import io.quorate.node.HistorySource;
 import io.quorate.node.MemberChange;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
+import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingState;
-import io.quorate.ring.Roster;
+import io.quorate.ring.Standing;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -19,13 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a node follow the ring of a source.
+ * Makes a node follow the ring of a source, and keeps the cluster's history there.
  *
  * <p><b>Threads.</b> {@link #awaitMembership} blocks; after {@link #follow}, a thread of its own does the work. <b>Guarantee.</b> The node takes over
  * a ring soon after it was published: on a hint of the source, and without one after about 30 s. While the source is away, the node serves the
  * last ring.
  */
-public final class RingFollower implements AutoCloseable {
+public final class RingFollower implements HistorySource, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingFollower.class);
     private static final long LEAST_PAUSE_MS = 24_000;
@@ -38,6 +43,13 @@ public final class RingFollower implements AutoCloseable {
     private @Nullable Thread thread;
     private @Nullable String told;
     private volatile boolean closed;
+    private volatile HistoryRecord latest = HistoryRecord.EMPTY;
+    /** What the node wants the source to remember. It is written again if the source loses it. */
+    private HistoryRecord wanted = HistoryRecord.EMPTY;
+    /** Who waits for the next try to write that. */
+    private final List<Runnable> waiting = new ArrayList<>();
+
+    private boolean cannotRemember;
 
     /**
      * Creates a follower.
@@ -69,6 +81,7 @@ public final class RingFollower implements AutoCloseable {
                 obstacle = ring == null ? "there is no ring in " + source + " yet" : strangerTo(ring, config);
                 if (ring != null && obstacle == null) {
                     checkSettings(ring, config);
+                    latest = source.readHistory();
                     return config.withRing(ring);
                 }
             } catch (final IOException e) {
@@ -113,6 +126,54 @@ public final class RingFollower implements AutoCloseable {
         thread = started;
     }
 
+    @Override
+    public HistoryRecord latest() {
+        return latest;
+    }
+
+    @Override
+    public void remember(final HistoryRecord more, final Runnable tried) {
+        synchronized (this) {
+            wanted = more.merge(wanted);
+            waiting.add(tried);
+        }
+        hints.release();
+    }
+
+    @Override
+    public String location() {
+        return source.historyLocation();
+    }
+
+    /** Reads the history, and adds what it lacks. A node that may not write goes on: it is then as safe as one without a source. */
+    private void updateHistory() throws IOException {
+        final HistoryRecord more;
+        final List<Runnable> served;
+        synchronized (this) {
+            more = wanted;
+            served = List.copyOf(waiting);
+        }
+        latest = source.readHistory();
+        try {
+            if (!latest.merge(more).equals(latest)) {
+                latest = source.rememberHistory(more);
+            }
+            cannotRemember = false;
+        } catch (final IOException e) {
+            if (!cannotRemember && !closed) {
+                LOG.warn(
+                        "{} cannot be written, so empty disks could found this cluster again: {}; let the nodes write there",
+                        location(),
+                        e.toString());
+            }
+            cannotRemember = true;
+        }
+        synchronized (this) {
+            waiting.subList(0, served.size()).clear();
+        }
+        served.forEach(Runnable::run);
+    }
+
     private void run(final StorageNode node) {
         try {
             while (!closed) {
@@ -127,16 +188,20 @@ public final class RingFollower implements AutoCloseable {
     private boolean update(final StorageNode node) {
         try {
             final RingState ring = source.read();
+            updateHistory();
             if (ring == null) {
                 tell("the ring in " + source + " is gone; this node serves the last one");
                 return true;
             }
             final RingState next = ring.reportedBy(node.config().selfName());
             final RingState served = node.ringState();
-            final Roster roster = served.roster();
-            if (!served.equals(roster == null ? next : next.withRoster(roster))) {
+            if (isOfAnotherCluster(node)) {
+                tell(location() + " is that of another cluster; this node serves the last ring of its own");
+                return true;
+            }
+            if (!served.withRoster(null).withCluster(null).equals(next)) {
                 checkSettings(ring, node.config());
-                node.updateRing(next);
+                node.followRing(next);
                 LOG.info(
                         "{} serves the ring of epoch {}, with {}{}",
                         next.selfName(),
@@ -156,6 +221,15 @@ public final class RingFollower implements AutoCloseable {
             tell("the ring in " + source + " cannot be served: " + e.getMessage());
             return true;
         }
+    }
+
+    private boolean isOfAnotherCluster(final StorageNode node) {
+        final ClusterFacts cluster = node.ringState().cluster();
+        return node.standing() == Standing.VOTES
+                && cluster != null
+                && cluster.history() != null
+                && latest.history().isSettled()
+                && !latest.history().id().equals(cluster.history());
     }
 
     private void tell(final @Nullable String problem) {

@@ -1,5 +1,6 @@
 package io.quorate.ringsource;
 
+import io.quorate.node.HistoryRecord;
 import io.quorate.ring.RingState;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,45 @@ public interface RingSource extends AutoCloseable {
      * @throws IOException if the source is away; the successor may be in force all the same, which {@link #read} tells
      */
     boolean publish(RingState next) throws IOException;
+
+    /**
+     * Reads what the source remembers of the cluster's history. A source that keeps none cannot stop empty disks from founding the cluster again.
+     *
+     * @return the record; {@link HistoryRecord#EMPTY} if there is none
+     * @throws IOException if the source is away, or what it keeps is not a history
+     */
+    default HistoryRecord readHistory() throws IOException {
+        return HistoryRecord.EMPTY;
+    }
+
+    /**
+     * Adds to the history by {@link HistoryRecord#merge}, atomically.
+     *
+     * @param more what to add
+     * @return the record in force afterwards
+     * @throws IOException if the source is away, or may not be written
+     */
+    default HistoryRecord rememberHistory(final HistoryRecord more) throws IOException {
+        return HistoryRecord.EMPTY;
+    }
+
+    /**
+     * Deletes the history, so that a new cluster can be founded here.
+     *
+     * @throws IOException if the source is away, or may not be written
+     */
+    default void forgetHistory() throws IOException {
+        // It keeps none.
+    }
+
+    /**
+     * Where the history is, for operators.
+     *
+     * @return for example the name of a file
+     */
+    default String historyLocation() {
+        return "the history in " + this;
+    }
 
     /**
      * Asks for hints that the ring may have changed. Hints can be missing or needless, so read now and then without one.

@@ -5,13 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.HistoryRecord;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingMember;
 import io.quorate.ring.RingState;
+import io.quorate.ring.StoreRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -59,6 +63,37 @@ public abstract class RingSourceContract {
             final RingState changing = ring(8, List.of(A, B, C), List.of(A, B));
             assertTrue(other.publish(changing));
             assertEquals(changing, source.read());
+        }
+    }
+
+    @Test
+    void shouldKeepTheFirstHistoryWhenSeveralAreRecordedAtOnce() throws Exception {
+        final ExecutorService threads = Executors.newFixedThreadPool(4);
+        try (RingSource source = open()) {
+            assertEquals(HistoryRecord.EMPTY, source.readHistory());
+            source.rememberHistory(new HistoryRecord(ClusterHistory.UNKNOWN.withWriteQuorum(1), List.of()));
+            final List<Future<HistoryRecord>> results = new ArrayList<>();
+            for (int i = 1; i <= 4; i++) {
+                final HistoryRecord founding = new HistoryRecord(
+                        new ClusterHistory(new UUID(i, i), ClusterHistory.Origin.FOUNDED, 0, 0, 0),
+                        List.of(new StoreRecord("a:1", i, i, 1, 1, i)));
+                results.add(threads.submit(() -> {
+                    try (RingSource own = open()) {
+                        return own.rememberHistory(founding);
+                    }
+                }));
+            }
+            for (final Future<HistoryRecord> result : results) {
+                assertEquals(result.get(60, TimeUnit.SECONDS), source.readHistory());
+            }
+            assertTrue(source.readHistory().history().isSettled());
+            assertEquals(1, source.readHistory().history().writeQuorum());
+            assertNull(source.read(), "the ring is a document of its own");
+
+            source.forgetHistory();
+            assertEquals(HistoryRecord.EMPTY, source.readHistory());
+        } finally {
+            threads.shutdownNow();
         }
     }
 

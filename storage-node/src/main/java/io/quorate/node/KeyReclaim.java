@@ -26,7 +26,7 @@ final class KeyReclaim implements KeySweep.Rules {
     private final StorageNode node;
     private final StoreRoster roster;
     private final PresentRing ring;
-    private final PeerNetwork network;
+    private final Peers peers;
     private final long afterNs;
     private @Nullable KeySweep sweep;
     /** How often it was stopped: what was to begin before that does not. */
@@ -36,12 +36,12 @@ final class KeyReclaim implements KeySweep.Rules {
             final StorageNode node,
             final StoreRoster roster,
             final PresentRing ring,
-            final PeerNetwork network,
+            final Peers peers,
             final long afterNs) {
         this.node = node;
         this.roster = roster;
         this.ring = ring;
-        this.network = network;
+        this.peers = peers;
         this.afterNs = afterNs;
     }
 
@@ -58,12 +58,12 @@ final class KeyReclaim implements KeySweep.Rules {
     }
 
     private void begin(final long inNs) {
-        final KeySweep next = new KeySweep(node, roster, network, ring.snapshot(), this);
+        final KeySweep next = new KeySweep(node, peers, ring.snapshot(), this);
         sweep = next;
-        network.after(inNs, next::run);
+        peers.after(inNs, next::run);
     }
 
-    /** Gives up, and then does something: at once, or when what is being forgotten is gone. */
+    /** Gives up, and then runs the callback: at once, or when what is being forgotten is gone. */
     void stop(final Runnable then) {
         stops++;
         final KeySweep last = sweep;
@@ -75,7 +75,7 @@ final class KeyReclaim implements KeySweep.Rules {
     }
 
     @Override
-    public @Nullable List<String> judgesOf(final int slot) {
+    public @Nullable List<String> membersToAsk(final int slot) {
         final RingSnapshot places = ring.snapshot();
         final List<String> replicas = new ArrayList<>();
         for (int i = 0; i < places.replicaCount(); i++) {
@@ -99,17 +99,12 @@ final class KeyReclaim implements KeySweep.Rules {
     }
 
     @Override
-    public void going(final List<PeerEntry> keys, final int slot) {
-        // Nobody else has to know.
+    public long retryAfterNs(final String member, final @Nullable PeerAnswer answer) {
+        return KeySweep.TRY_AGAIN_NS;
     }
 
     @Override
-    public boolean isPatient() {
-        return true;
-    }
-
-    @Override
-    public void ended(final boolean hasFound, final long goneCount) {
+    public void onEnd(final boolean hasFound, final long goneCount) {
         if (goneCount > 0) {
             LOG.info(
                     "{} has freed the space of {} keys that others have now",

@@ -1,7 +1,8 @@
 package io.quorate.node;
 
+import io.quorate.node.PullPlan.Range;
 import io.quorate.ring.RingSnapshot;
-import io.quorate.ring.Standing;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -28,12 +29,17 @@ final class KeySweep {
 
     /** Says which keys may go. */
     interface Rules {
-        /** The members to ask about the keys of a slot, or null to leave them all. */
+        /** The members that have to agree before a key of a slot goes, or null to keep all its keys. */
         @Nullable
-        List<String> judgesOf(int slot);
+        List<String> membersToAsk(int slot);
 
         /** Whether a key may go at all. */
         boolean concerns(PeerEntry own);
+
+        /** These keys are about to be shown to the members. */
+        default void onCandidates(final List<PeerEntry> keys) {
+            // Only for rules that have to write something down first.
+        }
 
         /** Whether a member does not mind that a key goes. {@code held} is what it holds, or null for nothing. */
         boolean agrees(PeerEntry own, @Nullable PeerEntry held, String member, int slot);
@@ -43,19 +49,25 @@ final class KeySweep {
             return true;
         }
 
-        /** These keys go now: nobody minds. */
-        void going(List<PeerEntry> keys, int slot);
+        /** No member minds that these keys go. Returns whether to forget them. */
+        default boolean onAgreed(final List<PeerEntry> keys, final int slot) {
+            return true;
+        }
 
-        /** Whether to ask a member that could not tell again, {@link #TRY_AGAIN_NS} later, instead of ending. */
-        boolean isPatient();
+        /**
+         * A member could not tell.
+         *
+         * @param answer its refusal, or null if it has not answered
+         * @return in how many nanoseconds to ask again, or {@link SyncOptions#NEVER} to end
+         */
+        long retryAfterNs(String member, @Nullable PeerAnswer answer);
 
         /** It ends. {@code hasFound} tells whether there was any key that might go. */
-        void ended(boolean hasFound, long goneCount);
+        void onEnd(boolean hasFound, long goneCount);
     }
 
     private final StorageNode node;
-    private final StoreRoster roster;
-    private final PeerNetwork network;
+    private final Peers peers;
     private final RingSnapshot places;
     private final Rules rules;
     /** The slot that it is at. Behind the last one follows the rest of the first, which also holds what lies behind the last token. */
@@ -68,20 +80,14 @@ final class KeySweep {
     private boolean isForgetting;
     private Runnable afterwards = () -> {};
 
-    KeySweep(
-            final StorageNode node,
-            final StoreRoster roster,
-            final PeerNetwork network,
-            final RingSnapshot places,
-            final Rules rules) {
+    KeySweep(final StorageNode node, final Peers peers, final RingSnapshot places, final Rules rules) {
         this.node = node;
-        this.roster = roster;
-        this.network = network;
+        this.peers = peers;
         this.places = places;
         this.rules = rules;
     }
 
-    /** Gives up, and then does something: at once, or when what is being forgotten is gone. */
+    /** Gives up, and then runs the callback: at once, or when what is being forgotten is gone. */
     void stop(final Runnable then) {
         isStopped = true;
         if (isForgetting) {
@@ -100,20 +106,21 @@ final class KeySweep {
         if (isStopped) {
             return;
         }
-        if (node.standing() != Standing.VOTES) {
-            network.after(TRY_AGAIN_NS, this::run);
-            return;
-        }
         while (at <= places.tokenCount()) {
             final long first = at == 0 ? 0 : places.token(at - 1) + 1;
             final boolean isEmpty = at > 0 && first == 0;
-            final List<String> judges = isEmpty ? null : rules.judgesOf(slot());
+            final List<String> members = isEmpty ? null : rules.membersToAsk(slot());
             try {
-                if (judges != null && beginPage(from == null ? RingPlace.of(first) : from, judges)) {
+                if (members != null && beginPage(from == null ? RingPlace.of(first) : from, members)) {
                     return;
                 }
-            } catch (final IllegalStateException e) {
-                LOG.warn("{} cannot read keys that it may forget", roster.self().member(), e);
+            } catch (final IllegalStateException | UncheckedIOException e) {
+                LOG.warn(
+                        "{} cannot look for keys that it may forget now, and tries again",
+                        node.config().selfName(),
+                        e);
+                peers.after(TRY_AGAIN_NS, this::run);
+                return;
             }
             goOn(null);
         }
@@ -122,7 +129,7 @@ final class KeySweep {
 
     private void end() {
         isStopped = true;
-        rules.ended(hasFound, goneCount);
+        rules.onEnd(hasFound, goneCount);
     }
 
     private int slot() {
@@ -130,67 +137,70 @@ final class KeySweep {
     }
 
     /** Reads the next keys of the slot. False if there are none. */
-    private boolean beginPage(final byte[] start, final List<String> judges) {
+    private boolean beginPage(final byte[] start, final List<String> members) {
         final long behind = at == places.tokenCount() ? 0 : places.token(at) + 1;
-        final List<PeerEntry> keys = new ArrayList<>();
-        final byte[] next = node.page(start, behind == 0 ? NO_END : RingPlace.of(behind), PAGE_KEYS, false, keys);
-        if (keys.isEmpty()) {
+        final PageReader.Page page = new PageReader(node)
+                .read(new Range(start, behind == 0 ? NO_END : RingPlace.of(behind)), PAGE_KEYS, false);
+        final List<PeerEntry> keys = new ArrayList<>(page.entries());
+        final byte[] next = page.next();
+        if (keys.isEmpty() && next == null) {
             return false;
         }
         keys.removeIf(own -> !rules.concerns(own));
         hasFound |= !keys.isEmpty();
-        ask(keys, next, judges.iterator());
+        rules.onCandidates(keys);
+        ask(keys, next, members.iterator());
         return true;
     }
 
     /** Asks one member after the other, and keeps those keys in the list that none of them minds. */
-    private void ask(final List<PeerEntry> keys, final byte @Nullable [] next, final Iterator<String> judges) {
-        if (!judges.hasNext() || keys.isEmpty()) {
+    private void ask(final List<PeerEntry> keys, final byte @Nullable [] next, final Iterator<String> members) {
+        if (!members.hasNext() || keys.isEmpty()) {
             forget(keys, next);
             return;
         }
-        final String member = judges.next();
-        network.call(member, PeerCall.lookUp(roster.self(), places.epoch(), keys), new PeerNetwork.Callback() {
-            @Override
-            public void onAnswer(final PeerAnswer answer) {
-                if (isStopped) {
-                    return;
-                }
-                if (!answer.self().member().equals(member)
-                        || !answer.isHelp()
-                        || PeerAnswer.checksumOf(answer.entries()) != answer.checksum()) {
-                    onFailure("cannot tell now");
-                    return;
-                }
-                if (!rules.trusts(answer)) {
-                    end();
-                    return;
-                }
-                final Map<ByteBuffer, PeerEntry> held = new TreeMap<>();
-                answer.entries().forEach(entry -> held.put(ByteBuffer.wrap(entry.key()), entry));
-                keys.removeIf(own -> !rules.agrees(own, held.get(ByteBuffer.wrap(own.key())), member, slot()));
-                ask(keys, next, judges);
-            }
+        final String member = members.next();
+        peers.call(
+                member,
+                new PeerRequest.LookUp(places.epoch(), keys),
+                answer -> {
+                    if (isStopped) {
+                        return;
+                    }
+                    if (!answer.isServed() || PeerAnswer.checksumOf(answer.entries()) != answer.checksum()) {
+                        retry(member, answer);
+                    } else if (rules.trusts(answer)) {
+                        final Map<ByteBuffer, PeerEntry> held = new TreeMap<>();
+                        answer.entries().forEach(entry -> held.put(ByteBuffer.wrap(entry.key()), entry));
+                        keys.removeIf(own -> !rules.agrees(own, held.get(ByteBuffer.wrap(own.key())), member, slot()));
+                        ask(keys, next, members);
+                    } else {
+                        end();
+                    }
+                },
+                problem -> retry(member, null));
+    }
 
-            @Override
-            public void onFailure(final String problem) {
-                if (rules.isPatient()) {
-                    network.after(TRY_AGAIN_NS, KeySweep.this::run);
-                } else if (!isStopped) {
-                    end();
-                }
-            }
-        });
+    private void retry(final String member, final @Nullable PeerAnswer answer) {
+        if (isStopped) {
+            return;
+        }
+        final long afterNs = rules.retryAfterNs(member, answer);
+        if (afterNs == SyncOptions.NEVER) {
+            end();
+        } else {
+            peers.after(afterNs, this::run);
+        }
     }
 
     private void forget(final List<PeerEntry> keys, final byte @Nullable [] next) {
-        if (!keys.isEmpty()) {
-            rules.going(keys, slot());
+        if (!keys.isEmpty() && !rules.onAgreed(keys, slot())) {
+            keys.clear();
         }
         isForgetting = true;
         node.forget(
                 keys,
-                gone -> network.after(PAUSE_PER_PAGE_NS + keys.size() * PAUSE_PER_KEY_NS, () -> forgotten(gone, next)));
+                gone -> peers.after(PAUSE_PER_PAGE_NS + keys.size() * PAUSE_PER_KEY_NS, () -> forgotten(gone, next)));
     }
 
     private void forgotten(final int count, final byte @Nullable [] next) {

@@ -139,7 +139,8 @@ public final class MemberChange {
             } else if (answer.epoch() < ring.epoch()) {
                 waiting.add(name + " has not taken over epoch " + ring.epoch() + " yet");
             } else if (stays && answer.roster() != null) {
-                final String obstacle = obstacle(ring.epoch(), name, answer.roster(), staying, served);
+                final String obstacle =
+                        obstacle(ring.epoch(), name, answer.roster(), staying, served, leavingAreStopped);
                 if (obstacle != null) {
                     waiting.add(name + ' ' + obstacle);
                 }
@@ -153,8 +154,11 @@ public final class MemberChange {
             final String name,
             final Roster roster,
             final Set<String> staying,
-            final Map<String, RingState> served) {
-        if (roster.standing() != Standing.VOTES || roster.completeEpoch() < epoch) {
+            final Map<String, RingState> served,
+            final boolean leavingAreStopped) {
+        // A complete store still reads the remaining replicas, for writes that few of them have.
+        final boolean readsTheRest = !leavingAreStopped && !roster.progress().isEmpty();
+        if (roster.standing() != Standing.VOTES || roster.completeEpoch() < epoch || readsTheRest) {
             return roster.progress().isEmpty() ? "has not begun to get its keys" : roster.progress();
         }
         final StoreRecord own = storeOf(name, roster);

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param checksum {@link #checksumOf} the entries, made where they were read
  * @param equalParts a bit for each of the {@link PeerCall#digests} that is the same here
  * @param tombstoneGraceMs as in its {@link NodeConfig}
+ * @param isDamaged whether the records from the start of the page to {@code next} cannot be read, so that the page lacks them
+ * @param fingerprint that of the ring that this node serves; null from a release that does not tell it
+ * @param history the history of its store; null from a release that has none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerAnswer(
@@ -41,8 +44,78 @@ public record PeerAnswer(
         byte @Nullable [] next,
         int checksum,
         long equalParts,
-        long tombstoneGraceMs) {
+        long tombstoneGraceMs,
+        boolean isDamaged,
+        @Nullable String fingerprint,
+        @Nullable ClusterHistory history) {
     private static final int FIXED_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES + 1;
+
+    /**
+     * Creates the answer of a node that knows no history.
+     *
+     * @param self as above
+     * @param standing as above
+     * @param isNew as above
+     * @param hasVoted as above
+     * @param remembered as above
+     * @param knowsAsker as above
+     * @param stores as above
+     * @param ringEpoch as above
+     * @param isHelp as above
+     * @param entries as above
+     * @param next as above
+     * @param checksum as above
+     * @param equalParts as above
+     * @param tombstoneGraceMs as above
+     */
+    public PeerAnswer(
+            final StoreRecord self,
+            final Standing standing,
+            final boolean isNew,
+            final boolean hasVoted,
+            final @Nullable StoreRecord remembered,
+            final boolean knowsAsker,
+            final List<StoreRecord> stores,
+            final long ringEpoch,
+            final boolean isHelp,
+            final List<PeerEntry> entries,
+            final byte @Nullable [] next,
+            final int checksum,
+            final long equalParts,
+            final long tombstoneGraceMs) {
+        this(
+                self,
+                standing,
+                isNew,
+                hasVoted,
+                remembered,
+                knowsAsker,
+                stores,
+                ringEpoch,
+                isHelp,
+                entries,
+                next,
+                checksum,
+                equalParts,
+                tombstoneGraceMs,
+                false,
+                null,
+                null);
+    }
+
+    /** The name of the member that answers. */
+    String member() {
+        return self.member();
+    }
+
+    boolean votes() {
+        return standing == Standing.VOTES;
+    }
+
+    /** Whether the node has done what was asked. */
+    boolean isServed() {
+        return isHelp;
+    }
 
     /**
      * A checksum of everything in a page.

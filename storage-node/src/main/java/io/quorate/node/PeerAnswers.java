@@ -1,40 +1,85 @@
 package io.quorate.node;
 
-import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest answers of the other members, and what they prove about this member's store.
+ * The latest answers of the other members, and what they prove about this member's store, together with the record in the ring's source.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 final class PeerAnswers {
     private final StoreRoster roster;
+    private final StoreHistory history;
     private final PresentRing ring;
+    private final @Nullable HistorySource source;
+    /** Of members of this cluster. */
     private final Map<String, PeerAnswer> latest = new TreeMap<>();
+    /** Of stores that answer under a member's name, but belong to another cluster. They prove nothing. */
+    private final Map<String, PeerAnswer> strangers = new TreeMap<>();
+    /** Why members have not answered. */
+    private final Map<String, String> problems = new TreeMap<>();
 
-    PeerAnswers(final StoreRoster roster, final PresentRing ring) {
+    PeerAnswers(
+            final StoreRoster roster,
+            final StoreHistory history,
+            final PresentRing ring,
+            final @Nullable HistorySource source) {
         this.roster = roster;
+        this.history = history;
         this.ring = ring;
+        this.source = source;
+    }
+
+    /** The store that answers, and those that it knows. */
+    static List<StoreRecord> storesOf(final PeerAnswer answer) {
+        return Stream.concat(answer.stores().stream(), Stream.of(answer.self())).toList();
     }
 
     void put(final PeerAnswer answer) {
-        latest.put(answer.self().member(), answer);
+        remove(answer.member());
+        latest.put(answer.member(), answer);
+    }
+
+    void putStranger(final PeerAnswer answer) {
+        putProblem(answer.member(), Peers.STRANGER);
+        strangers.put(answer.member(), answer);
+    }
+
+    void putProblem(final String member, final String problem) {
+        remove(member);
+        problems.put(member, problem);
     }
 
     void remove(final String member) {
         latest.remove(member);
+        strangers.remove(member);
+        problems.remove(member);
+    }
+
+    /** Forgets all answers, because the store has chosen its cluster since. */
+    void clear() {
+        latest.clear();
+        strangers.clear();
+        problems.clear();
     }
 
     /** Forgets members that have left. */
     void follow() {
         latest.keySet().retainAll(ring.others());
+        strangers.keySet().retainAll(ring.others());
+        problems.keySet().retainAll(ring.others());
     }
 
     @Nullable
@@ -42,9 +87,29 @@ final class PeerAnswers {
         return latest.get(member);
     }
 
+    /** Names the members that have not answered, or cannot help. */
+    String describeMissing() {
+        final Set<String> sources = sources();
+        final List<String> missing = new ArrayList<>();
+        for (final String member : ring.others()) {
+            final PeerAnswer answer = latest.get(member);
+            if (answer == null) {
+                missing.add(problems.containsKey(member) ? member + " (" + problems.get(member) + ")" : member);
+            } else if (!sources.contains(member)) {
+                missing.add(
+                        member + (answer.votes() ? " (which serves another ring)" : " (which does not vote either)"));
+            }
+        }
+        return missing.isEmpty() ? "has heard from all members" : "waits for " + String.join(", ", missing);
+    }
+
     /** A copy, so that answers may be added and removed meanwhile. */
     List<PeerAnswer> all() {
         return List.copyOf(latest.values());
+    }
+
+    List<PeerAnswer> strangers() {
+        return List.copyOf(strangers.values());
     }
 
     /** Whether every other member has answered. */
@@ -52,50 +117,123 @@ final class PeerAnswers {
         return latest.size() == ring.others().size();
     }
 
-    /** A later store of this member that somebody knows, or a later start of this one; null if nobody does. */
+    // ---- which cluster
+
+    /** The cluster that a blank store should join instead of the one that it has chosen so far; null if there is no better one. */
     @Nullable
-    StoreRecord laterStore() {
-        for (final PeerAnswer answer : latest.values()) {
-            final StoreRecord known = answer.remembered();
-            if (known != null && isOutdated(roster.self(), known)) {
-                return known;
-            }
+    PeerAnswer betterCluster() {
+        if (history.isSettled() && latest.values().stream().anyMatch(PeerAnswer::votes)) {
+            return null;
         }
-        return null;
+        return strangers.values().stream()
+                .filter(answer -> answer.history() != null && answer.history().isSettled())
+                .filter(answer -> answer.votes() || !history.isSettled())
+                .filter(answer -> answer.ringEpoch() != ring.epoch() || ring.isSameAs(answer))
+                .max(Comparator.comparing(PeerAnswer::votes).thenComparing(ring::isSameAs))
+                .orElse(null);
     }
 
     /** Whether every other member has a store that has never voted, and has never heard of this member. */
     boolean areAllNew() {
-        return areComplete()
-                && latest.values().stream().allMatch(answer -> answer.isNew() && answer.remembered() == null);
+        return areComplete() && !isClusterOlder();
     }
 
-    /** Whether somebody has voted, or has heard of this member. */
+    /** Whether the cluster has been founded, somebody has data, or somebody has heard of this member. */
     boolean isClusterOlder() {
-        return latest.values().stream().anyMatch(answer -> !answer.isNew() || answer.remembered() != null);
+        return history.isSettled()
+                || latest.values().stream().anyMatch(answer -> !answer.isNew() || answer.remembered() != null);
     }
 
-    /** Whether somebody knows this store from when the cluster was new. */
-    boolean knowThisFromTheStart() {
-        return latest.values().stream().anyMatch(answer -> isFirst(roster.self(), answer.remembered()));
+    /** Whether all who have answered can have a history. Until all can, the cluster gets no ID. */
+    boolean allHaveAHistory() {
+        return latest.values().stream().allMatch(answer -> answer.history() != null);
+    }
+
+    /** Whether all who have answered with a history propose this ID. */
+    boolean allPropose(final UUID id) {
+        return latest.values().stream()
+                .map(PeerAnswer::history)
+                .allMatch(
+                        told -> told == null || (!told.isSettled() && told.id().equals(id)));
+    }
+
+    // ---- which ring
+
+    /** A member that serves a later ring than this node, or null. What it has moved or acknowledged by that ring, this node would miss. */
+    @Nullable
+    PeerAnswer laterRing() {
+        return latest.values().stream()
+                .filter(answer -> answer.ringEpoch() > ring.epoch())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The members that can be pulled from: they vote, and their keys are where this node's ring says. */
+    Set<String> sources() {
+        final Set<String> sources = new LinkedHashSet<>();
+        for (final PeerAnswer answer : latest.values()) {
+            // Without a source of the ring, the operator changes it by restarting one node after the other.
+            final boolean isOnItsWay = source == null && answer.ringEpoch() < ring.epoch();
+            if (answer.votes() && (ring.isSameAs(answer) || isOnItsWay)) {
+                sources.add(answer.member());
+            }
+        }
+        return sources;
+    }
+
+    // ---- which store
+
+    /** What the others, and the ring's source, remember of this member's store. */
+    private Stream<StoreRecord> remembered() {
+        final HistoryRecord record = source == null ? HistoryRecord.EMPTY : source.latest();
+        final Stream<StoreRecord> recorded =
+                history.isSettled() && !history.get().contradicts(record.history())
+                        ? record.stores().stream().filter(store -> store.member()
+                                .equals(roster.self().member()))
+                        : Stream.empty();
+        return Stream.concat(
+                latest.values().stream().map(PeerAnswer::remembered).filter(Objects::nonNull), recorded);
+    }
+
+    /** A later store of this member that somebody knows, or a later start of this one; null if nobody does. */
+    @Nullable
+    StoreRecord laterStore() {
+        return remembered()
+                .filter(known -> isOutdated(roster.self(), known))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Whether somebody knows this store as one of those that have founded the cluster. */
+    boolean isFounder() {
+        return remembered()
+                .anyMatch(known ->
+                        known.generation() == StoreRecord.FIRST_GENERATION && known.isSameStore(roster.self()));
+    }
+
+    /** Whether the operator has just added this member by a higher epoch, without a change of members. It has lost nothing then. */
+    boolean isFirstStoreOfMember() {
+        return source == null
+                && areComplete()
+                && latest.values().stream().anyMatch(PeerAnswer::hasVoted)
+                && remembered().allMatch(known -> known.isSameStore(roster.self()));
     }
 
     /**
      * Whether one of those who have answered would name a later store of this member if there were one. A later store has made itself known to enough
      * replicas of each key before it took anything: those that have not answered, or cannot know, must be too few for that. If all have answered,
-     * nobody has anything later.
+     * and no more have lost their stores than the cluster can rebuild, nobody has anything later.
      */
     boolean wouldNameALaterStore() {
-        if (areComplete()) {
-            return true;
-        }
         final Set<String> silent = new TreeSet<>(ring.others());
         for (final PeerAnswer answer : latest.values()) {
             if (isWitness(answer)) {
-                silent.remove(answer.self().member());
+                silent.remove(answer.member());
             }
         }
-        return !ring.planForAllKeys().couldHideAStore(silent);
+        final PullPlan plan = ring.planForAllKeys();
+        return (areComplete() && silent.stream().filter(ring::countsOn).count() <= plan.maxLostStores())
+                || !plan.couldHideAStore(silent);
     }
 
     /**
@@ -103,7 +241,7 @@ final class PeerAnswers {
      * first stores of members that came with a later ring are unknown to this one, so that it cannot tell them from those that follow.
      */
     private boolean isWitness(final PeerAnswer answer) {
-        final StoreRecord known = roster.of(answer.self().member());
+        final StoreRecord known = roster.of(answer.member());
         return known == null
                 ? answer.hasVoted()
                 : (answer.hasVoted() || answer.isNew()) && !isOutdated(answer.self(), known);
@@ -111,17 +249,15 @@ final class PeerAnswers {
 
     /** Whether a member has data, but has not got its vote back yet. */
     boolean willAnyVote() {
-        return latest.values().stream().anyMatch(answer -> answer.hasVoted() && answer.standing() != Standing.VOTES);
+        return latest.values().stream().anyMatch(answer -> answer.hasVoted() && !answer.votes());
     }
 
     /** A generation above all that this member has had, as far as anybody knows. */
     int nextGeneration() {
-        int highest = roster.self().generation();
-        for (final PeerAnswer answer : latest.values()) {
-            final StoreRecord known = answer.remembered();
-            highest = known == null ? highest : Math.max(highest, known.generation());
-        }
-        return highest + 1;
+        return 1
+                + remembered()
+                        .mapToInt(StoreRecord::generation)
+                        .reduce(roster.self().generation(), Math::max);
     }
 
     /** Whether a store was replaced by one that somebody knows, or went back in time since. */
@@ -130,9 +266,5 @@ final class PeerAnswers {
                 ? known.startCount() > store.startCount()
                         || (known.startCount() == store.startCount() && known.start() != store.start())
                 : known.generation() >= store.generation();
-    }
-
-    private static boolean isFirst(final StoreRecord store, final @Nullable StoreRecord known) {
-        return known != null && known.generation() == StoreRecord.FIRST_GENERATION && known.isSameStore(store);
     }
 }

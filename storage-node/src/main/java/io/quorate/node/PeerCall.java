@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param keys keys and versions, to tell what the other node holds of them, instead of a page
  * @param forgets whether the other node is to forget these tombstones, instead of telling
  * @param digests what the asking store holds in the range, to be compared instead of a page; or null
+ * @param salvages whether the asking store has accepted a loss, and takes pages also from a store without a vote
+ * @param history the history of the asking store; null from a release that has none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerCall(
@@ -29,36 +31,35 @@ public record PeerCall(
         int limitCount,
         List<PeerEntry> keys,
         boolean forgets,
-        @Nullable RangeDigests digests) {
-    private static final byte[] NOWHERE = new byte[0];
+        @Nullable RangeDigests digests,
+        boolean salvages,
+        @Nullable ClusterHistory history) {
 
-    static PeerCall greeting(final StoreRecord from, final boolean votes) {
-        return new PeerCall(from, votes, false, 0, NOWHERE, NOWHERE, 0, List.of(), false, null);
-    }
-
-    static PeerCall fence(final StoreRecord from) {
-        return new PeerCall(from, false, true, 0, NOWHERE, NOWHERE, 0, List.of(), false, null);
-    }
-
-    static PeerCall page(
-            final StoreRecord from, final long ringEpoch, final byte[] start, final byte[] end, final int limitCount) {
-        return new PeerCall(from, false, false, ringEpoch, start, end, limitCount, List.of(), false, null);
-    }
-
-    static PeerCall lookUp(final StoreRecord from, final long ringEpoch, final List<PeerEntry> keys) {
-        return new PeerCall(from, false, false, ringEpoch, NOWHERE, NOWHERE, 0, List.copyOf(keys), false, null);
-    }
-
-    static PeerCall forget(final StoreRecord from, final long ringEpoch, final List<PeerEntry> tombstones) {
-        return new PeerCall(from, false, false, ringEpoch, NOWHERE, NOWHERE, 0, List.copyOf(tombstones), true, null);
-    }
-
-    static PeerCall comparison(
+    /**
+     * Creates the call of a node that knows no history.
+     *
+     * @param from as above
+     * @param votes as above
+     * @param fence as above
+     * @param ringEpoch as above
+     * @param start as above
+     * @param end as above
+     * @param limitCount as above
+     * @param keys as above
+     * @param forgets as above
+     * @param digests as above
+     */
+    public PeerCall(
             final StoreRecord from,
+            final boolean votes,
+            final boolean fence,
             final long ringEpoch,
             final byte[] start,
             final byte[] end,
-            final RangeDigests digests) {
-        return new PeerCall(from, false, false, ringEpoch, start, end, 0, List.of(), false, digests);
+            final int limitCount,
+            final List<PeerEntry> keys,
+            final boolean forgets,
+            final @Nullable RangeDigests digests) {
+        this(from, votes, fence, ringEpoch, start, end, limitCount, keys, forgets, digests, false, null);
     }
 }

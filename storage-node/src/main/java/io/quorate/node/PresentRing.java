@@ -2,8 +2,10 @@ package io.quorate.node;
 
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /**
  * The ring that a node serves, as its {@link StoreSync} has taken it over.
@@ -15,16 +17,19 @@ final class PresentRing {
     private final StorageNode node;
     private final PeerNetwork network;
     private final int readQuorum;
+    private final IntSupplier writeQuorum;
     private final List<String> others = new ArrayList<>();
     private RingSnapshot snapshot;
-    private PullPlan plan;
+    private RingState state;
 
-    PresentRing(final StorageNode node, final PeerNetwork network, final int readQuorum) {
+    PresentRing(
+            final StorageNode node, final PeerNetwork network, final int readQuorum, final IntSupplier writeQuorum) {
         this.node = node;
         this.network = network;
         this.readQuorum = readQuorum;
-        this.snapshot = RingSnapshot.of(node.ringState(), node.config().placement());
-        this.plan = PullPlan.forAllKeys(snapshot, node.config().selfName(), readQuorum);
+        this.writeQuorum = writeQuorum;
+        this.state = node.ringState();
+        this.snapshot = RingSnapshot.of(state, node.config().placement());
         findOthers();
     }
 
@@ -33,8 +38,8 @@ final class PresentRing {
         if (!isBehind()) {
             return false;
         }
-        snapshot = RingSnapshot.of(node.ringState(), node.config().placement());
-        plan = PullPlan.forAllKeys(snapshot, node.config().selfName(), readQuorum);
+        state = node.ringState();
+        snapshot = RingSnapshot.of(state, node.config().placement());
         network.members(snapshot.nodes());
         findOthers();
         return true;
@@ -56,6 +61,22 @@ final class PresentRing {
 
     RingSnapshot snapshot() {
         return snapshot;
+    }
+
+    /** Whether a member has keys from before the change that is under way, if any. */
+    boolean countsOn(final String member) {
+        return RingSuccession.countsOn(state, member);
+    }
+
+    long epoch() {
+        return snapshot.epoch();
+    }
+
+    /** Whether a member places keys as this node does. Older releases tell only their epoch. */
+    boolean isSameAs(final PeerAnswer answer) {
+        return answer.fingerprint() == null
+                ? answer.ringEpoch() == epoch()
+                : answer.fingerprint().equals(state.fingerprintText());
     }
 
     /** Whether a change of members is under way. */
@@ -80,11 +101,15 @@ final class PresentRing {
 
     /** What the store lacks if it has no data. */
     PullPlan planForAllKeys() {
-        return plan;
+        return PullPlan.forAllKeys(snapshot, node.config().selfName(), quorums());
     }
 
     /** What the store lacks if it has all data of the ring before. */
     PullPlan planForNewKeys() {
-        return PullPlan.forNewKeys(snapshot, node.config().selfName(), readQuorum);
+        return PullPlan.forNewKeys(snapshot, node.config().selfName(), quorums());
+    }
+
+    private ClientQuorums quorums() {
+        return new ClientQuorums(readQuorum, writeQuorum.getAsInt());
     }
 }

@@ -2,7 +2,10 @@ package io.quorate.node;
 
 import io.quorate.ring.RingSnapshot;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -33,6 +36,12 @@ final class PullPlan {
             return end.length == 0 ? -1 : RingPlace.tokenOf(end) - 1;
         }
 
+        /** For operators: the first and the last token. */
+        String text() {
+            return HexFormat.of().toHexDigits(firstToken()) + "-"
+                    + HexFormat.of().toHexDigits(lastToken());
+        }
+
         /** About how many tokens it has. */
         double tokenCount() {
             return 2.0 * ((lastToken() - firstToken()) >>> 1);
@@ -52,12 +61,12 @@ final class PullPlan {
     private final boolean hasKeptData;
     private final boolean lacksAll;
     private final int replicaCount;
-    private final int needed;
+    private final ClientQuorums quorums;
 
     private PullPlan(
             final RingSnapshot ring,
             final String selfName,
-            final int readQuorum,
+            final ClientQuorums quorums,
             final boolean hasKeptData,
             final boolean lacksAll) {
         this.ring = ring;
@@ -65,29 +74,18 @@ final class PullPlan {
         this.hasKeptData = hasKeptData;
         this.lacksAll = lacksAll;
         this.replicaCount = ring.formerReplicaCount();
-        // Whatever was acknowledged, or shown by a get, is at enough of the other replicas that any R of them have it.
-        // Half of the replicas at least, so that any two joins of stores that share a key have a source in common, or
-        // one is a source of the other: that is how what nodes remember of stores outlives them.
-        this.needed = Math.max(readQuorum == 0 ? replicaCount / 2 + 1 : readQuorum, (replicaCount + 1) / 2);
+        this.quorums = quorums;
     }
 
-    /**
-     * The plan of a store without data.
-     *
-     * @param readQuorum R, or 0 for a majority
-     */
-    static PullPlan forAllKeys(final RingSnapshot ring, final String selfName, final int readQuorum) {
-        return new PullPlan(ring, selfName, readQuorum, false, true);
+    /** The plan of a store without data. */
+    static PullPlan forAllKeys(final RingSnapshot ring, final String selfName, final ClientQuorums quorums) {
+        return new PullPlan(ring, selfName, quorums, false, true);
     }
 
-    /**
-     * The plan of a store that lacks only what a change of members gives it.
-     *
-     * @param readQuorum R, or 0 for a majority
-     */
-    static PullPlan forNewKeys(final RingSnapshot ring, final String selfName, final int readQuorum) {
+    /** The plan of a store that lacks only what a change of members gives it. */
+    static PullPlan forNewKeys(final RingSnapshot ring, final String selfName, final ClientQuorums quorums) {
         // With fewer replicas than before, those that leave may hold copies that acknowledged writes cannot do without.
-        return new PullPlan(ring, selfName, readQuorum, true, ring.replicaCount() < ring.formerReplicaCount());
+        return new PullPlan(ring, selfName, quorums, true, ring.replicaCount() < ring.formerReplicaCount());
     }
 
     /** The epoch of the ring that this plan is for. */
@@ -105,7 +103,26 @@ final class PullPlan {
 
     /** Whether these members, together with what the store has kept, include enough replicas of each key that it lacks. */
     boolean isCoveredBy(final Set<String> members) {
-        return areCovered(this::lacks, members);
+        return coverage(members, Map.of()).isWhole();
+    }
+
+    /**
+     * Which keys these members cover.
+     *
+     * @param gaps the ranges that a member could not read
+     */
+    Coverage coverage(final Set<String> members, final Map<String, List<Range>> gaps) {
+        return new Coverage(members, gaps, quorums.sources(replicaCount));
+    }
+
+    /** Whether the lost store of this member may have held the only copy of an acknowledged write. */
+    boolean mayLackSingleCopies() {
+        return quorums.allowSingleCopies(replicaCount) && hasKeysFromBefore();
+    }
+
+    /** How many replicas of a key can lose their stores at one time and get them back; one at least. */
+    int maxLostStores() {
+        return Math.max(1, replicaCount - quorums.fewestSources(replicaCount));
     }
 
     /** Whether another store of this member may have joined although none of those knows of it who are not among these members. */
@@ -115,9 +132,9 @@ final class PullPlan {
             return silent.size() >= ring.nodeCount() - 1;
         }
         // If it joined before members began to change, it needed help only for the keys that it had then. A member that
-        // is
-        // new has not had a store before.
-        return areCovered(hasKeysFromBefore() ? this::hadBefore : this::lacks, silent);
+        // is new has not had a store before.
+        final IntPredicate slots = hasKeysFromBefore() ? this::hadBefore : this::lacks;
+        return new Coverage(silent, Map.of(), quorums.fewestSources(replicaCount)).includesAll(slots);
     }
 
     private boolean hasKeysFromBefore() {
@@ -129,35 +146,91 @@ final class PullPlan {
         return false;
     }
 
-    private boolean areCovered(final IntPredicate slots, final Set<String> members) {
-        final boolean[] included = new boolean[ring.nodeCount()];
-        for (int i = 0; i < included.length; i++) {
-            included[i] = members.contains(ring.node(i).name());
-        }
-        for (int slot = 0; slot < ring.tokenCount(); slot++) {
-            if (slots.test(slot) && !isCovered(slot, included)) {
-                return false;
+    /** The keys for which some members are enough sources. */
+    final class Coverage {
+        /** For each node, the slots that it can give. */
+        private final BitSet[] given = new BitSet[ring.nodeCount()];
+
+        private final int needed;
+
+        private Coverage(final Set<String> members, final Map<String, List<Range>> gaps, final int needed) {
+            this.needed = needed;
+            for (int node = 0; node < given.length; node++) {
+                final String name = ring.node(node).name();
+                given[node] = new BitSet();
+                given[node].set(0, ring.tokenCount(), members.contains(name));
+                for (final Range gap : gaps.getOrDefault(name, List.of())) {
+                    leaveOut(gap, given[node]);
+                }
             }
         }
-        return true;
+
+        private void leaveOut(final Range gap, final BitSet slots) {
+            slots.clear(ring.slotOf(gap.lastToken()));
+            for (int slot = 0; slot < ring.tokenCount(); slot++) {
+                if (Long.compareUnsigned(ring.token(slot) - gap.firstToken(), gap.lastToken() - gap.firstToken())
+                        <= 0) {
+                    slots.clear(slot);
+                }
+            }
+        }
+
+        boolean isWhole() {
+            return includesAll(PullPlan.this::lacks);
+        }
+
+        private boolean includesAll(final IntPredicate slots) {
+            for (int slot = 0; slot < ring.tokenCount(); slot++) {
+                if (slots.test(slot) && !includes(slot)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        boolean includes(final int slot) {
+            int sources = 0;
+            int count = 0;
+            for (int i = 0; i < ring.replicaCount(slot); i++) {
+                final int node = ring.replica(slot, i);
+                if ((node != self || hasKeptData) && isFormer(slot, i)) {
+                    sources++;
+                    count += node == self || given[node].get(slot) ? 1 : 0;
+                }
+            }
+            return count >= Math.min(needed, sources);
+        }
+
+        /** Those of the members that are replicas of a slot, and can read it. */
+        List<String> sourcesOf(final int slot) {
+            final List<String> sources = new ArrayList<>();
+            for (int i = 0; i < ring.replicaCount(slot); i++) {
+                final int node = ring.replica(slot, i);
+                if (given[node].get(slot)) {
+                    sources.add(ring.node(node).name());
+                }
+            }
+            return sources;
+        }
+
+        /** The ranges that the store lacks, and for which the members are too few. */
+        List<Range> missing() {
+            return rangesOf(slot -> lacks(slot) && !includes(slot));
+        }
     }
 
-    private boolean isCovered(final int slot, final boolean[] included) {
-        int sources = 0;
-        int count = 0;
-        for (int i = 0; i < ring.replicaCount(slot); i++) {
-            final int node = ring.replica(slot, i);
-            if ((node != self || hasKeptData) && isFormer(slot, i)) {
-                sources++;
-                count += node == self || included[node] ? 1 : 0;
-            }
-        }
-        return count >= Math.min(needed, sources);
+    /** All ranges that the store lacks. */
+    List<Range> lacking() {
+        return rangesOf(this::lacks);
     }
 
     /** The ranges that this store lacks and another member has. */
     List<Range> sharedWith(final String member) {
         final int other = ring.indexOf(member);
+        return rangesOf(slot -> other >= 0 && other != self && lacks(slot) && canGive(slot, other));
+    }
+
+    private List<Range> rangesOf(final IntPredicate slots) {
         final List<Range> ranges = new ArrayList<>();
         final int last = ring.tokenCount() - 1;
         long from = 0;
@@ -169,7 +242,7 @@ final class PullPlan {
             if (i > 0 && start == 0) {
                 break;
             }
-            final boolean shared = other >= 0 && other != self && lacks(slot) && canGive(slot, other);
+            final boolean shared = slots.test(slot);
             if (shared && !open) {
                 from = start;
             } else if (!shared && open && start != from) {
@@ -183,7 +256,7 @@ final class PullPlan {
         return ranges;
     }
 
-    private boolean lacks(final int slot) {
+    boolean lacks(final int slot) {
         final int rank = ring.rankOf(slot, self);
         return rank >= 0 && (lacksAll || !isFormer(slot, rank));
     }

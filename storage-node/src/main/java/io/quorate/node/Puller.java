@@ -1,12 +1,7 @@
 package io.quorate.node;
 
-import io.quorate.ring.StoreRecord;
-
 /** Who wants a {@link StorePull}, and hears of its end. */
 interface Puller {
-
-    /** The store that pulls. */
-    StoreRecord self();
 
     /** The epoch that members must serve to be pulled from, or 0 for any. */
     long epochOfSources();
@@ -14,17 +9,24 @@ interface Puller {
     /** Whether a pull is still wanted. */
     boolean isCurrent(StorePull pull);
 
-    /** Calls a member; {@link #failed} follows if it does not answer. */
-    void call(String member, PeerCall call, PeerCalls.Heard heard);
+    /** Whether a member's answer may be used. If not, {@link #onFailure} follows. */
+    default boolean accepts(final PeerAnswer answer) {
+        return true;
+    }
 
-    /** A member is not what it was: it has to be asked again. */
-    void failed(String member);
+    /** Whether members without a vote are pulled from too. */
+    default boolean salvages() {
+        return false;
+    }
 
-    /** Everything has been pulled from a member. */
-    void pulled(String member);
+    /** A member does not answer, or is not what it was. */
+    void onFailure(String member, String problem);
 
-    /** The pull has gone on. */
-    void tell();
+    /** All that a member can read has been pulled from it. */
+    void onPulled(String member);
+
+    /** The pull has come further. */
+    void onProgress();
 
     /** Some keys cannot be stored, because their records are damaged. Returns whether the pull may go on without them. */
     default boolean skipsDamaged(final int keyCount) {

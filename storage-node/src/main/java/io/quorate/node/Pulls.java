@@ -1,7 +1,10 @@
 package io.quorate.node;
 
+import io.quorate.node.PullPlan.Range;
 import io.quorate.ring.StoreRecord;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,16 +19,16 @@ final class Pulls {
 
     private final Puller puller;
     private final StorageNode node;
-    private final PeerNetwork network;
+    private final Peers peers;
     private final long bytesPerSecond;
     private final Map<String, StorePull> byMember = new TreeMap<>();
     private final Set<String> ended = new LinkedHashSet<>();
     private @Nullable StorePull current;
 
-    Pulls(final Puller puller, final StorageNode node, final PeerNetwork network, final long bytesPerSecond) {
+    Pulls(final Puller puller, final StorageNode node, final Peers peers, final long bytesPerSecond) {
         this.puller = puller;
         this.node = node;
-        this.network = network;
+        this.peers = peers;
         this.bytesPerSecond = bytesPerSecond;
     }
 
@@ -36,14 +39,12 @@ final class Pulls {
     }
 
     /** A member's store can be pulled from. What has been pulled from this very store so far still counts. */
-    void add(final StoreRecord source, final PullPlan plan) {
+    void add(final StoreRecord source, final List<Range> ranges) {
         final String member = source.member();
         final StorePull before = byMember.get(member);
         if (before == null || !before.isOf(source)) {
             ended.remove(member);
-            byMember.put(
-                    member,
-                    new StorePull(puller, node, network, source, plan.sharedWith(member), null, bytesPerSecond));
+            byMember.put(member, new StorePull(puller, node, peers, source, ranges, null, bytesPerSecond));
         }
     }
 
@@ -58,10 +59,6 @@ final class Pulls {
             }
         }
         return current != null;
-    }
-
-    void pause() {
-        current = null;
     }
 
     void pause(final String member) {
@@ -86,6 +83,34 @@ final class Pulls {
     /** The members from which everything has been pulled. */
     Set<String> ended() {
         return ended;
+    }
+
+    /** What the members from which everything has been pulled could not read. */
+    Map<String, List<Range>> gaps() {
+        final Map<String, List<Range>> gaps = new TreeMap<>();
+        byMember.forEach((member, pull) -> {
+            if (ended.contains(member) && !pull.gaps().isEmpty()) {
+                gaps.put(member, pull.gaps());
+            }
+        });
+        return gaps;
+    }
+
+    /** Names the damage that sources have met; null if there is none. */
+    @Nullable
+    String damage() {
+        final List<String> parts = new ArrayList<>();
+        gaps().forEach((member, ranges) -> parts.add(
+                member + " cannot read its records with tokens " + ranges.get(0).text()
+                        + (ranges.size() == 1 ? "" : " and in " + (ranges.size() - 1) + " more ranges")));
+        return parts.isEmpty() ? null : String.join(", ", parts);
+    }
+
+    /** What has been pulled from a member has to be pulled again. */
+    void forget(final String member) {
+        pause(member);
+        ended.remove(member);
+        byMember.remove(member);
     }
 
     /** How far the pull under way is; null if there is none. */

@@ -92,7 +92,7 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
     List<PullTask> leftAfter(final PeerAnswer answer) {
         final int differingCount = parts.size() - Long.bitCount(answer.equalParts());
         if (task.step() == Step.TREE
-                && (!answer.isHelp() || (areLeaves() && differingCount > RangeDigests.MAX_PARTS / SPARSE))) {
+                && (!answer.isServed() || (areLeaves() && differingCount > RangeDigests.MAX_PARTS / SPARSE))) {
             return List.of(new PullTask(task.range(), Step.MANY));
         }
         final Step closer =

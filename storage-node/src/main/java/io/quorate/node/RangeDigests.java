@@ -49,10 +49,18 @@ public record RangeDigests(long[] bounds, long[] digests, boolean ofTree) {
             final Digest digest = new Digest();
             final byte[] from = part == 0 ? start : RingPlace.of(bounds[part - 1]);
             final byte[] to = part == bounds.length ? end : RingPlace.of(bounds[part]);
-            final boolean isWhole = node.scan(from, to, MOST_KEYS, false, digest) == null;
-            equal |= isWhole && digest.value() == digests[part] ? 1L << part : 0;
+            equal |= scansWhole(node, from, to, digest) && digest.value() == digests[part] ? 1L << part : 0;
         }
         return equal;
+    }
+
+    /** A damaged part counts as different. The page that is then asked for tells of the damage. */
+    private static boolean scansWhole(final StorageNode node, final byte[] from, final byte[] to, final Digest digest) {
+        try {
+            return node.scan(from, to, MOST_KEYS, false, digest) == null;
+        } catch (final IllegalStateException e) {
+            return false;
+        }
     }
 
     /** Mixes what a key holds into a digest. */

@@ -28,7 +28,7 @@ final class ReplicaRepair implements Puller {
     private final StorageNode node;
     private final StoreRoster roster;
     private final PresentRing ring;
-    private final PeerNetwork network;
+    private final Peers peers;
     private final SyncOptions options;
     private final TombstonePurge purge;
     /** Those whose turn is still to come. */
@@ -52,16 +52,17 @@ final class ReplicaRepair implements Puller {
     ReplicaRepair(
             final StorageNode node,
             final StoreRoster roster,
+            final StoreHistory history,
             final PresentRing ring,
-            final PeerNetwork network,
+            final Peers peers,
             final SyncOptions options) {
         this.node = node;
         this.roster = roster;
         this.ring = ring;
-        this.network = network;
+        this.peers = peers;
         this.options = options;
         this.dueNs = node.nowNs();
-        this.purge = new TombstonePurge(node, roster, ring, network);
+        this.purge = new TombstonePurge(node, roster, history, ring, peers);
     }
 
     RepairState state() {
@@ -107,7 +108,7 @@ final class ReplicaRepair implements Puller {
             return;
         }
         dueNs = node.nowNs() + afterNs;
-        network.after(afterNs, () -> {
+        peers.after(afterNs, () -> {
             if (begun == plan) {
                 run(RepairScope.DEFAULT);
             }
@@ -135,7 +136,7 @@ final class ReplicaRepair implements Puller {
                 next = new StorePull(
                         this,
                         node,
-                        network,
+                        peers,
                         source,
                         scope.clip(ring.planForAllKeys().sharedWith(member)),
                         scope.readsAll() ? null : node.engine().hashTree(),
@@ -174,11 +175,6 @@ final class ReplicaRepair implements Puller {
     }
 
     @Override
-    public StoreRecord self() {
-        return roster.self();
-    }
-
-    @Override
     public long epochOfSources() {
         return ring.snapshot().epoch();
     }
@@ -189,42 +185,28 @@ final class ReplicaRepair implements Puller {
     }
 
     @Override
-    public void call(final String member, final PeerCall call, final PeerCalls.Heard heard) {
-        final StorePull asking = pull;
-        network.call(member, call, new PeerNetwork.Callback() {
-            @Override
-            public void onAnswer(final PeerAnswer answer) {
-                if (asking == pull && answer.ringEpoch() == epochOfSources()) {
-                    heard.onAnswer(answer);
-                } else {
-                    onFailure("serves another ring");
-                }
-            }
-
-            @Override
-            public void onFailure(final String problem) {
-                if (asking == pull) {
-                    LOG.warn("the repair skips {}: {}", member, problem);
-                    failed(member);
-                }
-            }
-        });
+    public boolean accepts(final PeerAnswer answer) {
+        return answer.ringEpoch() == epochOfSources();
     }
 
     /** Its turn comes again next time. */
     @Override
-    public void failed(final String member) {
+    public void onFailure(final String member, final String problem) {
+        LOG.warn("the repair skips {}: {}", member, problem);
         skipped.add(member);
         nextMember();
     }
 
     @Override
-    public void pulled(final String member) {
+    public void onPulled(final String member) {
+        if (pull != null && !pull.gaps().isEmpty()) {
+            skipped.add(member);
+        }
         nextMember();
     }
 
     @Override
-    public void tell() {
+    public void onProgress() {
         // The node has all that it needs to vote.
     }
 

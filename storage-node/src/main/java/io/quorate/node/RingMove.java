@@ -1,7 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.ring.Standing;
-import io.quorate.ring.StoreRecord;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -10,100 +8,107 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a store the keys that a change of members gives it, from replicas that had them before. The store votes meanwhile: as long as the change is
- * under way, no operation counts on it alone.
+ * Gets a store the keys that a change of members gives it, from the replicas that had them before. The store votes meanwhile: as long as the change
+ * is under way, no operation counts on it alone.
+ *
+ * <p>The store is complete when it has read as many of these replicas as the cluster's write quorum needs, which is enough to go on without a dead
+ * member. It reads the others too, and reports progress until then. So a change of running members loses no write, whatever its W was.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 final class RingMove implements Puller {
+    static final String WAITS = "waits for members that have its new keys";
+
     private static final Logger LOG = LoggerFactory.getLogger(RingMove.class);
     private static final long PAUSE_NS = 200_000_000;
 
     private final StoreRoster roster;
     private final PresentRing ring;
-    private final PeerNetwork network;
+    private final Peers peers;
+    private final boolean acceptsLoss;
     private final Runnable whenComplete;
     /** What the store lacks, or null if it lacks nothing. */
     private @Nullable PullPlan plan;
 
     private final Pulls pulls;
-    /** Members that know this store, so that they give it keys. */
+    /** Members that have had some of the new keys, and have yet to be read. */
+    private final Set<String> unread = new LinkedHashSet<>();
+    /** Those of them that know this store, so that they give it keys. */
     private final Set<String> ready = new LinkedHashSet<>();
 
     RingMove(
             final StoreRoster roster,
             final PresentRing ring,
             final StorageNode node,
-            final PeerNetwork network,
-            final Runnable whenComplete,
-            final long bytesPerSecond) {
+            final Peers peers,
+            final SyncOptions options,
+            final Runnable whenComplete) {
         this.roster = roster;
         this.ring = ring;
-        this.network = network;
+        this.peers = peers;
+        this.acceptsLoss = options.acceptsLoss();
         this.whenComplete = whenComplete;
-        this.pulls = new Pulls(this, node, network, bytesPerSecond);
+        this.pulls = new Pulls(this, node, peers, options.bytesPerSecond());
     }
 
-    /** Gets what the store lacks in the present ring, unless it is known to lack nothing. */
-    void begin() {
+    /**
+     * Gets what the store lacks in the present ring.
+     *
+     * @param read the members that a join has just read in this ring
+     */
+    void begin(final Set<String> read) {
         stop();
         final PullPlan wanted = ring.planForNewKeys();
-        if (roster.isComplete(wanted.epoch())) {
-            whenComplete.run();
-            return;
-        }
         plan = wanted;
-        next();
-        if (plan != null) {
-            ring.others().forEach(this::greet);
-            tell();
+        for (final String member : ring.others()) {
+            if (!read.contains(member) && !wanted.sharedWith(member).isEmpty()) {
+                unread.add(member);
+            }
         }
+        if (!unread.isEmpty()) {
+            onProgress();
+            unread.forEach(this::greet);
+        }
+        next();
     }
 
     /** Gives up, because the ring has changed again, or the store has to get all its data. */
     void stop() {
         plan = null;
         pulls.clear();
+        unread.clear();
         ready.clear();
-    }
-
-    private void end(final PullPlan done) {
-        try {
-            roster.complete(done.epoch());
-        } catch (final RuntimeException e) {
-            LOG.warn(
-                    "{} cannot write down that it has its new keys, and tries again",
-                    roster.self().member(),
-                    e);
-            later(this::next);
-            return;
-        }
-        stop();
-        roster.tell("");
-        whenComplete.run();
     }
 
     /** The members get to know this store by that. */
     private void greet(final String member) {
-        call(member, PeerCall.greeting(roster.self(), true), answer -> {
-            if (answer.standing() != Standing.VOTES || !answer.knowsAsker()) {
-                again(member);
-                return;
-            }
-            pulls.add(answer.self(), Objects.requireNonNull(plan));
-            ready.add(member);
-            next();
-        });
+        final PullPlan current = plan;
+        peers.call(
+                member,
+                new PeerRequest.Greeting(true),
+                answer -> {
+                    if (current == null || current != plan) {
+                        return;
+                    }
+                    if (!answer.votes() || !answer.knowsAsker()) {
+                        later(() -> greet(member));
+                        return;
+                    }
+                    pulls.add(answer.self(), current.sharedWith(member));
+                    ready.add(member);
+                    next();
+                },
+                problem -> {
+                    if (current == plan) {
+                        later(() -> greet(member));
+                    }
+                });
     }
 
-    private void again(final String member) {
-        later(() -> greet(member));
-    }
-
-    /** Does something after a pause, if it is still wanted. */
+    /** Runs an action after a pause, if the move is still wanted. */
     private void later(final Runnable action) {
         final PullPlan current = plan;
-        network.after(PAUSE_NS, () -> {
+        peers.after(PAUSE_NS, () -> {
             if (current != null && current == plan) {
                 action.run();
             }
@@ -112,24 +117,45 @@ final class RingMove implements Puller {
 
     private void next() {
         final PullPlan current = plan;
-        if (current != null && pulls.isIdle()) {
-            if (current.isCoveredBy(pulls.ended())) {
-                LOG.info(
-                        ring.hasLeft()
-                                ? "{} is no member of the ring of epoch {}, and can be stopped"
-                                : "{} has all keys of the ring of epoch {}",
-                        roster.self().member(),
-                        current.epoch());
-                end(current);
-            } else {
-                pulls.next(ready);
-            }
+        if (current == null || !pulls.isIdle()) {
+            return;
+        }
+        try {
+            completeIfCovered(current);
+        } catch (final RuntimeException e) {
+            LOG.warn(
+                    "{} cannot write down that it has its new keys, and tries again",
+                    roster.self().member(),
+                    e);
+            later(this::next);
+            return;
+        }
+        if (unread.isEmpty() && roster.isComplete(current.epoch())) {
+            stop();
+            roster.tell("");
+            whenComplete.run();
+        } else if (!pulls.next(ready)) {
+            onProgress();
         }
     }
 
-    @Override
-    public StoreRecord self() {
-        return roster.self();
+    private void completeIfCovered(final PullPlan current) {
+        if (roster.isComplete(current.epoch())) {
+            return;
+        }
+        if (!current.coverage(pulls.ended(), pulls.gaps()).isWhole()) {
+            if (!acceptsLoss || !unread.isEmpty()) {
+                return;
+            }
+            LOG.warn("{} accepts the loss of some new keys: {}", roster.self().member(), pulls.damage());
+        }
+        roster.complete(current.epoch());
+        LOG.info(
+                ring.hasLeft()
+                        ? "{} is no member of the ring of epoch {}, and can be stopped"
+                        : "{} has all keys of the ring of epoch {}",
+                roster.self().member(),
+                current.epoch());
     }
 
     @Override
@@ -143,45 +169,33 @@ final class RingMove implements Puller {
     }
 
     @Override
-    public void call(final String member, final PeerCall call, final PeerCalls.Heard heard) {
-        final PullPlan current = plan;
-        network.call(member, call, new PeerNetwork.Callback() {
-            @Override
-            public void onAnswer(final PeerAnswer answer) {
-                if (current != null && current == plan) {
-                    heard.onAnswer(answer);
-                }
-            }
-
-            @Override
-            public void onFailure(final String problem) {
-                if (current != null && current == plan) {
-                    failed(member);
-                }
-            }
-        });
-    }
-
-    @Override
-    public void failed(final String member) {
+    public void onFailure(final String member, final String problem) {
         ready.remove(member);
         pulls.pause(member);
-        again(member);
+        later(() -> greet(member));
         next();
-        tell();
     }
 
     @Override
-    public void pulled(final String member) {
+    public void onPulled(final String member) {
         pulls.end(member);
+        unread.remove(member);
         next();
     }
 
     @Override
-    public void tell() {
+    public void onProgress() {
+        if (plan == null) {
+            return;
+        }
         final String progress = pulls.progress();
-        if (plan != null) {
-            roster.tell(progress != null ? progress : "waits for members that have its new keys");
+        if (progress != null) {
+            roster.tell(progress);
+        } else if (unread.isEmpty()) {
+            roster.tell("lacks new keys, because " + pulls.damage()
+                    + "; take the change back, or restart this node with --accept-loss");
+        } else {
+            roster.tell(WAITS + ": " + String.join(", ", unread));
         }
     }
 }

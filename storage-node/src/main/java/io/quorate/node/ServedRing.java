@@ -13,9 +13,17 @@ import java.util.Objects;
 
 /** A ring with everything that replies need from it, precomputed. */
 final class ServedRing {
+    static final long NONE_REFUSED = Long.MAX_VALUE;
+
     final RingState state;
     final long epoch;
+    /** The state as every client can read it. */
     final ByteBuffer encoded;
+
+    final ByteBuffer encodedWithCluster;
+    /** The epoch of a ring that the node has refused, or {@link #NONE_REFUSED}. By that ring, keys are not where this node has them. */
+    final long refusedEpoch;
+
     final int rosterNumber;
     final Standing standing;
     /** Whether the change that is under way makes this node a member. */
@@ -23,10 +31,12 @@ final class ServedRing {
     /** Whether its vote is from an earlier time as a member. What it holds may have been deleted since, and the tombstones be gone. */
     final boolean hasLeft;
 
-    ServedRing(final RingState state) {
+    ServedRing(final RingState state, final long refusedEpoch) {
         this.state = state;
         this.epoch = state.epoch();
-        this.encoded = RingStateCodec.encode(state);
+        this.encoded = RingStateCodec.encode(state.withCluster(null));
+        this.encodedWithCluster = state.cluster() == null ? encoded : RingStateCodec.encode(state);
+        this.refusedEpoch = refusedEpoch;
         final Roster roster = state.roster();
         this.rosterNumber = roster == null ? 0 : roster.number();
         this.standing = roster == null ? Standing.VOTES : roster.standing();
@@ -55,6 +65,13 @@ final class ServedRing {
         }
         if (!votes() && (standing != Standing.JOINING || !isStore)) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NO_VOTE, whyNoVote());
+            return false;
+        }
+        if (request.ringEpoch() >= refusedEpoch) {
+            reply.fail(
+                    ReplicaListener.OVERLOADED,
+                    ReplicaListener.CODE_NO_VOTE,
+                    "this node has refused the ring of epoch " + refusedEpoch + ", see its log");
             return false;
         }
         return true;

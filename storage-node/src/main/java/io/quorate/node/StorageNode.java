@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
@@ -9,10 +10,12 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +53,12 @@ public final class StorageNode implements AutoCloseable {
     private volatile Consumer<Standing> onStanding = standing -> {};
     private final PullCounts pulls = new PullCounts();
     private volatile boolean closed;
+    /** As in {@link ClusterHistory}: it holds whatever grace this start was given. */
+    private volatile long purgedUpTo;
+    /** Whether the store remembers each ring that the node gets. Not while it is unclear whether the store belongs to that ring. */
+    private boolean remembersRings;
+    /** What clients are told of the cluster, by the number of replicas; null for nothing. */
+    private @Nullable IntFunction<ClusterFacts> cluster;
 
     /**
      * Creates a node that is ready to serve.
@@ -66,8 +75,12 @@ public final class StorageNode implements AutoCloseable {
         this.checks = new RequestChecks(config.maxKeyBytes(), config.maxValueBytes(), config.maxAheadMs(), env::wallMs);
         final RingState first = config.ringState(Math.max(0, env.wallMs()));
         ServedEpoch.check(engine.facts(), first);
-        ServedEpoch.remember(engine.facts(), first);
-        this.ring = new ServedRing(first);
+        // The folder of another cluster must stay as it is, and only a StoreSync can find out that it is one.
+        this.remembersRings = StoreRoster.summaryOf(engine.facts()) == null && !StoreOrigin.isBackup(engine.facts());
+        if (remembersRings) {
+            ServedEpoch.remember(engine.facts(), first);
+        }
+        this.ring = new ServedRing(first, ServedRing.NONE_REFUSED);
     }
 
     /** Sets who answers other members. */
@@ -77,8 +90,47 @@ public final class StorageNode implements AutoCloseable {
 
     /** Changes what the node serves, and the roster number that it wants. */
     synchronized void stand(final Roster roster) {
-        ring = new ServedRing(ring.state.withRoster(roster));
+        ring = new ServedRing(ring.state.withRoster(roster), ring.refusedEpoch);
         onStanding.accept(roster.standing());
+    }
+
+    /** Takes over what the store knows of the cluster: the latest tombstone that may be gone, and what clients are told. */
+    synchronized void describeCluster(final long newPurgedUpTo, final IntFunction<ClusterFacts> factsByReplicas) {
+        purgedUpTo = newPurgedUpTo;
+        cluster = factsByReplicas;
+        ring = new ServedRing(withCluster(ring.state), ring.refusedEpoch);
+    }
+
+    private RingState withCluster(final RingState state) {
+        final int replicas = Math.min(
+                config.placement().replicationFactor(),
+                RingSuccession.baseOf(state).size());
+        return cluster == null ? state : state.withCluster(cluster.apply(replicas));
+    }
+
+    /** The store belongs to the ring of this epoch, and remembers it and those that follow. False if the node has a later one by now. */
+    synchronized boolean acceptRing(final long epoch) {
+        if (ring.epoch == epoch) {
+            ServedEpoch.remember(engine.facts(), ring.state);
+            remembersRings = true;
+        }
+        return remembersRings;
+    }
+
+    /** It is unclear whether the store belongs to the ring: it remembers none until {@link #acceptRing}. */
+    synchronized void doubtRing() {
+        remembersRings = false;
+    }
+
+    synchronized boolean hasAcceptedRing() {
+        return remembersRings;
+    }
+
+    /** Whether the store's keys are where a ring expects them, as far as the store remembers. */
+    boolean hasKeysFor(final RingState next) {
+        final StoreOrigin origin = StoreOrigin.of(engine.facts());
+        final RingState served = origin.ring();
+        return served == null || RingSuccession.leadsTo(served, origin.isComplete(), next, config.selfName());
     }
 
     /**
@@ -125,7 +177,10 @@ public final class StorageNode implements AutoCloseable {
                 }
                 case ReplicaRequest.RING_STATE -> {
                     reply.setHeld(ReplicaReply.VALUE, 0, 0);
-                    reply.setValue(current.encoded, 0, current.encoded.limit());
+                    final ByteBuffer encoded = (request.flags() & ReplicaRequest.FLAG_WANT_CLUSTER) == 0
+                            ? current.encoded
+                            : current.encodedWithCluster;
+                    reply.setValue(encoded, 0, encoded.limit());
                     reply.complete();
                 }
                 default -> checks.refuseKind(request, reply);
@@ -139,11 +194,13 @@ public final class StorageNode implements AutoCloseable {
 
     /** Whether a request may bring back what a tombstone has deleted that is gone. Nodes know no time of the plain contract's clients. */
     private boolean isLate(final ReplicaRequest request, final ServedRing current) {
-        return endsTombstones()
+        final long purged = purgedUpTo;
+        return (endsTombstones() || purged != 0)
                 && request.ringEpoch() != 0
                 && (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) == 0
                 && HybridLogicalClock.wallMsOf(request.timestamp()) > FIRST_WALL_MS
-                && ageMs(request.timestamp()) > config.tombstoneGraceMs() / 2
+                && (ageMs(request.timestamp()) > config.tombstoneGraceMs() / 2
+                        || Long.compareUnsigned(request.timestamp(), purged) <= 0)
                 // A get may have to bring old versions to new replicas. No tombstone goes in such an epoch.
                 && (request.kind() == ReplicaRequest.STORE
                         || current.state.former().isEmpty());
@@ -254,11 +311,22 @@ public final class StorageNode implements AutoCloseable {
     /** Reads the versions of some keys, without those that are absent. */
     void lookUp(final List<PeerEntry> keys, final List<PeerEntry> entries) {
         for (final PeerEntry asked : keys) {
-            final byte[] key = asked.key();
-            final byte[] place = RingPlace.of(config.placement().hash().hash(key, 0, key.length), key, key.length);
-            // No other place lies between this one and the same with a 0 behind it.
-            page(place, Arrays.copyOf(place, place.length + 1), 1, false, entries);
+            page(placeOf(asked.key()), placeAfter(asked.key()), 1, false, entries);
         }
+    }
+
+    private byte[] placeOf(final byte[] key) {
+        return RingPlace.of(config.placement().hash().hash(key, 0, key.length), key, key.length);
+    }
+
+    /** No other place lies between that of a key and the same with a 0 behind it. */
+    byte[] placeAfter(final byte[] key) {
+        final byte[] place = placeOf(key);
+        return Arrays.copyOf(place, place.length + 1);
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     /** Stores what another replica holds, whatever the standing. */
@@ -337,14 +405,36 @@ public final class StorageNode implements AutoCloseable {
      */
     public synchronized void updateRing(final RingState next) {
         ring.checkSuccessor(next);
-        ServedEpoch.remember(engine.facts(), next);
+        if (remembersRings) {
+            ServedEpoch.remember(engine.facts(), next);
+        }
         final Roster roster = ring.state.roster();
         final boolean isLater = next.epoch() > ring.epoch;
-        ring = new ServedRing(roster == null ? next : next.withRoster(roster));
+        ring = new ServedRing(withCluster(roster == null ? next : next.withRoster(roster)), ServedRing.NONE_REFUSED);
         final StoreSync following = sync;
         if (isLater && following != null) {
             following.onRing();
         }
+    }
+
+    /**
+     * Like {@link #updateRing}, for a ring from a source that moves keys when members change. A node with a vote refuses a ring that places its keys
+     * elsewhere without such a change, and from then on all requests by that ring.
+     *
+     * @param next the new ring
+     * @throws IllegalArgumentException if the ring is refused, with what the operator should do
+     */
+    public synchronized void followRing(final RingState next) {
+        ring.checkSuccessor(next);
+        if (sync != null && remembersRings && ring.standing == Standing.VOTES && !hasKeysFor(next)) {
+            if (RingSuccession.countsOn(next, config.selfName())) {
+                ring = new ServedRing(ring.state, Math.min(ring.refusedEpoch, next.epoch()));
+                throw new IllegalArgumentException(Advice.otherPlacement(ring.state, next));
+            }
+            // It may have been removed while it was paused. Either way it stops voting, and its store stays as it is.
+            remembersRings = false;
+        }
+        updateRing(next);
     }
 
     /** {@return the ring that the node reports} */

@@ -1,62 +1,139 @@
 package io.quorate.node;
 
-import io.quorate.ring.Standing;
+import io.quorate.node.PullPlan.Range;
 import io.quorate.ring.StoreRecord;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Gets a store back what it lacks: asks other members to remember it as the new store of its member, and then pulls from them.
+ * Rebuilds a store from its peers: asks them to remember it as the new store of its member, and then pulls from them. What the store holds already
+ * stays, and spares the pull most of its work.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 final class StoreJoin implements Puller {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreJoin.class);
-    private static final int PAGE_KEYS = 1_000;
-    private static final long PAUSE_NS = 1_000_000;
-    private static final long AGAIN_NS = 1_000_000_000;
-    private static final byte[] NOWHERE = new byte[0];
 
-    private final StoreSync sync;
-    private final StorageNode node;
-    private final PeerNetwork network;
-    private final PeerCalls calls;
+    /** Who decides what comes next. */
+    interface Listener {
+        /** A fence or a pull has come further. */
+        void onStep();
+
+        /** A member does not answer, or is not what it was. */
+        void onFailure(String member, String problem);
+    }
+
+    private final Peers peers;
     private final StoreRoster roster;
     private final PeerAnswers answers;
     private final PresentRing ring;
+    private final Listener listener;
     private final Pulls pulls;
     /** Members that are being asked to fence. */
     private final Set<String> fencing = new LinkedHashSet<>();
     /** Members that refuse requests from before this store. */
     private final Set<String> fenced = new LinkedHashSet<>();
-    /** From here on, the store still has what it had before it began to join; null if that is gone, or may stay. */
-    private byte @Nullable [] leftFrom;
-
-    private boolean isEmptying;
+    /** Counts the joins, so that late answers to an earlier one do nothing. */
+    private int round;
 
     StoreJoin(
-            final StoreSync sync,
             final StorageNode node,
-            final PeerNetwork network,
-            final PeerCalls calls,
+            final Peers peers,
             final StoreRoster roster,
             final PeerAnswers answers,
             final PresentRing ring,
-            final long bytesPerSecond) {
-        this.sync = sync;
-        this.node = node;
-        this.calls = calls;
+            final long bytesPerSecond,
+            final Listener listener) {
+        this.peers = peers;
         this.roster = roster;
         this.answers = answers;
         this.ring = ring;
-        this.network = network;
-        this.pulls = new Pulls(this, node, network, bytesPerSecond);
-        this.leftFrom = firstToForget();
+        this.listener = listener;
+        this.pulls = new Pulls(this, node, peers, bytesPerSecond);
+    }
+
+    /** Gives up. What has been pulled stays in the store. */
+    void stop() {
+        round++;
+        fencing.clear();
+        fenced.clear();
+        pulls.clear();
+    }
+
+    // ---- fence
+
+    /**
+     * Whether the members that vote are enough to rebuild the store. Until then it fences nobody: a store that cannot get a vote must not displace
+     * the one that its member really has.
+     */
+    boolean hasEnoughSources() {
+        return isEnough(ring.planForAllKeys().isCoveredBy(answers.sources()));
+    }
+
+    boolean hasEnoughFences() {
+        return isEnough(ring.planForAllKeys().isCoveredBy(fenced));
+    }
+
+    private boolean isEnough(final boolean isCovered) {
+        return isCovered && !mayLackSingleCopies();
+    }
+
+    /** Whether no number of sources can prove that the store has every acknowledged write. */
+    boolean mayLackSingleCopies() {
+        return ring.planForAllKeys().mayLackSingleCopies() && !answers.isFirstStoreOfMember();
+    }
+
+    /** Asks all sources to fence that have not been asked yet. */
+    void fenceSources() {
+        for (final String member : answers.sources()) {
+            if (!fenced.contains(member) && fencing.add(member)) {
+                fence(member, round);
+            }
+        }
+    }
+
+    private void fence(final String member, final int askedIn) {
+        peers.call(
+                member,
+                new PeerRequest.Fence(),
+                answer -> {
+                    if (askedIn == round && fencing.remove(member)) {
+                        onFenceAnswer(answer);
+                    }
+                },
+                problem -> {
+                    if (askedIn == round) {
+                        onFailure(member, problem);
+                    }
+                });
+    }
+
+    private void onFenceAnswer(final PeerAnswer answer) {
+        try {
+            // This store may be the one from which others have to hear of them.
+            roster.learn(answer.stores());
+        } catch (final UncheckedIOException e) {
+            onFailure(answer.member(), "its answer cannot be written down here: " + e.getMessage());
+            return;
+        }
+        answers.put(answer);
+        final StoreRecord known = answer.remembered();
+        if (known != null && PeerAnswers.isOutdated(roster.self(), known)) {
+            // Somebody else has been this member since, or this store at a later start.
+            listener.onStep();
+        } else if (answer.knowsAsker() && answers.sources().contains(answer.member()) && accepts(answer)) {
+            fenced.add(answer.member());
+            addPull(answer);
+            listener.onStep();
+        } else {
+            onFailure(answer.member(), "has no vote in this ring");
+        }
+    }
+
+    private void addPull(final PeerAnswer source) {
+        pulls.add(source.self(), ring.planForAllKeys().sharedWith(source.member()));
     }
 
     boolean isFencing() {
@@ -67,146 +144,60 @@ final class StoreJoin implements Puller {
         return fenced.contains(member);
     }
 
+    /** A member has to fence again before it is pulled from. Returns whether it had fenced. */
+    boolean dropSource(final String member) {
+        pulls.pause(member);
+        fencing.remove(member);
+        return fenced.remove(member);
+    }
+
+    // ---- pull
+
+    /** Pulls from the next source, unless a pull is under way or enough have been read. Returns whether one is under way now. */
+    boolean pullNext() {
+        return !pulls.isIdle() || (!isComplete() && pulls.next(fenced));
+    }
+
+    /** Whether enough replicas of each key have been read. */
+    boolean isComplete() {
+        return isEnough(coverage().isWhole());
+    }
+
+    PullPlan.Coverage coverage() {
+        return ring.planForAllKeys().coverage(pulls.ended(), pulls.gaps());
+    }
+
+    /** The ranges in which the store may still lack acknowledged writes. */
+    List<Range> missing() {
+        return mayLackSingleCopies()
+                ? ring.planForAllKeys().lacking()
+                : coverage().missing();
+    }
+
+    /** The members from which everything has been pulled. */
+    Set<String> pulledFrom() {
+        return new LinkedHashSet<>(pulls.ended());
+    }
+
+    /** What has been pulled from a member does not count any more. */
+    void pullAgain(final String member) {
+        pulls.forget(member);
+        final PeerAnswer source = answers.of(member);
+        if (source != null && fenced.contains(member)) {
+            addPull(source);
+        }
+    }
+
     /** How far it is, or null if it does not pull. */
     @Nullable
     String progress() {
         return pulls.progress();
     }
 
-    /** Begins anew. */
-    void reset() {
-        fenced.clear();
-        pulls.clear();
-    }
-
-    /** The store counts as another one. */
-    void begin() {
-        leftFrom = firstToForget();
-        reset();
-    }
-
-    /** Where to begin to forget; null to keep what is there, which may be all that is left if the operator accepts a loss, or keys have one replica. */
-    private byte @Nullable [] firstToForget() {
-        return sync.hasBeenAway()
-                        || (node.endsTombstones()
-                                && !sync.acceptsLoss()
-                                && ring.snapshot().formerReplicaCount() > 1)
-                ? NOWHERE
-                : null;
-    }
-
-    /** Forgets everything, because it could bring back what has been deleted since, and the tombstones may be gone. Nobody counts on the store now. */
-    private void empty(final byte[] from) {
-        final List<PeerEntry> keys = new ArrayList<>();
-        final byte[] next = node.page(from, NOWHERE, PAGE_KEYS, false, keys);
-        isEmptying = true;
-        node.forget(keys, gone -> {
-            final boolean isWhole = gone == keys.size();
-            network.after(isWhole ? PAUSE_NS : AGAIN_NS, () -> {
-                isEmptying = false;
-                leftFrom = isWhole ? next : from;
-                sync.proceed();
-            });
-        });
-    }
-
-    /** Begins anew, because other replicas than before may have to fence. Those that have left do not answer any more. */
-    void follow() {
-        reset();
-        fencing.retainAll(ring.others());
-    }
-
-    /** Does what can be done now. Returns why the store has all that it can get, or null if it has not yet. */
+    /** Names the damage that sources have met; null if there is none. */
     @Nullable
-    String proceed() {
-        for (final PeerAnswer answer : answers.all()) {
-            if (answer.standing() == Standing.VOTES && !hasFenced(answer.self().member())) {
-                fence(answer.self().member());
-            }
-        }
-        final boolean enough = ring.planForAllKeys().isCoveredBy(fenced) || sync.isLossAccepted();
-        final byte[] left = leftFrom;
-        if (enough && left != null) {
-            if (!isEmptying) {
-                empty(left);
-            }
-            return null;
-        }
-        if (enough && node.standing() == Standing.ASKING) {
-            LOG.info(
-                    "{} accepts writes, and pulls its data from {}",
-                    roster.self().member(),
-                    fenced);
-            roster.stand(Standing.JOINING, "begins to pull");
-        }
-        return node.standing() == Standing.JOINING && pulls.isIdle() ? pullNext() : null;
-    }
-
-    private void fence(final String member) {
-        answers.remove(member);
-        fencing.add(member);
-        calls.call(member, PeerCall.fence(roster.self()), answer -> {
-            fencing.remove(member);
-            final StoreRecord known = answer.remembered();
-            final boolean isOutdated = known != null && PeerAnswers.isOutdated(roster.self(), known);
-            if (answer.standing() == Standing.VOTES && answer.knowsAsker() && !isOutdated) {
-                onFenced(answer.self());
-            } else if (answer.standing() == Standing.VOTES && known != null) {
-                // Somebody else has been this member since, or this store at a later start. It comes after that.
-                answers.put(answer);
-                sync.joinAgain();
-            } else {
-                calls.greetLater(member);
-            }
-            sync.proceed();
-        });
-    }
-
-    private void onFenced(final StoreRecord source) {
-        fenced.add(source.member());
-        pulls.add(source, ring.planForAllKeys());
-    }
-
-    private @Nullable String pullNext() {
-        final PullPlan plan = ring.planForAllKeys();
-        if (plan.isCoveredBy(pulls.ended())) {
-            roster.complete(plan.epoch());
-            return "it has pulled its data from " + pulls.ended();
-        }
-        return !pulls.next(fenced) && sync.isLossAccepted()
-                ? "it has pulled what is left, and its operator accepts the loss of the rest"
-                : null;
-    }
-
-    /** All that this store shares with a member has been pulled. */
-    @Override
-    public void pulled(final String member) {
-        pulls.end(member);
-        sync.proceed();
-    }
-
-    /** A member is not what it was, and has to fence again. Returns whether it had fenced. */
-    boolean hasLost(final String member) {
-        pulls.pause(member);
-        fencing.remove(member);
-        return fenced.remove(member);
-    }
-
-    /** The source of a pull has lost its store, and with it the fence. */
-    @Override
-    public void failed(final String member) {
-        sync.failed(member);
-    }
-
-    /** A pull has come further. */
-    @Override
-    public void tell() {
-        sync.tell();
-    }
-
-    @Override
-    public StoreRecord self() {
-        return roster.self();
+    String damage() {
+        return pulls.damage();
     }
 
     @Override
@@ -215,12 +206,28 @@ final class StoreJoin implements Puller {
     }
 
     @Override
-    public void call(final String member, final PeerCall call, final PeerCalls.Heard heard) {
-        calls.call(member, call, heard);
+    public boolean isCurrent(final StorePull asking) {
+        return pulls.isCurrent(asking);
     }
 
     @Override
-    public boolean isCurrent(final StorePull asking) {
-        return !calls.isClosed() && pulls.isCurrent(asking);
+    public boolean accepts(final PeerAnswer answer) {
+        return answer.ringEpoch() <= ring.epoch();
+    }
+
+    @Override
+    public void onFailure(final String member, final String problem) {
+        listener.onFailure(member, problem);
+    }
+
+    @Override
+    public void onPulled(final String member) {
+        pulls.end(member);
+        listener.onStep();
+    }
+
+    @Override
+    public void onProgress() {
+        listener.onStep();
     }
 }

@@ -2,13 +2,13 @@ package io.quorate.node;
 
 import io.quorate.node.PullPlan.Range;
 import io.quorate.node.PullTask.Step;
-import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +45,7 @@ final class StorePull {
 
     private final Puller puller;
     private final StorageNode node;
-    private final PeerNetwork network;
+    private final Peers peers;
     private final StoreRecord source;
     private final @Nullable HashTree tree;
     private final long bytesPerSecond;
@@ -61,6 +61,9 @@ final class StorePull {
     private double tokensLeft;
     private long resumedNs;
     private double tokensWhenResumed;
+    /** What the source could not read. */
+    private final List<Range> gaps = new ArrayList<>();
+
     private long keyCount;
     private int loggedPercent;
     /** How often a page could not be stored. */
@@ -74,14 +77,14 @@ final class StorePull {
     StorePull(
             final Puller puller,
             final StorageNode node,
-            final PeerNetwork network,
+            final Peers peers,
             final StoreRecord source,
             final List<Range> ranges,
             final @Nullable HashTree tree,
             final long bytesPerSecond) {
         this.puller = puller;
         this.node = node;
-        this.network = network;
+        this.peers = peers;
         this.source = source;
         this.tree = tree;
         this.bytesPerSecond = bytesPerSecond;
@@ -113,6 +116,11 @@ final class StorePull {
     /** Whether what was pulled so far is from this store, so that the pull may go on. */
     boolean isOf(final StoreRecord store) {
         return source.isSameStore(store);
+    }
+
+    /** The ranges that are missing, because they are damaged at the source. */
+    List<Range> gaps() {
+        return gaps;
     }
 
     /** Estimated by the part of the ring that is done, since nobody has counted the keys. */
@@ -155,7 +163,7 @@ final class StorePull {
         }
         if (lanes.isEmpty()) {
             LOG.info("pulled {} keys from {}", keyCount, source.member());
-            puller.pulled(source.member());
+            puller.onPulled(source.member());
         }
     }
 
@@ -163,9 +171,9 @@ final class StorePull {
         final int percent = percent();
         if (keyCount > 0 && percent >= loggedPercent + PERCENT_PER_MESSAGE) {
             loggedPercent = percent;
-            LOG.info("{} {}", puller.self().member(), progress());
+            LOG.info("{} {}", node.config().selfName(), progress());
         }
-        puller.tell();
+        puller.onProgress();
     }
 
     private static long bytesOf(final List<PeerEntry> entries) {
@@ -205,32 +213,41 @@ final class StorePull {
             }
         }
 
-        private void call(final PeerCall call, final PeerCalls.Heard heard) {
-            puller.call(source.member(), call, answer -> {
-                if (!isWanted()) {
-                    return;
-                }
-                if (puller.epochOfSources() != 0 && answer.ringEpoch() != puller.epochOfSources()) {
-                    // Until then, it may acknowledge writes to clients that do not know the new ring.
-                    again();
-                } else if (answer.standing() != Standing.VOTES || !answer.knowsAsker() || !isOf(answer.self())) {
-                    // It has lost its store itself, and with it the fence.
-                    puller.failed(source.member());
-                } else {
-                    heard.onAnswer(answer);
-                }
-            });
+        private void call(final PeerRequest request, final Consumer<PeerAnswer> then) {
+            peers.call(source.member(), request, answer -> onAnswer(answer, then), this::fail);
+        }
+
+        private void onAnswer(final PeerAnswer answer, final Consumer<PeerAnswer> then) {
+            if (!isWanted()) {
+                return;
+            }
+            if (!puller.accepts(answer)) {
+                fail("serves another ring");
+            } else if (puller.epochOfSources() != 0 && answer.ringEpoch() != puller.epochOfSources()) {
+                // Until then, it may acknowledge writes to clients that do not know the new ring.
+                again();
+            } else if (!isOf(answer.self()) || !(puller.salvages() || (answer.votes() && answer.knowsAsker()))) {
+                // It has lost its store itself, and with it the fence.
+                fail("has no vote");
+            } else {
+                then.accept(answer);
+            }
+        }
+
+        private void fail(final String problem) {
+            if (isWanted()) {
+                puller.onFailure(source.member(), problem);
+            }
         }
 
         private void compare(final RangeComparison comparison) {
             final long costNs = Math.max(SHORTEST_COMPARE_NS, COMPARE_SHARE * (node.nowNs() - beganNs));
             node.pulls().add(0, comparison.byteCount());
-            final PeerCall question = PeerCall.comparison(
-                    puller.self(),
+            final PeerRequest question = new PeerRequest.Comparison(
                     puller.epochOfSources(),
-                    task.range().start(),
-                    comparison.end(),
-                    comparison.digests());
+                    new Range(task.range().start(), comparison.end()),
+                    comparison.digests(),
+                    puller.salvages());
             call(question, answer -> {
                 differsMuch = comparison.differsMuch(answer);
                 end(comparison.leftAfter(answer), costNs);
@@ -239,8 +256,10 @@ final class StorePull {
 
         private void read() {
             final Range range = task.range();
-            call(PeerCall.page(puller.self(), puller.epochOfSources(), range.start(), range.end(), PAGE_KEYS), page -> {
-                if (PeerAnswer.checksumOf(page.entries()) == page.checksum()) {
+            call(new PeerRequest.Page(puller.epochOfSources(), range, PAGE_KEYS, puller.salvages()), page -> {
+                if (page.isDamaged()) {
+                    skip(page.next());
+                } else if (PeerAnswer.checksumOf(page.entries()) == page.checksum()) {
                     store(page);
                 } else {
                     LOG.warn(
@@ -252,6 +271,20 @@ final class StorePull {
             });
         }
 
+        private void skip(final byte @Nullable [] next) {
+            final Range gap =
+                    new Range(task.range().start(), next == null ? task.range().end() : next);
+            LOG.warn("{} cannot read its records with tokens {}", source.member(), gap.text());
+            gaps.add(gap);
+            end(restFrom(next), 0);
+        }
+
+        private List<PullTask> restFrom(final byte @Nullable [] next) {
+            return next == null
+                    ? List.of()
+                    : List.of(new PullTask(new Range(next, task.range().end()), Step.READ));
+        }
+
         /** A page counts when all of it is durable. */
         private void store(final PeerAnswer page) {
             final long bytes = bytesOf(page.entries());
@@ -259,7 +292,7 @@ final class StorePull {
             StoreTally.run(page.entries(), node::take, tally -> {
                 node.pulls().add(tally.changedCount(), bytes);
                 node.pulls().end();
-                network.after(0, () -> stored(page, bytes, tally));
+                peers.after(0, () -> stored(page, bytes, tally));
             });
         }
 
@@ -271,13 +304,7 @@ final class StorePull {
             final int refusedCount = tally.refusedCount();
             if (refusedCount == 0 || (refusedCount == tally.damagedCount() && puller.skipsDamaged(refusedCount))) {
                 keyCount += page.entries().size();
-                final byte[] next = page.next();
-                end(
-                        next == null
-                                ? List.of()
-                                : List.of(new PullTask(
-                                        new Range(next, task.range().end()), Step.READ)),
-                        costNs);
+                end(restFrom(page.next()), costNs);
             } else if (++refusals % MOST_TRIES != 0) {
                 end(List.of(task), Math.max(costNs, AGAIN_NS));
             } else {
@@ -286,7 +313,11 @@ final class StorePull {
                         refusedCount,
                         page.entries().size(),
                         source.member());
-                puller.failed(source.member());
+                puller.onFailure(
+                        source.member(),
+                        tally.damagedCount() > 0
+                                ? "records of this node are damaged: start it on an empty folder"
+                                : "this node cannot store its keys");
             }
         }
 
@@ -300,7 +331,7 @@ final class StorePull {
             tokensLeft -= task.range().tokenCount();
             push(left);
             paidAtNs = (paidAtNs - beganNs > 0 ? paidAtNs : beganNs) + costNs;
-            network.after(Math.max(0, paidAtNs - node.nowNs()), () -> {
+            peers.after(Math.max(0, paidAtNs - node.nowNs()), () -> {
                 if (isWanted()) {
                     lanes.remove(this);
                     tell();

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.ring.RingConfig;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -11,9 +12,16 @@ import java.util.concurrent.TimeUnit;
  *     be lost by that; {@link #NEVER} to wait for ever
  * @param reclaimAfterNs how long a node keeps the keys that a change of members has given to others, in nanoseconds; or {@link #NEVER}
  * @param repairEveryNs how long a node waits before it compares its keys with the other replicas again, in nanoseconds; or {@link #NEVER}
+ * @param writeQuorum W of the clients, the lowest if they differ; 0 to leave it as it is. The whole cluster remembers the lowest one that any node
+ *     has been given
  */
 public record SyncOptions(
-        int readQuorum, long bytesPerSecond, long acceptLossAfterNs, long reclaimAfterNs, long repairEveryNs) {
+        int readQuorum,
+        long bytesPerSecond,
+        long acceptLossAfterNs,
+        long reclaimAfterNs,
+        long repairEveryNs,
+        int writeQuorum) {
     /** Default speed of a pull: 16 MiB per second. */
     public static final long DEFAULT_BYTES_PER_SECOND = 16L << 20;
 
@@ -36,6 +44,28 @@ public record SyncOptions(
                     + " and reclaimAfterNs=" + reclaimAfterNs + " must be 0 or more, bytesPerSecond=" + bytesPerSecond
                     + " and repairEveryNs=" + repairEveryNs + " 1 or more");
         }
+        if (writeQuorum < 0 || writeQuorum > RingConfig.MAX_REPLICATION_FACTOR) {
+            throw new IllegalArgumentException(
+                    "writeQuorum=" + writeQuorum + " must be 0 to " + RingConfig.MAX_REPLICATION_FACTOR);
+        }
+    }
+
+    /**
+     * Options that declare no write quorum.
+     *
+     * @param readQuorum as above
+     * @param bytesPerSecond as above
+     * @param acceptLossAfterNs as above
+     * @param reclaimAfterNs as above
+     * @param repairEveryNs as above
+     */
+    public SyncOptions(
+            final int readQuorum,
+            final long bytesPerSecond,
+            final long acceptLossAfterNs,
+            final long reclaimAfterNs,
+            final long repairEveryNs) {
+        this(readQuorum, bytesPerSecond, acceptLossAfterNs, reclaimAfterNs, repairEveryNs, 0);
     }
 
     /**
@@ -57,6 +87,31 @@ public record SyncOptions(
      * @return the changed options
      */
     public SyncOptions withUpkeep(final long newReclaimAfterNs, final long newRepairEveryNs) {
-        return new SyncOptions(readQuorum, bytesPerSecond, acceptLossAfterNs, newReclaimAfterNs, newRepairEveryNs);
+        return new SyncOptions(
+                readQuorum, bytesPerSecond, acceptLossAfterNs, newReclaimAfterNs, newRepairEveryNs, writeQuorum);
+    }
+
+    /**
+     * Declares the lowest W of the clients.
+     *
+     * @param newWriteQuorum as above
+     * @return the changed options
+     */
+    public SyncOptions withWriteQuorum(final int newWriteQuorum) {
+        return new SyncOptions(
+                readQuorum, bytesPerSecond, acceptLossAfterNs, reclaimAfterNs, repairEveryNs, newWriteQuorum);
+    }
+
+    boolean acceptsLoss() {
+        return acceptLossAfterNs != NEVER;
+    }
+
+    /** The write quorum that these options declare. Clients that read more than a majority may write to less. */
+    int declaredWriteQuorum(final int replicationFactor) {
+        if (writeQuorum != 0 || readQuorum <= replicationFactor / 2 + 1) {
+            return writeQuorum;
+        }
+        // W = 1 has to be asked for by name: with it, no lost store is ever rebuilt without an operator.
+        return Math.max(2, replicationFactor - readQuorum + 1);
     }
 }

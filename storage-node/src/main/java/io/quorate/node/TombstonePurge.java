@@ -3,7 +3,6 @@ package io.quorate.node;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.version.Versions;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +17,8 @@ import org.slf4j.LoggerFactory;
  *   <li>A late message of a client. Nodes refuse versions that are older than half of the grace for keys that have no value
  *       ({@link StorageNode#handle}). An older tombstone is no better than none: it may have come late itself.
  *   <li>A page that a node has pulled before. A node that pulls confirms and forgets nothing ({@link PullCounts#isPulling}).
- *   <li>A store that went back in time, or that was a member before. It counts as empty, and forgets what it has ({@link StoreJoin}).
+ *   <li>A store that went back in time, or that was a member before. It learns from the cluster's history that tombstones have gone, and
+ *       discards the old values that its sources lack ({@link StaleRecords}).
  * </ul>
  *
  * <p>If a replica does not hear that the tombstone may go, it gives it back to the others with the next repair, and all try again later.
@@ -30,21 +30,27 @@ final class TombstonePurge implements KeySweep.Rules {
 
     private final StorageNode node;
     private final StoreRoster roster;
+    private final StoreHistory history;
     private final PresentRing ring;
-    private final PeerNetwork network;
+    private final Peers peers;
     private @Nullable KeySweep sweep;
     private Runnable afterwards = () -> {};
     private long latestNs;
 
     TombstonePurge(
-            final StorageNode node, final StoreRoster roster, final PresentRing ring, final PeerNetwork network) {
+            final StorageNode node,
+            final StoreRoster roster,
+            final StoreHistory history,
+            final PresentRing ring,
+            final Peers peers) {
         this.node = node;
         this.roster = roster;
+        this.history = history;
         this.ring = ring;
-        this.network = network;
+        this.peers = peers;
     }
 
-    /** Looks at all tombstones once, and then does something. Waits for members that cannot tell now, but not longer than it may. */
+    /** Looks at all tombstones once, and then runs the callback. Waits for members that cannot tell now, but not longer than it may. */
     void run(final long patienceNs, final Runnable then) {
         if (!node.endsTombstones()) {
             then.run();
@@ -52,7 +58,7 @@ final class TombstonePurge implements KeySweep.Rules {
         }
         afterwards = then;
         latestNs = node.nowNs() + patienceNs;
-        final KeySweep next = new KeySweep(node, roster, network, ring.snapshot(), this);
+        final KeySweep next = new KeySweep(node, peers, ring.snapshot(), this);
         sweep = next;
         next.run();
     }
@@ -64,7 +70,7 @@ final class TombstonePurge implements KeySweep.Rules {
     }
 
     @Override
-    public @Nullable List<String> judgesOf(final int slot) {
+    public @Nullable List<String> membersToAsk(final int slot) {
         return isReplica(roster.self().member(), slot) ? ring.others() : null;
     }
 
@@ -78,6 +84,12 @@ final class TombstonePurge implements KeySweep.Rules {
         return own.tombstone() && node.isPastGrace(own.timestamp());
     }
 
+    /** The question that follows carries the history. So every member knows of the purge before any forgets a tombstone. */
+    @Override
+    public void onCandidates(final List<PeerEntry> keys) {
+        history.notePurge(keys);
+    }
+
     @Override
     public boolean agrees(final PeerEntry own, final @Nullable PeerEntry held, final String member, final int slot) {
         return held == null
@@ -85,7 +97,7 @@ final class TombstonePurge implements KeySweep.Rules {
                 : Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
     }
 
-    /** A member with a longer grace takes late writes, and one without any keeps the keys of an old backup. */
+    /** A member with a longer grace takes late writes. */
     @Override
     public boolean trusts(final PeerAnswer answer) {
         final boolean isSame = answer.tombstoneGraceMs() == node.config().tombstoneGraceMs();
@@ -98,29 +110,28 @@ final class TombstonePurge implements KeySweep.Rules {
     }
 
     @Override
-    public void going(final List<PeerEntry> keys, final int slot) {
-        final Consumer<String> tell = member -> network.call(
-                member, PeerCall.forget(roster.self(), ring.snapshot().epoch(), keys), new PeerNetwork.Callback() {
-                    @Override
-                    public void onAnswer(final PeerAnswer answer) {
-                        // If it has not forgotten them, they come back, and go later.
-                    }
-
-                    @Override
-                    public void onFailure(final String problem) {
-                        LOG.debug("{} may keep {} old tombstones: {}", member, keys.size(), problem);
-                    }
-                });
-        ring.others().stream().filter(member -> isReplica(member, slot)).forEach(tell);
+    public boolean onAgreed(final List<PeerEntry> keys, final int slot) {
+        final PeerRequest forget = new PeerRequest.Forget(ring.epoch(), List.copyOf(keys));
+        for (final String member : ring.others()) {
+            if (isReplica(member, slot)) {
+                // If it does not forget them, they come back, and go later.
+                peers.call(
+                        member,
+                        forget,
+                        answer -> {},
+                        problem -> LOG.debug("{} may keep old tombstones: {}", member, problem));
+            }
+        }
+        return true;
     }
 
     @Override
-    public boolean isPatient() {
-        return latestNs - node.nowNs() > KeySweep.TRY_AGAIN_NS;
+    public long retryAfterNs(final String member, final @Nullable PeerAnswer answer) {
+        return latestNs - node.nowNs() > KeySweep.TRY_AGAIN_NS ? KeySweep.TRY_AGAIN_NS : SyncOptions.NEVER;
     }
 
     @Override
-    public void ended(final boolean hasFound, final long goneCount) {
+    public void onEnd(final boolean hasFound, final long goneCount) {
         if (goneCount > 0) {
             LOG.info("{} has forgotten {} old tombstones", roster.self().member(), goneCount);
         }

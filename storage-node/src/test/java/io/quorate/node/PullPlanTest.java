@@ -24,7 +24,7 @@ class PullPlanTest {
     void shouldFindExactlyTheKeysThatTwoMembersShare() {
         for (final int members : new int[] {2, 3, 4, 9}) {
             final RingSnapshot ring = ring(members);
-            final PullPlan plan = PullPlan.forAllKeys(ring, "node-0:1", 0);
+            final PullPlan plan = PullPlan.forAllKeys(ring, "node-0:1", new ClientQuorums(0, 0));
             for (int other = 1; other < members; other++) {
                 final List<PullPlan.Range> ranges = plan.sharedWith("node-" + other + ":1");
                 for (int i = 0; i < KEYS; i++) {
@@ -62,23 +62,29 @@ class PullPlanTest {
     void shouldNeedEnoughReplicasToMeetEachAcknowledgedWrite() {
         final RingSnapshot ring = ring(3);
 
-        assertFalse(PullPlan.forAllKeys(ring, "node-0:1", 2).isCoveredBy(Set.of("node-1:1")));
-        assertTrue(PullPlan.forAllKeys(ring, "node-0:1", 2).isCoveredBy(Set.of("node-1:1", "node-2:1")));
-        assertTrue(PullPlan.forAllKeys(ring, "node-0:1", 3).isCoveredBy(Set.of("node-1:1", "node-2:1")));
+        assertFalse(
+                PullPlan.forAllKeys(ring, "node-0:1", new ClientQuorums(2, 0)).isCoveredBy(Set.of("node-1:1")));
+        assertTrue(PullPlan.forAllKeys(ring, "node-0:1", new ClientQuorums(2, 0))
+                .isCoveredBy(Set.of("node-1:1", "node-2:1")));
+        assertTrue(PullPlan.forAllKeys(ring, "node-0:1", new ClientQuorums(3, 0))
+                .isCoveredBy(Set.of("node-1:1", "node-2:1")));
     }
 
     @Test
     void shouldNeedHalfOfTheReplicasWhenClientsReadFromFewer() {
         final RingSnapshot ring = ring(3);
 
-        assertFalse(PullPlan.forAllKeys(ring, "node-0:1", 1).isCoveredBy(Set.of("node-1:1")));
-        assertTrue(PullPlan.forAllKeys(ring, "node-0:1", 1).isCoveredBy(Set.of("node-1:1", "node-2:1")));
-        assertTrue(PullPlan.forAllKeys(ring(2), "node-0:1", 1).isCoveredBy(Set.of("node-1:1")));
+        assertFalse(
+                PullPlan.forAllKeys(ring, "node-0:1", new ClientQuorums(1, 0)).isCoveredBy(Set.of("node-1:1")));
+        assertTrue(PullPlan.forAllKeys(ring, "node-0:1", new ClientQuorums(1, 0))
+                .isCoveredBy(Set.of("node-1:1", "node-2:1")));
+        assertTrue(PullPlan.forAllKeys(ring(2), "node-0:1", new ClientQuorums(1, 0))
+                .isCoveredBy(Set.of("node-1:1")));
     }
 
     @Test
     void shouldSuspectAHiddenStoreUntilAReplicaHasSpokenThatMustHaveMetIt() {
-        final PullPlan plan = PullPlan.forAllKeys(ring(3), "node-0:1", 0);
+        final PullPlan plan = PullPlan.forAllKeys(ring(3), "node-0:1", new ClientQuorums(0, 0));
 
         assertTrue(plan.couldHideAStore(Set.of("node-1:1", "node-2:1")));
         assertFalse(plan.couldHideAStore(Set.of("node-1:1")));
@@ -103,7 +109,7 @@ class PullPlanTest {
                             null),
                     present.config());
             for (int self = 0; self < change[1]; self++) {
-                final PullPlan plan = PullPlan.forNewKeys(ring, "node-" + self + ":1", 0);
+                final PullPlan plan = PullPlan.forNewKeys(ring, "node-" + self + ":1", new ClientQuorums(0, 0));
                 for (int other = 0; other < change[0]; other++) {
                     final List<PullPlan.Range> ranges = plan.sharedWith("node-" + other + ":1");
                     for (int i = 0; i < KEYS; i++) {

@@ -9,60 +9,22 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
-import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
-import io.quorate.ring.StoreRecord;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.HybridLogicalClock;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.PriorityQueue;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Some nodes on one thread, with a clock that goes on when nothing else happens. */
-class StoreSyncTest {
-    private static final List<NodeDescriptor> MEMBERS =
-            List.of(NodeDescriptor.of("a:1"), NodeDescriptor.of("b:1"), NodeDescriptor.of("c:1"));
-    private static final long SECOND_NS = 1_000_000_000;
-
-    private record Event(long atNs, long order, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(final Event other) {
-            return atNs != other.atNs ? Long.compare(atNs, other.atNs) : Long.compare(order, other.order);
-        }
-    }
-
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
-    private final TestEnv env = new TestEnv(1);
-    private final @Nullable StorageNode[] nodes = new StorageNode[5];
-    private final Disk[] disks = new Disk[5];
-    private List<NodeDescriptor> members = MEMBERS;
-    private RingConfig placement = RingConfig.DEFAULT;
-    private long tombstoneGraceMs = NodeConfig.KEEP_TOMBSTONES;
-    /** What nodes start with, if members have changed. */
-    private @Nullable RingState present;
-
-    private long nowNs;
-    private long order;
-    private int callCount;
-    private int pulledCount;
-    private Predicate<PeerCall> fails = call -> false;
+/** Stores get, lose and regain their votes. */
+class StoreSyncTest extends SyncedNodes {
 
     // ---- a new cluster
 
@@ -315,9 +277,10 @@ class StoreSyncTest {
 
         follow(changing, 2);
         run(10 * SECOND_NS);
-        assertEquals(List.of("d:1 has not taken over epoch 2 yet"), obstacles(changing));
+        assertTrue(obstacles(changing).contains("d:1 has not taken over epoch 2 yet"));
 
         follow(changing, 3);
+        run(10 * SECOND_NS);
         assertEquals(List.of(), obstacles(changing));
         for (int i = 0; i < 3; i++) {
             assertEquals(3_000, node(i).entryCount());
@@ -558,8 +521,10 @@ class StoreSyncTest {
         disks[2].facts.remember("stores", stores);
         restart(2);
         run(10 * SECOND_NS);
+        assertEquals(Standing.ASKING, node(2).standing(), "it lacks what it has taken since");
+        start(2, disks[2], new SyncOptions(0, SyncOptions.DEFAULT_BYTES_PER_SECOND, 5 * SECOND_NS));
+        run(10 * SECOND_NS);
 
-        assertEquals(2, ownStore(2).generation());
         assertEquals(Standing.VOTES, node(2).standing());
         assertEquals(1, keyCount(2));
     }
@@ -587,7 +552,6 @@ class StoreSyncTest {
     void shouldJoinOnlyWhenItIsAddedAgainThoughOthersChangeMeanwhile() {
         startAll();
         run(SECOND_NS);
-        store(2, "deleted since", timestamp(0));
         final List<NodeDescriptor> others = MEMBERS.subList(0, 2);
         RingState ring = node(0).ringState();
         // Its removal, and then a change that is none of its business.
@@ -600,13 +564,13 @@ class StoreSyncTest {
             run(10 * SECOND_NS);
         }
         assertEquals(1, ownStore(2).generation(), "nobody has to witness the join of a store without keys");
-        assertEquals(1, keyCount(2));
+        store(0, "written since", timestamp(0));
 
         follow(MemberChange.begin(ring, MEMBERS, 0), 0, 1, 2);
         run(10 * SECOND_NS);
         assertEquals(Standing.VOTES, node(2).standing());
         assertEquals(2, ownStore(2).generation());
-        assertEquals(0, keyCount(2));
+        assertEquals(1, keyCount(2));
     }
 
     @Test
@@ -684,40 +648,6 @@ class StoreSyncTest {
                 .roster(roster(0).number());
 
         assertEquals(ReplicaListener.CODE_UNKNOWN, codeOf(0, late.keyAndValue(bytes("absent"), bytes("v"))));
-    }
-
-    private static long timestamp(final long afterMs) {
-        return HybridLogicalClock.of(TestEnv.START_WALL_MS + afterMs, 0);
-    }
-
-    private void delete(final int number, final String key, final long timestamp) {
-        codeOf(
-                number,
-                new NodeRequest()
-                        .begin(ReplicaRequest.STORE)
-                        .flags(ReplicaRequest.FLAG_TOMBSTONE)
-                        .version(timestamp, 1)
-                        .key(bytes(key)));
-    }
-
-    private int keyCount(final int number) {
-        final int[] count = new int[1];
-        node(number).scan(new byte[0], new byte[0], 1_000_000, false, (key, entry) -> ++count[0] > 0);
-        return count[0];
-    }
-
-    private void follow(final RingState ring, final int... numbers) {
-        for (final int number : numbers) {
-            node(number).updateRing(ring.reportedBy(members.get(number).name()));
-        }
-    }
-
-    private List<String> obstacles(final RingState changing) {
-        final Map<String, RingState> served = new TreeMap<>();
-        for (int i = 0; i < members.size(); i++) {
-            served.put(members.get(i).name(), node(i).ringState());
-        }
-        return MemberChange.waitsFor(changing, served, false);
     }
 
     @Test
@@ -915,235 +845,5 @@ class StoreSyncTest {
 
         assertEquals(Standing.VOTES, node(2).standing());
         assertEquals(2, ownStore(2).generation(), "it lacks what it took at its second start, which the others know");
-    }
-
-    // ---- helpers
-
-    private void useFiveReplicas() {
-        members = new ArrayList<>(MEMBERS);
-        members.add(NodeDescriptor.of("d:1"));
-        members.add(NodeDescriptor.of("e:1"));
-        placement = new RingConfig(RingConfig.DEFAULT.hash(), RingConfig.DEFAULT.vnodesPerWeight(), members.size());
-    }
-
-    /** A new store of the last member acknowledges a write together with two others, and is lost. Returns the store that it had before. */
-    private Disk replaceTheLastWhileTheFirstIsAway() {
-        if (nodes[0] == null) {
-            startAll();
-            run(SECOND_NS);
-        }
-        final Disk before = disks[4];
-        stop(0, 4);
-        start(4, SyncOptions.DEFAULT);
-        run(10 * SECOND_NS);
-        assertEquals(Standing.VOTES, node(4).standing(), roster(4).progress());
-        for (int i = 2; i < 5; i++) {
-            store(i, "key", 1);
-        }
-        stop(4);
-        return before;
-    }
-
-    private void bringBack(final Disk disk) {
-        disks[4] = disk;
-        startAgain(4);
-    }
-
-    private void stop(final int... numbers) {
-        for (final int number : numbers) {
-            nodes[number] = null;
-        }
-    }
-
-    /** Starts a node with what it had, once more. */
-    private void startAgain(final int number) {
-        disks[number].boots++;
-        restart(number);
-    }
-
-    private StoreRecord ownStore(final int number) {
-        return roster(number).stores().stream()
-                .filter(store -> store.member().equals(members.get(number).name()))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private void startAll() {
-        for (int i = 0; i < members.size(); i++) {
-            start(i, SyncOptions.DEFAULT);
-        }
-    }
-
-    /** Starts a node with an empty store. */
-    private void start(final int number, final SyncOptions options) {
-        disks[number] = new Disk(new MemoryEngine(env));
-        start(number, disks[number], options);
-    }
-
-    /** Starts a node with what it had. */
-    private void restart(final int number) {
-        start(number, disks[number], SyncOptions.DEFAULT);
-    }
-
-    private void start(final int number, final Disk disk, final SyncOptions options) {
-        final NodeConfig config = NodeConfig.of(members.get(number).name(), members)
-                .withPlacement(placement, false)
-                .withTombstoneGraceMs(tombstoneGraceMs);
-        final StorageNode started =
-                new StorageNode(present == null ? config : config.withRing(present), disk.engine(), env);
-        nodes[number] = started;
-        new StoreSync(started, new Peers(number), options, env).start();
-    }
-
-    private StorageNode node(final int number) {
-        return Objects.requireNonNull(nodes[number]);
-    }
-
-    private Roster roster(final int number) {
-        return Objects.requireNonNull(node(number).ringState().roster());
-    }
-
-    private List<Standing> standings() {
-        final List<Standing> standings = new ArrayList<>();
-        for (int i = 0; i < MEMBERS.size(); i++) {
-            standings.add(node(i).standing());
-        }
-        return standings;
-    }
-
-    private void store(final int number, final String key, final long timestamp) {
-        codeOf(
-                number,
-                new NodeRequest()
-                        .begin(ReplicaRequest.STORE)
-                        .version(timestamp, 1)
-                        .keyAndValue(bytes(key), bytes("value")));
-    }
-
-    private int codeOf(final int number, final ReplicaRequest request) {
-        return new Caller(node(number)).call(request).code;
-    }
-
-    private static byte[] bytes(final String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    private void run(final long forNs) {
-        final long untilNs = nowNs + forNs;
-        while (!events.isEmpty() && events.element().atNs() <= untilNs) {
-            final Event next = events.remove();
-            nowNs = next.atNs();
-            env.setNowNs(nowNs);
-            next.action().run();
-        }
-        nowNs = untilNs;
-        env.setNowNs(nowNs);
-    }
-
-    private final class Peers implements PeerNetwork {
-        private final @Nullable StorageNode self;
-        private final int number;
-
-        Peers(final int number) {
-            this.number = number;
-            this.self = nodes[number];
-        }
-
-        @Override
-        public void after(final long delayNs, final Runnable action) {
-            events.add(new Event(nowNs + delayNs, order++, () -> {
-                if (nodes[number] == self) {
-                    try {
-                        action.run();
-                    } catch (final UncheckedIOException e) {
-                        // Logged by the real network.
-                    }
-                }
-            }));
-        }
-
-        @Override
-        public void call(final String member, final PeerCall call, final Callback callback) {
-            assertTrue(++callCount < 100_000, "calls without end");
-            final boolean isLost = fails.test(call);
-            after(1_000_000, () -> {
-                for (int i = 0; i < members.size() && !isLost; i++) {
-                    final StorageNode other = nodes[i];
-                    if (members.get(i).name().equals(member) && other != null) {
-                        final PeerAnswer answer;
-                        try {
-                            answer = other.answer(call);
-                        } catch (final UncheckedIOException e) {
-                            break;
-                        }
-                        pulledCount += answer.entries().size();
-                        callback.onAnswer(answer);
-                        return;
-                    }
-                }
-                callback.onFailure("is down");
-            });
-        }
-    }
-
-    /** A store that outlives its node. It counts its starts by hand, and its disk may be full. */
-    private static final class Disk implements StoreFacts {
-        private final StorageEngine keys;
-        private final StoreFacts facts;
-        private long boots = 1;
-        private boolean isFull;
-        private @Nullable HashTree tree;
-        private int scanCount;
-        private long damagedTimestamp = -1;
-
-        Disk(final StorageEngine keys) {
-            this.keys = keys;
-            this.facts = keys.facts();
-        }
-
-        StorageEngine engine() {
-            return (StorageEngine) Proxy.newProxyInstance(
-                    StorageEngine.class.getClassLoader(),
-                    new Class<?>[] {StorageEngine.class},
-                    (proxy, method, args) -> {
-                        if (method.getName().equals("store")
-                                && ((ReplicaRequest) args[0]).timestamp() == damagedTimestamp) {
-                            ((NodeReply) args[1])
-                                    .fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, "damaged");
-                            return null;
-                        }
-                        scanCount += method.getName().equals("scan") ? 1 : 0;
-                        return switch (method.getName()) {
-                            case "facts" -> this;
-                            case "hashTree" -> tree;
-                            default -> method.invoke(keys, args);
-                        };
-                    });
-        }
-
-        /** Gives it a tree of what it holds now. */
-        void plantTree() {
-            final HashTree planted = new HashTree();
-            keys.scan(new byte[0], new byte[0], Integer.MAX_VALUE, false, planted.adder(RingConfig.DEFAULT.hash()));
-            tree = planted;
-        }
-
-        @Override
-        public long bootCount() {
-            return boots;
-        }
-
-        @Override
-        public @Nullable String recall(final String name) {
-            return facts.recall(name);
-        }
-
-        @Override
-        public void remember(final String name, final @Nullable String value) {
-            if (isFull) {
-                throw new UncheckedIOException(new IOException("the disk is full"));
-            }
-            facts.remember(name, value);
-        }
     }
 }

@@ -50,6 +50,11 @@ record EtcdAddress(EtcdOptions etcd, String key) {
                 place.substring(slash + 1) + "/ring");
     }
 
+    /** The key that holds the cluster's history: the prefix, then {@code /history}. */
+    String historyKey() {
+        return key.substring(0, key.lastIndexOf('/')) + "/history";
+    }
+
     private static Map<String, String> options(final String text) {
         final Map<String, String> options = new TreeMap<>();
         for (final String option : text.split("&", -1)) {

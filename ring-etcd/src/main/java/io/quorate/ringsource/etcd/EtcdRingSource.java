@@ -8,6 +8,7 @@ import io.quorate.etcd.EtcdListener;
 import io.quorate.etcd.EtcdWatch;
 import io.quorate.etcd.EtcdWatchListener;
 import io.quorate.etcd.rpc.Compare;
+import io.quorate.etcd.rpc.DeleteRangeRequest;
 import io.quorate.etcd.rpc.Event;
 import io.quorate.etcd.rpc.KVGrpc;
 import io.quorate.etcd.rpc.KeyValue;
@@ -17,7 +18,9 @@ import io.quorate.etcd.rpc.RangeResponse;
 import io.quorate.etcd.rpc.RequestOp;
 import io.quorate.etcd.rpc.TxnRequest;
 import io.quorate.etcd.rpc.WatchCreateRequest;
+import io.quorate.node.HistoryRecord;
 import io.quorate.ring.RingState;
+import io.quorate.ringsource.HistoryDocument;
 import io.quorate.ringsource.RingDocument;
 import io.quorate.ringsource.RingSource;
 import java.io.IOException;
@@ -33,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the ring under one key of etcd. Reads are linearizable; the key's revision decides who may write.
+ * Keeps the ring under one key of etcd, and the history under another. Reads are linearizable; the key's revision decides who may write.
  *
  * <p>A watch only gives hints: etcd can lose its events, and it ends with its connection. Then it starts again at the revision of the last read.
  */
@@ -42,9 +45,12 @@ final class EtcdRingSource implements RingSource {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdRingSource.class);
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final long NEW_WATCH_MS = 1_000;
+    /** All nodes of a cluster that restarts write at once, and one wins each round. */
+    private static final int MAX_TRIES = 100;
 
     private final EtcdAddress address;
     private final ByteString key;
+    private final ByteString historyKey;
     private final EtcdClient client;
     private final ScheduledExecutorService watches;
     private boolean connected;
@@ -56,6 +62,7 @@ final class EtcdRingSource implements RingSource {
     EtcdRingSource(final EtcdAddress address) {
         this.address = address;
         this.key = ByteString.copyFromUtf8(address.key());
+        this.historyKey = ByteString.copyFromUtf8(address.historyKey());
         this.client = new EtcdClient(address.etcd(), EtcdListener.NONE);
         this.watches = new ScheduledThreadPoolExecutor(1, task -> {
             final Thread thread = new Thread(task, "quorate-ring-etcd");
@@ -85,17 +92,73 @@ final class EtcdRingSource implements RingSource {
         if (!RingSource.isSuccessor(current, next)) {
             return next.equals(current);
         }
+        return replace(key, held, RingDocument.format(next)) || next.equals(read());
+    }
+
+    /** Writes a key, unless it has changed since it was read. */
+    private boolean replace(final ByteString at, final @Nullable KeyValue held, final String text) throws IOException {
         final TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
-                        .setKey(key)
+                        .setKey(at)
                         .setTarget(Compare.CompareTarget.MOD)
                         .setModRevision(held == null ? 0 : held.getModRevision()))
                 .addSuccess(RequestOp.newBuilder()
-                        .setRequestPut(PutRequest.newBuilder()
-                                .setKey(key)
-                                .setValue(ByteString.copyFromUtf8(RingDocument.format(next)))))
+                        .setRequestPut(PutRequest.newBuilder().setKey(at).setValue(ByteString.copyFromUtf8(text))))
                 .build();
-        return ask(KVGrpc.getTxnMethod(), request).getSucceeded() || next.equals(read());
+        return ask(KVGrpc.getTxnMethod(), request).getSucceeded();
+    }
+
+    @Override
+    public HistoryRecord readHistory() throws IOException {
+        return historyOf(heldHistory());
+    }
+
+    private @Nullable KeyValue heldHistory() throws IOException {
+        try {
+            final RangeResponse response = ask(
+                    KVGrpc.getRangeMethod(),
+                    RangeRequest.newBuilder().setKey(historyKey).build());
+            return response.getKvsCount() == 0 ? null : response.getKvs(0);
+        } catch (final IOException e) {
+            // A role made for the ring's key alone must keep working. The write that follows fails, with a warning.
+            if (String.valueOf(e.getMessage()).contains("permission denied")) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private static HistoryRecord historyOf(final @Nullable KeyValue held) throws IOException {
+        return held == null
+                ? HistoryRecord.EMPTY
+                : HistoryDocument.parse(held.getValue().toStringUtf8());
+    }
+
+    @Override
+    public HistoryRecord rememberHistory(final HistoryRecord more) throws IOException {
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
+            final KeyValue held = heldHistory();
+            final HistoryRecord before = historyOf(held);
+            final HistoryRecord after = before.merge(more);
+            if (after.equals(before) || replace(historyKey, held, HistoryDocument.format(after))) {
+                return after;
+            }
+        }
+        throw new IOException("others have changed " + historyLocation() + " " + MAX_TRIES + " times in a row");
+    }
+
+    @Override
+    public void forgetHistory() throws IOException {
+        if (heldHistory() != null) {
+            ask(
+                    KVGrpc.getDeleteRangeMethod(),
+                    DeleteRangeRequest.newBuilder().setKey(historyKey).build());
+        }
+    }
+
+    @Override
+    public String historyLocation() {
+        return "the etcd key " + address.historyKey();
     }
 
     private <Q, R> R ask(final MethodDescriptor<Q, R> method, final Q request) throws IOException {

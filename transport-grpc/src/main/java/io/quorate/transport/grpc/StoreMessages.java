@@ -2,11 +2,13 @@ package io.quorate.transport.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RangeDigests;
 import io.quorate.node.RepairScope;
+import io.quorate.proto.v1.History;
 import io.quorate.proto.v1.PeerInfo;
 import io.quorate.proto.v1.RepairedRange;
 import io.quorate.proto.v1.ScanEntry;
@@ -17,6 +19,8 @@ import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Converts what nodes know of stores, and what they ask each other. Throws an {@link IllegalArgumentException} for what makes no sense. */
@@ -99,6 +103,36 @@ final class StoreMessages {
                 entry.getValue().toByteArray());
     }
 
+    private static History of(final ClusterHistory history) {
+        return History.newBuilder()
+                .setIdHigh(history.id().getMostSignificantBits())
+                .setIdLow(history.id().getLeastSignificantBits())
+                .setOrigin(
+                        switch (history.origin()) {
+                            case PROPOSED -> History.Origin.ORIGIN_PROPOSED;
+                            case FOUNDED -> History.Origin.ORIGIN_FOUNDED;
+                            case UPGRADED -> History.Origin.ORIGIN_UPGRADED;
+                        })
+                .setWriteQuorum(history.writeQuorum())
+                .setPurgedUpTo(history.purgedUpTo())
+                .setLossAcceptedMs(history.lossAcceptedMs())
+                .build();
+    }
+
+    private static ClusterHistory of(final History history) {
+        return new ClusterHistory(
+                new UUID(history.getIdHigh(), history.getIdLow()),
+                switch (history.getOrigin()) {
+                    case ORIGIN_PROPOSED -> ClusterHistory.Origin.PROPOSED;
+                    case ORIGIN_FOUNDED -> ClusterHistory.Origin.FOUNDED;
+                    case ORIGIN_UPGRADED -> ClusterHistory.Origin.UPGRADED;
+                    default -> throw new IllegalArgumentException("the node's history is of a later release");
+                },
+                history.getWriteQuorum(),
+                history.getPurgedUpTo(),
+                history.getLossAcceptedMs());
+    }
+
     static ScanRequest of(final PeerCall call) {
         final ScanRequest.Builder out = ScanRequest.newBuilder()
                 .setFrom(of(call.from()))
@@ -109,7 +143,12 @@ final class StoreMessages {
                 .setEndKey(UnsafeByteOperations.unsafeWrap(call.end()))
                 .setLimitCount(call.limitCount())
                 .setWantValues(true)
-                .setForget(call.forgets());
+                .setForget(call.forgets())
+                .setSalvage(call.salvages());
+        final ClusterHistory history = call.history();
+        if (history != null) {
+            out.setHistory(of(history));
+        }
         call.keys().forEach(key -> out.addKeys(of(key)));
         final RangeDigests digests = call.digests();
         if (digests != null) {
@@ -140,7 +179,9 @@ final class StoreMessages {
                                 request.getDigestsList().stream()
                                         .mapToLong(Long::longValue)
                                         .toArray(),
-                                request.getDigestsOfTree()));
+                                request.getDigestsOfTree()),
+                request.getSalvage(),
+                request.hasHistory() ? of(request.getHistory()) : null);
     }
 
     static ScanResponse.Builder of(final PeerAnswer answer) {
@@ -154,7 +195,13 @@ final class StoreMessages {
                 .setChecksum(answer.checksum())
                 .setEqualParts(answer.equalParts())
                 .setTombstoneGraceMs(answer.tombstoneGraceMs())
+                .setDamaged(answer.isDamaged())
+                .setFingerprint(Objects.requireNonNullElse(answer.fingerprint(), ""))
                 .setHelp(answer.isHelp());
+        final ClusterHistory history = answer.history();
+        if (history != null) {
+            peer.setHistory(of(history));
+        }
         final StoreRecord remembered = answer.remembered();
         if (remembered != null) {
             peer.setRemembered(of(remembered));
@@ -186,7 +233,10 @@ final class StoreMessages {
                 response.getNextKey().isEmpty() ? null : response.getNextKey().toByteArray(),
                 peer.getChecksum(),
                 peer.getEqualParts(),
-                peer.getTombstoneGraceMs());
+                peer.getTombstoneGraceMs(),
+                peer.getDamaged(),
+                peer.getFingerprint().isEmpty() ? null : peer.getFingerprint(),
+                peer.hasHistory() ? of(peer.getHistory()) : null);
     }
 
     static RepairedRange of(final RepairScope scope) {

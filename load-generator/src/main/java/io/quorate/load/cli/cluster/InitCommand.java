@@ -4,10 +4,13 @@ import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.RingOptions;
 import io.quorate.load.cli.option.RingSourceOption;
 import io.quorate.load.cli.option.ServerList;
+import io.quorate.load.cli.option.VoteOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.HistoryRecord;
 import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
@@ -67,18 +70,33 @@ public final class InitCommand implements Callable<Integer> {
             names = "--epoch",
             paramLabel = "NUMBER",
             defaultValue = "1",
-            description = "Epoch of the ring. To move a running cluster here, use a higher one than its nodes have"
+            description = "Epoch of the ring. To move a running cluster here, use a higher one than its nodes have, and"
+                    + " the same members, weights and zones"
                     + " (default: ${DEFAULT-VALUE}).")
     private long epoch;
 
     @Option(names = "--linearizable-puts", description = "Require --consistency=linearizable of all clients.")
     private boolean linearizablePuts;
 
+    @Option(
+            names = "--write-quorum",
+            paramLabel = "NUMBER",
+            defaultValue = "0",
+            description =
+                    "Lowest --write-quorum of any client, if that is less than a majority; nodes that lack data then"
+                            + " read more replicas.")
+    private int writeQuorum;
+
     @Override
     public Integer call() {
         final RingState first = firstRing();
+        VoteOptions.checkWriteQuorum(spec, writeQuorum);
         try (RingSource kept = source.open()) {
             final RingState before = kept.read();
+            if (before == null || isSame(before, first)) {
+                // Before the ring, because nodes that wait for it found the cluster at once.
+                prepareHistory(kept, before == null);
+            }
             if (before == null ? !kept.publish(first) : !isSame(before, first)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -89,6 +107,16 @@ public final class InitCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "--ring: " + FileErrors.of(e), e);
+        }
+    }
+
+    /** A first epoch begins a new cluster. A higher one is for a cluster that exists, which keeps its history. */
+    private void prepareHistory(final RingSource kept, final boolean isNewRing) throws IOException {
+        if (isNewRing && epoch == 1) {
+            kept.forgetHistory();
+        }
+        if (writeQuorum != 0) {
+            kept.rememberHistory(new HistoryRecord(ClusterHistory.UNKNOWN.withWriteQuorum(writeQuorum), List.of()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.load.cli.node;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.RingSourceOption;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.node.HistorySource;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ringsource.RingFollower;
@@ -30,6 +31,10 @@ final class Membership implements AutoCloseable {
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, OptionNames.in(String.valueOf(e.getMessage())), e);
         }
+    }
+
+    HistorySource history() {
+        return follower;
     }
 
     void follow(final StorageNode node) {

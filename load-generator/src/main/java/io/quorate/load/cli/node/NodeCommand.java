@@ -209,8 +209,8 @@ public final class NodeCommand implements Callable<Integer> {
                     tls.checkForPeers();
                 }
                 final NodeConfig config = membership == null ? own : membership.await(own);
-                running =
-                        new RunningNode(config, membership, data, peersOf(config, peerTls), syncOptions, onDiskFailure);
+                running = new RunningNode(
+                        config, membership, data, peersOf(config, peerTls), syncOptions, onDiskFailure, this::advise);
                 running.start(node -> serve(node, options));
                 ok = true;
                 return running;
@@ -228,6 +228,10 @@ public final class NodeCommand implements Callable<Integer> {
                 }
             }
         }
+    }
+
+    private void advise(final String advice) {
+        spec.commandLine().getErr().println("quorate: waiting: " + advice);
     }
 
     private static void close(final @Nullable RunningNode running, final @Nullable Membership membership) {

@@ -37,12 +37,14 @@ final class RunningNode implements AutoCloseable {
             final DataOptions data,
             final GrpcPeers peers,
             final SyncOptions options,
-            final Consumer<String> onDiskFailure) {
+            final Consumer<String> onDiskFailure,
+            final Consumer<String> onAdvice) {
         final SystemEnv env = new SystemEnv("quorate-node-timer");
         this.membership = membership;
         this.peers = peers;
         this.node = new StorageNode(config, data.open(config, env, onDiskFailure), env);
-        this.sync = new StoreSync(node, peers, options, env);
+        this.sync = new StoreSync(node, peers, options, env, membership == null ? null : membership.history());
+        sync.onAdvice(onAdvice);
     }
 
     /** Begins to serve. */

@@ -3,6 +3,7 @@ package io.quorate.load.cli.option;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncOptions;
+import io.quorate.ring.RingConfig;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,14 @@ public final class VoteOptions {
     private int readQuorum;
 
     @Option(
+            names = "--write-quorum",
+            paramLabel = "NUMBER",
+            defaultValue = "0",
+            description = "Lowest --write-quorum of any client, if that is less than a majority; nodes that lack"
+                    + " data then read more replicas. The cluster remembers the lowest value that any node was given.")
+    private int writeQuorum;
+
+    @Option(
             names = "--pull-rate",
             paramLabel = "BYTES",
             converter = Numbers.Real.class,
@@ -48,8 +57,8 @@ public final class VoteOptions {
     @Option(
             names = "--accept-loss",
             description =
-                    "If the node lacks data and too few others have answered after 5 s, continue without them. Acknowledged"
-                            + " writes may be lost. Only for members that will not come back.")
+                    "If the node lacks data and too few others have answered after 5 s, continue with every record that is left."
+                            + " Acknowledged writes may be lost. Only for data that will not come back.")
     private boolean acceptLoss;
 
     @Option(
@@ -125,12 +134,22 @@ public final class VoteOptions {
         if (readQuorum < 0) {
             throw new UsageError(spec, "--read-quorum=" + readQuorum + " must be 1 or more");
         }
+        checkWriteQuorum(spec, writeQuorum);
         return new SyncOptions(
                 readQuorum,
                 (long) rate,
                 acceptLoss ? ACCEPT_LOSS_AFTER_NS : SyncOptions.NEVER,
                 reclaimAfter == null ? SyncOptions.DEFAULT_RECLAIM_AFTER_NS : reclaimAfter.toNanos(),
-                repairEveryNs());
+                repairEveryNs(),
+                writeQuorum);
+    }
+
+    /** Refuses a declared write quorum that no cluster can have; 0 stands for none. */
+    public static void checkWriteQuorum(final CommandSpec spec, final int writeQuorum) {
+        if (writeQuorum < 0 || writeQuorum > RingConfig.MAX_REPLICATION_FACTOR) {
+            throw new UsageError(
+                    spec, "--write-quorum=" + writeQuorum + " must be 1 to " + RingConfig.MAX_REPLICATION_FACTOR);
+        }
     }
 
     private long repairEveryNs() {
