@@ -61,7 +61,12 @@ public enum FaultClass {
     /** A member is added, removed, replaced or given another weight, by commands that may be killed, or run twice; or the change is taken back. */
     MEMBER_CHANGE,
     /** For a while another process answers at a member's address: one of another cluster, another member, or the member with an empty disk. */
-    STRANGER;
+    STRANGER,
+    /**
+     * An operator slips, and undoes it later: nodes start on empty folders, old backups, folders of another cluster or without their options, or the
+     * ring's source goes back in time or gets another placement.
+     */
+    OPERATOR;
 
     /** {@return whether it makes any clock wrong} */
     public boolean setsClocksApart() {

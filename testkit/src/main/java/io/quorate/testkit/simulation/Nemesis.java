@@ -39,6 +39,7 @@ final class Nemesis {
     private final SimulatedNetwork peerNetwork;
     private final SimulatedRing ring;
     private final IntSupplier mostLost;
+    private final SimulatedOperator operator;
     /** Nodes that lack data, or will when they come back. */
     private final Set<SimulatedNode> losing = new LinkedHashSet<>();
 
@@ -47,6 +48,10 @@ final class Nemesis {
 
     private final Set<Runnable> undone = new LinkedHashSet<>();
     private int strangers;
+    /** Whether the operator has slipped, and not all members have their votes back. No other store is lost meanwhile. */
+    private boolean hasSlipped;
+    /** Whether that slip has yet to be undone. */
+    private boolean isSlipping;
 
     Nemesis(
             final SimulatedWorld world,
@@ -57,7 +62,8 @@ final class Nemesis {
             final List<SimulatedClock> clientClocks,
             final SimulatedNetwork peerNetwork,
             final SimulatedRing ring,
-            final IntSupplier mostLost) {
+            final IntSupplier mostLost,
+            final SimulatedOperator operator) {
         this.world = world;
         this.faults = faults;
         this.network = network;
@@ -67,6 +73,7 @@ final class Nemesis {
         this.peerNetwork = peerNetwork;
         this.ring = ring;
         this.mostLost = mostLost;
+        this.operator = operator;
     }
 
     void start() {
@@ -86,6 +93,7 @@ final class Nemesis {
         plan(FaultClass.STRANGER, this::replace);
         plan(FaultClass.LOST_STORE, this::lose);
         plan(FaultClass.ROLLBACK, this::goBack);
+        plan(FaultClass.OPERATOR, this::slip);
     }
 
     /** Ends every fault that lasts; no other begins. */
@@ -222,7 +230,7 @@ final class Nemesis {
      */
     private @Nullable Runnable replace(final SeededRandom random) {
         final SimulatedNode node = any(nodes, random);
-        if (!node.isUp() || !ring.isSettled() || !ring.isMember(node.name())) {
+        if (isSlipping || !node.isUp() || !ring.isSettled() || !ring.isMember(node.name())) {
             return null;
         }
         final boolean otherMember = random.below(2) == 0;
@@ -289,11 +297,40 @@ final class Nemesis {
         return null;
     }
 
+    private @Nullable Runnable slip(final SeededRandom random) {
+        review();
+        if (!founded || !operator.mayBegin()) {
+            return null;
+        }
+        operator.backUp(random);
+        if (hasSlipped || !losing.isEmpty() || strangers > 0) {
+            return null;
+        }
+        final Runnable undo = operator.slip(random, () -> !faults.isHealed() && mostLost.getAsInt() > 0);
+        if (undo == null) {
+            return null;
+        }
+        hasSlipped = true;
+        isSlipping = true;
+        return () -> {
+            isSlipping = false;
+            undo.run();
+        };
+    }
+
+    /** Notes who has got a vote meanwhile. */
+    private void review() {
+        if (!isSlipping) {
+            losing.removeIf(other -> other.votes() || !ring.isMember(other.name()));
+            founded |= nodes.stream().allMatch(SimulatedNode::votes);
+            hasSlipped &= !nodes.stream().allMatch(node -> node.votes() || !ring.isMember(node.name()));
+        }
+    }
+
     /** Whether a node's data may go without any acknowledged write being gone. */
     private boolean mayLackData(final SimulatedNode node) {
-        losing.removeIf(other -> other.votes() || !ring.isMember(other.name()));
-        founded |= nodes.stream().allMatch(SimulatedNode::votes);
-        if (!founded || !node.votes() || losing.size() >= mostLost.getAsInt()) {
+        review();
+        if (!founded || hasSlipped || !node.votes() || losing.size() >= mostLost.getAsInt()) {
             return false;
         }
         losing.add(node);

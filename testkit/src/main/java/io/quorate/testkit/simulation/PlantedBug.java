@@ -3,6 +3,7 @@ package io.quorate.testkit.simulation;
 import io.quorate.quorum.Consistency;
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A deliberate bug in the protocol, to check that a simulation finds it. Most bugs break {@code LINEARIZABLE}; some give the clients a
@@ -72,7 +73,27 @@ public enum PlantedBug {
     /** Frames carry half of a timestamp. */
     TIMESTAMP_CUT_IN_FRAME,
     /** Frames carry one bit of a call's id, so that an answer may be taken for that to another call. */
-    CALL_ID_CUT_IN_FRAME;
+    CALL_ID_CUT_IN_FRAME,
+    /** The ring's source does not record the founding, so that empty folders found the cluster again. */
+    FOUNDED_TWICE,
+    /** The folder of another cluster passes for an old one of this cluster. */
+    HISTORY_NOT_COMPARED,
+    /** Clients count a member that was started without its ring. */
+    STRAY_NODE_COUNTED,
+    /** An empty store displaces the one of its member although it has too few sources to get a vote. */
+    FENCE_WITHOUT_SOURCES,
+    /** A store joins although the others serve a later ring. */
+    JOIN_BY_OLD_RING,
+    /** Nodes serve a placement that no change of members has led to. */
+    PLACEMENT_NOT_CHECKED,
+    /** The cluster does not know that clients write to one replica, so that a store votes without its only copies. */
+    WRITE_QUORUM_NOT_DECLARED,
+    /** A change of members ends when a majority of the replicas has been read, although clients write to one. */
+    MOVE_READS_A_MAJORITY,
+    /** A restored store does not hear that tombstones have been forgotten since its backup. */
+    PURGE_NOT_REMEMBERED,
+    /** A backup cannot be told from the store that it was made of. */
+    BACKUP_PASSES_FOR_STORE;
 
     private static final int EACH_OF_THREE = 3;
     private static final int OF_FIVE = 5;
@@ -95,6 +116,38 @@ public enum PlantedBug {
     /** Whether versions of two clients may be equal, so that the tombstones of two deletes cannot be told apart. */
     boolean sharesVersions() {
         return this == SHARED_WRITER_ID || this == LAST_ARRIVAL_WINS_TIES;
+    }
+
+    /** Whether nodes are told the clients' quorums. */
+    boolean declaresWriteQuorum() {
+        return this != WRITE_QUORUM_NOT_DECLARED && this != MOVE_READS_A_MAJORITY;
+    }
+
+    /** Whether the ring's source keeps no history. It would also make up for what the bugs of rollbacks break. */
+    boolean losesHistoryRecord() {
+        return this == FOUNDED_TWICE
+                || this == ROLLBACK_NOT_NOTICED
+                || this == STARTS_NOT_COUNTED
+                || this == PURGE_NOT_REMEMBERED;
+    }
+
+    /** Whether nodes take any ring. They would also refuse those of a change that ends too early. */
+    boolean ignoresPlacement() {
+        return this == PLACEMENT_NOT_CHECKED || this == MOVE_NOT_AWAITED || this == DRIVERS_UNCHECKED;
+    }
+
+    /** The only slip that the operator makes, or null for all. */
+    SimulatedOperator.@Nullable Slip slip() {
+        return switch (this) {
+            case FOUNDED_TWICE, FENCE_WITHOUT_SOURCES, WRITE_QUORUM_NOT_DECLARED ->
+                SimulatedOperator.Slip.EMPTY_FOLDERS;
+            case HISTORY_NOT_COMPARED -> SimulatedOperator.Slip.FOREIGN_FOLDERS;
+            case STRAY_NODE_COUNTED -> SimulatedOperator.Slip.NO_RING;
+            case JOIN_BY_OLD_RING -> SimulatedOperator.Slip.STALE_SOURCE;
+            case PLACEMENT_NOT_CHECKED -> SimulatedOperator.Slip.OTHER_PLACEMENT;
+            case PURGE_NOT_REMEMBERED, BACKUP_PASSES_FOR_STORE -> SimulatedOperator.Slip.OLD_BACKUPS;
+            default -> null;
+        };
     }
 
     StoreRule storeRule() {
@@ -188,10 +241,39 @@ public enum PlantedBug {
                 faults.add(FaultClass.SLOW_MESSAGE);
                 faults.add(FaultClass.LATE_DUPLICATE);
             }
+            default -> prepareSlips(options, faults);
+        }
+        options.faults(faults);
+    }
+
+    private void prepareSlips(final SimulationOptions.Builder options, final Set<FaultClass> faults) {
+        if (slip() != null) {
+            // Many keys, so that a write is still the latest when the slip is made.
+            options.load(FOUR, LANES, MOST_KEYS, MORE_OPERATIONS).spareNodes(0);
+            faults.add(FaultClass.OPERATOR);
+        }
+        switch (this) {
+            case JOIN_BY_OLD_RING -> {
+                options.spareNodes(2);
+                faults.add(FaultClass.MEMBER_CHANGE);
+            }
+            case PLACEMENT_NOT_CHECKED -> options.quorums(1, 1, 1).spareNodes(2);
+            case WRITE_QUORUM_NOT_DECLARED ->
+                options.quorums(EACH_OF_THREE, EACH_OF_THREE, 1)
+                        .consistency(Consistency.QUORUM)
+                        .maxSkewMs(0);
+            case MOVE_READS_A_MAJORITY -> {
+                options.quorums(EACH_OF_THREE, EACH_OF_THREE, 1)
+                        .load(FOUR, LANES, MOST_KEYS, MORE_OPERATIONS)
+                        .consistency(Consistency.QUORUM)
+                        .maxSkewMs(0)
+                        .spareNodes(2);
+                faults.add(FaultClass.MEMBER_CHANGE);
+            }
+            case PURGE_NOT_REMEMBERED -> options.endsTombstones().maxSkewMs(0);
             default -> {
                 // The same for all others.
             }
         }
-        options.faults(faults);
     }
 }

@@ -81,6 +81,18 @@ final class SimulatedDisk {
         return Arrays.copyOf(bytes, length);
     }
 
+    /** Begins with what another disk has synced. */
+    void copySynced(final SimulatedDisk other) {
+        bytes = Arrays.copyOf(other.bytes, Math.max(FIRST_BYTES, other.synced));
+        truncate(other.synced);
+    }
+
+    /** Ends the process that wrote in good order. */
+    void syncAtOnce() {
+        truncate(length);
+        crash(false);
+    }
+
     /** Cuts off a torn end, and syncs the rest: the end of a recovery. */
     void truncate(final int newLength) {
         length = newLength;

@@ -1,6 +1,7 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.node.StoreFacts;
+import io.quorate.node.StoreOrigin;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,13 @@ final class SimulatedFacts implements StoreFacts {
         copy.facts.putAll(facts);
         copy.starts = starts;
         return copy;
+    }
+
+    /** The facts of a backup of this store. */
+    SimulatedFacts backup() {
+        final SimulatedFacts backup = new SimulatedFacts();
+        backup.facts.putAll(StoreOrigin.factsOfBackup(this));
+        return backup;
     }
 
     void countStart() {

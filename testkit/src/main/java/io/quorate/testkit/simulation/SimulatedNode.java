@@ -6,6 +6,7 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
+import io.quorate.node.ServedEpoch;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreSync;
@@ -26,6 +27,7 @@ import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A real storage node in a simulated process, which can crash and restart with what its disk kept. Threads: the world's. */
@@ -54,6 +56,15 @@ final class SimulatedNode {
         void serve(TestRequest request, boolean overloaded, AnswerSink sink);
     }
 
+    /** With which options an operator starts a node. */
+    enum Options {
+        RIGHT,
+        /** Without its read quorum and its grace for tombstones. */
+        DEFAULTS,
+        /** Without its ring too, so that it is a cluster of its own. */
+        NO_RING
+    }
+
     private static final double SHORTEST_DOWN_NS = 5e6;
     private static final double LONGEST_DOWN_NS = 2e9;
     private static final long SLOWEST_MEAN_SERVICE_NS = 30_000_000;
@@ -77,9 +88,12 @@ final class SimulatedNode {
     private final PlantedBug bug;
     private final SyncOptions syncOptions;
     private final List<SimulatedConnection> connections = new ArrayList<>();
+    private final NodeConfig firstConfig;
+    private final SimulatedHistory history;
+    private Options options = Options.RIGHT;
     private NodeConfig config;
     private @Nullable SimulatedRing source;
-    /** Whether it is down because it is no member. */
+    /** Whether it is down because it is no member, or its folder does not fit the ring. */
     private boolean waits;
 
     private StorageEngine engine;
@@ -101,13 +115,16 @@ final class SimulatedNode {
             final NodeConfig config,
             final SimulatedNetwork peerNetwork,
             final List<SimulatedNode> nodes,
+            final SimulatedHistory history,
             final int readQuorum,
             final PlantedBug bug) {
         this.world = world;
         this.faults = faults;
         this.descriptor = descriptor;
         this.number = number;
+        this.firstConfig = config;
         this.config = config;
+        this.history = history;
         this.process = new SimulatedProcess(world, descriptor.name());
         this.clock = new SimulatedClock(world, descriptor.name(), 0);
         this.env =
@@ -117,7 +134,7 @@ final class SimulatedNode {
         this.bug = bug;
         final SeededRandom upkeep = world.random(descriptor.name() + "/upkeep");
         this.syncOptions = new SyncOptions(
-                readQuorum,
+                bug.declaresWriteQuorum() ? readQuorum : 0,
                 SyncOptions.DEFAULT_BYTES_PER_SECOND,
                 bug == PlantedBug.LOSS_ACCEPTED_UNASKED ? UNASKED_AFTER_NS : SyncOptions.NEVER,
                 (long) upkeep.logUniform(SHORTEST_KEPT_NS, LONGEST_KEPT_NS),
@@ -149,7 +166,15 @@ final class SimulatedNode {
         final int openedIn = life;
         final SimulatedPeers peers =
                 new SimulatedPeers(peerNetwork, nodes, this, bug, () -> openedIn == life && node == opened);
-        new StoreSync(opened, peers, syncOptions, bug == PlantedBug.STARTS_NOT_COUNTED ? sameAtEachStart() : env)
+        final SyncOptions given = options == Options.RIGHT
+                ? syncOptions
+                : SyncOptions.DEFAULT.withUpkeep(syncOptions.reclaimAfterNs(), syncOptions.repairEveryNs());
+        new StoreSync(
+                        opened,
+                        peers,
+                        given,
+                        bug == PlantedBug.STARTS_NOT_COUNTED ? sameAtEachStart() : env,
+                        followsRing() && !bug.ignoresPlacement() ? history.connect() : null)
                 .start();
         return opened;
     }
@@ -224,6 +249,29 @@ final class SimulatedNode {
         return clock;
     }
 
+    SimulatedEnv env() {
+        return env;
+    }
+
+    SimulatedStorage storage() {
+        return storage;
+    }
+
+    /** What it started with when the cluster was new. */
+    NodeConfig firstConfig() {
+        return firstConfig;
+    }
+
+    boolean followsRing() {
+        return options != Options.NO_RING;
+    }
+
+    /** Why it has no vote, or null if it has one. */
+    @Nullable
+    String problem() {
+        return up ? node.notReady() : "it is down";
+    }
+
     boolean isUp() {
         return up;
     }
@@ -263,13 +311,25 @@ final class SimulatedNode {
     void learn(final RingState ring) {
         if (waits) {
             comeUp();
-        } else if (up && ring.epoch() > node.ringState().epoch()) {
+        } else if (up && followsRing() && ring.epoch() > node.ringState().epoch()) {
             world.trace(TraceType.EPOCH, name(), ring.epoch());
-            node.updateRing(ring.reportedBy(name()));
+            serve(ring.reportedBy(name()));
             if (bug == PlantedBug.DROPPED_BEFORE_STABLE && engine instanceof SimulatedStore store) {
                 final RingSnapshot present = RingSnapshot.build(ring.nodes(), config.placement(), ring.epoch());
                 store.dropWhatIsNotOf(present, name());
             }
+        }
+    }
+
+    private void serve(final RingState ring) {
+        if (bug.ignoresPlacement()) {
+            node.updateRing(ring);
+            return;
+        }
+        try {
+            node.followRing(ring);
+        } catch (final IllegalArgumentException e) {
+            world.note(() -> name() + " refuses a ring: " + e.getMessage());
         }
     }
 
@@ -354,9 +414,7 @@ final class SimulatedNode {
                     @Override
                     public void onReply(final NodeReply reply) {
                         final TestReply copy =
-                                bug == PlantedBug.NEW_MEMBERS_ALONE && request.kind() == ReplicaRequest.RING_STATE
-                                        ? HiddenMembers.in(reply)
-                                        : TestReply.copyOf(reply);
+                                request.kind() == ReplicaRequest.RING_STATE ? ringIn(reply) : TestReply.copyOf(reply);
                         world.note(() -> name() + " serves " + EventText.of(request) + ": " + EventText.of(copy));
                         answer(new Answer(copy, 0, ReplicaListener.CODE_UNKNOWN, null));
                     }
@@ -375,6 +433,17 @@ final class SimulatedNode {
                         sink.onAnswer(answer);
                     }
                 });
+    }
+
+    /** What it tells of its ring; for a bug, something else. */
+    private TestReply ringIn(final NodeReply reply) {
+        if (bug == PlantedBug.STRAY_NODE_COUNTED && !followsRing()) {
+            final RingState real = Objects.requireNonNull(source).ring().reportedBy(name());
+            return FalseRings.replace(reply, told -> real.withRoster(told.roster()));
+        }
+        return bug == PlantedBug.NEW_MEMBERS_ALONE
+                ? FalseRings.replace(reply, FalseRings::withNewMembersAlone)
+                : TestReply.copyOf(reply);
     }
 
     /** The request; for a bug, with the number that the node wants. */
@@ -438,16 +507,43 @@ final class SimulatedNode {
     void comeUp() {
         final SimulatedRing following = source;
         // A node reads the source before it serves: members may have changed while it was down.
-        waits = !up && following != null && !following.isMember(name());
+        waits = !up && following != null && followsRing() && !following.isMember(name());
         if (!up && !waits) {
-            if (following != null) {
-                config = config.withRing(following.ring());
-            }
+            config = configFor(following);
+            waits = isFolderRefused();
+        }
+        if (!up && !waits) {
             up = true;
             engine = storage.open();
             node = open();
             world.trace(TraceType.NODE_UP, name(), node.entryCount());
         }
+    }
+
+    private NodeConfig configFor(final @Nullable SimulatedRing following) {
+        if (!followsRing()) {
+            return NodeConfig.of(name(), List.of(descriptor))
+                    .withPlacement(firstConfig.placement(), firstConfig.linearizablePuts());
+        }
+        final NodeConfig member = following == null ? firstConfig : firstConfig.withRing(following.ring());
+        return options == Options.RIGHT ? member : member.withTombstoneGraceMs(NodeConfig.KEEP_TOMBSTONES);
+    }
+
+    private boolean isFolderRefused() {
+        try {
+            ServedEpoch.check(storage.facts(), config.ringState(0));
+            return false;
+        } catch (final IllegalArgumentException e) {
+            world.note(() -> name() + " refuses its folder: " + e.getMessage());
+            return true;
+        }
+    }
+
+    /** An operator kills it, and starts it on a folder. */
+    void restart(final SimulatedStorage.Folder folder, final Options newOptions, final long downNs) {
+        storage.use(folder);
+        options = newOptions;
+        goDown(false, downNs);
     }
 
     /** Ends it for good. */

@@ -1,5 +1,6 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
@@ -7,6 +8,7 @@ import io.quorate.node.PeerNetwork;
 import io.quorate.ring.StoreRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +110,14 @@ final class SimulatedPeers implements PeerNetwork {
             if (answer != null) {
                 sink.accept(with(answer, answer.remembered(), answer.knowsAsker(), call.keys(), null));
             }
+        } else if (bug == PlantedBug.FENCE_WITHOUT_SOURCES && isGreetingOfAJoin(call)) {
+            serve(other, PeerCallOf.fence(call), sink);
+        } else if (bug == PlantedBug.JOIN_BY_OLD_RING || bug == PlantedBug.PURGE_NOT_REMEMBERED) {
+            final PeerAnswer answer =
+                    other.answer(bug == PlantedBug.PURGE_NOT_REMEMBERED ? PeerCallOf.withoutHistory(call) : call);
+            if (answer != null) {
+                sink.accept(withoutWarning(answer));
+            }
         } else {
             final PeerAnswer answer = other.answer(call);
             if (answer != null) {
@@ -116,6 +126,42 @@ final class SimulatedPeers implements PeerNetwork {
                         forgets ? with(answer, null, answer.knowsAsker(), answer.entries(), answer.next()) : answer);
             }
         }
+    }
+
+    private static boolean isGreetingOfAJoin(final PeerCall call) {
+        return !call.fence()
+                && !call.votes()
+                && call.start().length == 0
+                && call.keys().isEmpty()
+                && call.from().generation() > StoreRecord.FIRST_GENERATION;
+    }
+
+    /** An answer that shows the asker's own ring, or hides that tombstones have gone. */
+    private PeerAnswer withoutWarning(final PeerAnswer answer) {
+        final ClusterHistory told = Objects.requireNonNull(answer.history());
+        final boolean hidesRing = bug == PlantedBug.JOIN_BY_OLD_RING && answer.ringEpoch() > self.epoch();
+        return new PeerAnswer(
+                answer.self(),
+                answer.standing(),
+                answer.isNew(),
+                answer.hasVoted(),
+                answer.remembered(),
+                answer.knowsAsker(),
+                answer.stores(),
+                hidesRing ? self.epoch() : answer.ringEpoch(),
+                answer.isHelp(),
+                answer.entries(),
+                answer.next(),
+                answer.checksum(),
+                answer.equalParts(),
+                answer.tombstoneGraceMs(),
+                answer.isDamaged(),
+                hidesRing ? self.ringState().fingerprintText() : answer.fingerprint(),
+                bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(told) : told);
+    }
+
+    private static ClusterHistory withoutPurge(final ClusterHistory told) {
+        return new ClusterHistory(told.id(), told.origin(), told.writeQuorum(), 0, told.lossAcceptedMs());
     }
 
     private static PeerAnswer with(
@@ -138,7 +184,10 @@ final class SimulatedPeers implements PeerNetwork {
                 next,
                 PeerAnswer.checksumOf(entries),
                 answer.equalParts(),
-                answer.tombstoneGraceMs());
+                answer.tombstoneGraceMs(),
+                answer.isDamaged(),
+                answer.fingerprint(),
+                answer.history());
     }
 
     /** The parts of a call, one by one. */
@@ -147,6 +196,20 @@ final class SimulatedPeers implements PeerNetwork {
 
         static PeerCall greeting(final PeerCall call) {
             return new PeerCall(call.from(), false, false, 0, NOWHERE, NOWHERE, 0, List.of(), false, null);
+        }
+
+        static PeerCall withoutHistory(final PeerCall call) {
+            return new PeerCall(
+                    call.from(),
+                    call.votes(),
+                    call.fence(),
+                    call.ringEpoch(),
+                    call.start(),
+                    call.end(),
+                    call.limitCount(),
+                    call.keys(),
+                    call.forgets(),
+                    call.digests());
         }
 
         static PeerCall fence(final PeerCall call) {

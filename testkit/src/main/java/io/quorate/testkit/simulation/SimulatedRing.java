@@ -8,7 +8,9 @@ import io.quorate.testkit.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where the nodes learn their ring from, one after the other, and the commands that change the members. A command knows of a change only what this
@@ -25,6 +27,7 @@ final class SimulatedRing {
     private static final double SHORTEST_PUBLISH_NS = 1e6;
     private static final double LONGEST_PUBLISH_NS = 2e9;
     private static final int MOST_WEIGHT = 3;
+    private static final int WRONG_WEIGHT = 4;
     private static final int MOST_COMMANDS = 3;
     private static final int UNDO_ONE_OF = 8;
     private static final int KILL_ONE_OF = 4;
@@ -35,6 +38,8 @@ final class SimulatedRing {
     private final PlantedBug bug;
     private RingState ring;
     private long changes;
+    /** The true ring, while an operator has put another one in force. */
+    private @Nullable RingState hidden;
 
     SimulatedRing(
             final SimulatedWorld world,
@@ -43,7 +48,7 @@ final class SimulatedRing {
             final PlantedBug bug) {
         this.world = world;
         this.nodes = nodes;
-        this.ring = nodes.get(0).ringState().withRoster(null).reportedBy(null);
+        this.ring = nodes.get(0).ringState().withRoster(null).withCluster(null).reportedBy(null);
         // No change may leave less than a majority of the replicas, however small the quorums are.
         final int majority =
                 RingFingerprint.parse(String.valueOf(ring.fingerprintText())).replicationFactor() / 2 + 1;
@@ -78,17 +83,49 @@ final class SimulatedRing {
 
     /** Whether every node that is up serves the ring in force, and no change is under way. */
     boolean isSettled() {
-        return ring.former().isEmpty() && nodes.stream().allMatch(node -> !node.isUp() || node.epoch() == ring.epoch());
+        return hidden == null
+                && ring.former().isEmpty()
+                && nodes.stream().allMatch(node -> !node.isUp() || node.epoch() == ring.epoch());
     }
 
     /** Puts a ring in force, unless another one has come since its maker looked. The nodes learn of it one after the other. */
     private boolean publish(final RingState successor, final SeededRandom random) {
         final long epoch = ring.epoch() + 1;
-        if (successor.epoch() != epoch && bug != PlantedBug.DRIVERS_UNCHECKED) {
+        // Commands refuse a source that the nodes contradict.
+        if (hidden != null || (successor.epoch() != epoch && bug != PlantedBug.DRIVERS_UNCHECKED)) {
             return false;
         }
-        final RingState next = new RingState(
-                false, epoch, null, successor.members(), successor.former(), successor.fingerprintText(), 0, null);
+        putInForce(withEpoch(successor, epoch), random);
+        return true;
+    }
+
+    private static RingState withEpoch(final RingState state, final long epoch) {
+        return new RingState(false, epoch, null, state.members(), state.former(), state.fingerprintText(), 0, null);
+    }
+
+    /** The source shows an earlier ring. Running nodes take no notice. */
+    void goBackTo(final RingState earlier) {
+        hidden = ring;
+        ring = earlier;
+    }
+
+    /** The ring is created again by hand, with a higher epoch and one weight that is wrong. */
+    void createWithOtherWeights(final SeededRandom random) {
+        final List<NodeDescriptor> members = new ArrayList<>(ring.nodes());
+        final int which = random.below(members.size());
+        members.set(which, members.get(which).withWeight(members.get(which).weight() + WRONG_WEIGHT));
+        hidden = ring;
+        putInForce(MemberChange.finish(MemberChange.begin(ring, members, 0), 0), random);
+    }
+
+    /** Puts the true ring in force again; with a higher epoch if the wrong one had a higher one. */
+    void endSlip(final SeededRandom random) {
+        final RingState right = Objects.requireNonNull(hidden);
+        hidden = null;
+        putInForce(ring.epoch() > right.epoch() ? withEpoch(right, ring.epoch() + 1) : right, random);
+    }
+
+    private void putInForce(final RingState next, final SeededRandom random) {
         ring = next;
         world.trace(TraceType.EPOCH, "ring", next.epoch());
         world.note(() -> "the ring of epoch " + next.epoch() + " has members " + names(next.nodes()) + ", before "
@@ -97,7 +134,6 @@ final class SimulatedRing {
         for (final SimulatedNode node : nodes) {
             world.after((long) (longestNs * random.fraction()), () -> node.learn(ring));
         }
-        return true;
     }
 
     private static List<String> names(final List<NodeDescriptor> members) {
@@ -112,7 +148,7 @@ final class SimulatedRing {
 
     /** Begins to change the members, unless another change is under way. Some nodes and clients may not know of the last one yet. */
     boolean change(final SeededRandom random) {
-        if (!ring.former().isEmpty()) {
+        if (hidden != null || !ring.former().isEmpty()) {
             return false;
         }
         final List<NodeDescriptor> members = new ArrayList<>(ring.nodes());
@@ -160,7 +196,7 @@ final class SimulatedRing {
     private void look(final SeededRandom random, final boolean undoes) {
         world.after(random.between(SHORTEST_LOOK_NS, LONGEST_LOOK_NS), () -> {
             final RingState seen = ring;
-            if (!seen.former().isEmpty()) {
+            if (hidden == null && !seen.former().isEmpty()) {
                 ask(seen, undoes, random);
             }
         });
@@ -170,11 +206,11 @@ final class SimulatedRing {
     private void ask(final RingState seen, final boolean undoes, final SeededRandom random) {
         final Map<String, RingState> served = new TreeMap<>();
         for (final SimulatedNode node : nodes) {
-            if (node.isUp()) {
+            if (node.isUp() && node.followsRing()) {
                 served.put(node.name(), node.ringState());
             }
         }
-        final List<String> waiting = MemberChange.waitsFor(seen, served, false);
+        final List<String> waiting = MemberChange.waitsFor(seen, served, bug == PlantedBug.MOVE_READS_A_MAJORITY);
         world.note(() -> "the change of epoch " + seen.epoch() + " waits for " + waiting);
         final boolean ends = undoes || bug == PlantedBug.MOVE_NOT_AWAITED || waiting.isEmpty();
         afterPause(random, () -> {

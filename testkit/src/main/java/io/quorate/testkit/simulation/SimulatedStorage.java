@@ -2,6 +2,7 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.StorageEngine;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> The world's.
  */
 final class SimulatedStorage {
+
+    /** A data folder, in use or put aside. */
+    record Folder(SimulatedDisk disk, SimulatedFacts facts, long incarnationHigh, long incarnationLow) {}
 
     private final SimulatedWorld world;
     private final FaultPlan faults;
@@ -48,6 +52,7 @@ final class SimulatedStorage {
                 || faults.isOn(FaultClass.POWER_LOSS)
                 || faults.isOn(FaultClass.SYNC_FAILURE)
                 || faults.isOn(FaultClass.ROLLBACK)
+                || faults.isOn(FaultClass.OPERATOR)
                 || bug.storeRule() != StoreRule.NEWEST_WINS
                 || bug == PlantedBug.DROPPED_BEFORE_STABLE
                 || endsTombstones
@@ -95,10 +100,64 @@ final class SimulatedStorage {
         if (disk != null) {
             disk.crash(false);
         }
-        disk = durable ? new SimulatedDisk(world, faults, process, onSyncFailure) : null;
+        disk = durable ? newDisk() : null;
         facts = new SimulatedFacts();
         incarnationHigh = env.random() | 1;
         incarnationLow = env.random();
+    }
+
+    SimulatedFacts facts() {
+        return facts;
+    }
+
+    /** The folder in use. */
+    Folder folder() {
+        return new Folder(Objects.requireNonNull(disk), facts, incarnationHigh, incarnationLow);
+    }
+
+    Folder emptyFolder() {
+        return newFolder(new SimulatedFacts());
+    }
+
+    /** A copy of a folder, as a backup makes it; for a bug, as a plain copy does. */
+    Folder backupOf(final Folder folder) {
+        final Folder backup = bug == PlantedBug.BACKUP_PASSES_FOR_STORE
+                ? new Folder(newDisk(), folder.facts().copy(), folder.incarnationHigh(), folder.incarnationLow())
+                : newFolder(folder.facts().backup());
+        backup.disk().copySynced(folder.disk());
+        return backup;
+    }
+
+    private Folder newFolder(final SimulatedFacts first) {
+        return new Folder(newDisk(), first, env.random() | 1, env.random());
+    }
+
+    private SimulatedDisk newDisk() {
+        return new SimulatedDisk(world, faults, process, onSyncFailure);
+    }
+
+    /** The process has ended, and the next one starts on this folder. */
+    void use(final Folder folder) {
+        crash(false);
+        disk = folder.disk();
+        facts = folder.facts();
+        incarnationHigh = folder.incarnationHigh();
+        incarnationLow = folder.incarnationLow();
+        earlierFacts = new SimulatedFacts();
+    }
+
+    /** Opens a folder beside the one in use. */
+    StorageEngine openOther(final Folder folder) {
+        folder.facts().countStart();
+        return new SimulatedStore(
+                folder.disk(),
+                folder.facts(),
+                folder.incarnationHigh(),
+                folder.incarnationLow(),
+                faults,
+                process.name(),
+                PlantedBug.NONE,
+                (key, version) -> {});
     }
 
     boolean canGoBack() {

@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,7 @@ public final class Simulation {
         final PlantedBug bug = options.plantedBug();
         final long maxAheadMs =
                 world.random("ahead").below(4) == 0 ? NodeConfig.ANY_AHEAD : HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+        final SimulatedHistory history = new SimulatedHistory(world, options.writeQuorum(), bug);
         for (final NodeDescriptor member : members) {
             final NodeConfig config = NodeConfig.of(member.name(), members)
                     .withEpoch(EPOCH)
@@ -98,7 +100,16 @@ public final class Simulation {
                     .withTombstoneGraceMs(options.endsTombstones() ? TOMBSTONE_GRACE_MS : NodeConfig.KEEP_TOMBSTONES)
                     .withPlacement(placement, options.consistency() == Consistency.LINEARIZABLE);
             nodes.add(new SimulatedNode(
-                    world, faults, member, nodes.size(), config, peerNetwork, nodes, options.readQuorum(), bug));
+                    world,
+                    faults,
+                    member,
+                    nodes.size(),
+                    config,
+                    peerNetwork,
+                    nodes,
+                    history,
+                    options.readQuorum(),
+                    bug));
         }
         this.ring = new SimulatedRing(world, nodes, Math.max(options.readQuorum(), options.writeQuorum()), bug);
         nodes.forEach(node -> node.follow(ring));
@@ -112,7 +123,11 @@ public final class Simulation {
             clocks.add(clock);
             clients.add(newClient(i, config, process, clock));
         }
-        this.nemesis = new Nemesis(world, faults, network, nodes, processes, clocks, peerNetwork, ring, this::mostLost);
+        final SimulatedOperator operator =
+                new SimulatedOperator(world, nodes, ring, history, workload.keys(), bug, () -> clients.stream()
+                        .allMatch(SimulatedClient::hasStarted));
+        this.nemesis = new Nemesis(
+                world, faults, network, nodes, processes, clocks, peerNetwork, ring, this::mostLost, operator);
     }
 
     /** How many stores may be lost at a time: so many that those are left from which a store gets its data, and fewer than acknowledge a write. */
@@ -142,17 +157,21 @@ public final class Simulation {
         clients.forEach(SimulatedClient::start);
         runUntil("every client has made its operations", LONGEST_RUN_NS, () -> clientsDone == clients.size());
         final long busyNs = world.nowNs();
-        heal();
-        // Also what a wrong clock has dated far ahead.
-        readEverything();
-        // Before it is written over: what was lost would not show any more.
-        checkKeys();
-        outwaitVersions();
-        writeEverything();
-        readEverything();
-        checkQuiet();
-        check();
-        closeEverything();
+        if (heal()) {
+            // Also what a wrong clock has dated far ahead.
+            readEverything();
+            // Before it is written over: what was lost would not show any more.
+            checkKeys();
+            outwaitVersions();
+            writeEverything();
+            readEverything();
+            checkQuiet();
+            checkKeys();
+            checkHistory();
+            closeEverything();
+        } else {
+            checkHistory();
+        }
         return new SimulationReport(
                 options,
                 world.hash(),
@@ -173,17 +192,33 @@ public final class Simulation {
         return Collections.unmodifiableMap(counts);
     }
 
-    /** Ends all faults; messages in flight, including duplicates from a minute ago, still arrive. */
-    private void heal() {
+    /** Ends all faults; messages in flight, including duplicates from a minute ago, still arrive. Returns whether the cluster has recovered. */
+    private boolean heal() {
         world.trace(TraceType.HEAL, "world", 0);
         faults.heal();
         nemesis.heal();
         nodes.forEach(SimulatedNode::comeUp);
-        runUntil("no change of members is under way", LONGEST_CALM_NS, ring::isSettled);
-        runUntil("every member votes", LONGEST_CALM_NS, () -> nodes.stream()
-                .allMatch(node -> node.votes() || !ring.isMember(node.name())));
+        if (!comesTrue(LONGEST_CALM_NS, ring::isSettled) || !comesTrue(LONGEST_CALM_NS, this::doAllMembersVote)) {
+            final List<String> states = nodes.stream()
+                    .filter(node -> ring.isMember(node.name()))
+                    .map(node -> node.name() + " at epoch " + node.epoch() + ": "
+                            + Objects.requireNonNullElse(node.problem(), "votes"))
+                    .toList();
+            violations.add(new Violation(
+                    Rule.NOT_READABLE,
+                    "(any)",
+                    "the ring of epoch " + ring.ring().epoch() + " does not come to rest although all is well: "
+                            + states,
+                    List.of()));
+            return false;
+        }
         runUntil("the network is calm", LONGEST_CALM_NS, () -> network.inTransitCount() == 0);
         world.runUntil(world.nowNs() + SETTLE_NS);
+        return true;
+    }
+
+    private boolean doAllMembersVote() {
+        return nodes.stream().allMatch(node -> node.votes() || !ring.isMember(node.name()));
     }
 
     /** What two wrong clocks have let in hides later writes until right clocks have reached it. */
@@ -281,10 +316,9 @@ public final class Simulation {
         }
     }
 
-    private void check() {
+    private void checkHistory() {
         violations.addAll(recorder.violations());
         leftBehind(recorder.openCount() == 0 ? "" : recorder.openCount() + " operations have not returned");
-        checkKeys();
         if (options.consistency() != Consistency.EVENTUAL
                 || options.plantedBug().judgedAsLinearizable()) {
             linearizability = recorder.history().check();
@@ -337,13 +371,19 @@ public final class Simulation {
     }
 
     private void runUntil(final String goal, final long longestNs, final BooleanSupplier reached) {
+        if (!comesTrue(longestNs, reached)) {
+            throw new IllegalStateException("it did not come true within " + longestNs + " virtual ns that " + goal);
+        }
+    }
+
+    private boolean comesTrue(final long longestNs, final BooleanSupplier reached) {
         final long latestNs = world.nowNs() + longestNs;
         while (!reached.getAsBoolean()) {
             if (!world.step(latestNs)) {
-                throw new IllegalStateException(
-                        "it did not come true within " + longestNs + " virtual ns that " + goal);
+                return false;
             }
         }
+        return true;
     }
 
     private SimulatedClock newClock(final int number) {

@@ -33,7 +33,10 @@ class PlantedBugTest {
     void shouldFindBug(final PlantedBug bug) {
         for (long seed = 0; seed < SEEDS; seed++) {
             final Set<Rule> rules = rulesBroken(seed, bug);
-            if (rules.stream().anyMatch(OF_HISTORIES::contains)) {
+            // That one loses no write, but the votes of intact stores.
+            if (bug == PlantedBug.FENCE_WITHOUT_SOURCES
+                    ? rules.contains(Rule.NOT_READABLE)
+                    : rules.stream().anyMatch(OF_HISTORIES::contains)) {
                 System.out.println(
                         bug + ": found by seed " + seed + ", the " + (seed + 1) + ". that was tried, as " + rules);
                 return;

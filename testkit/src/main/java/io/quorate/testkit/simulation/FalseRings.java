@@ -6,16 +6,16 @@ import io.quorate.ring.RingStateCodec;
 import io.quorate.testkit.TestReply;
 import io.quorate.transport.ReplicaReply;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
-/** Plants a bug: what nodes tell of their ring lacks the members from before a change. */
-final class HiddenMembers {
+/** Plants bugs: what nodes tell of their ring is not what they serve. */
+final class FalseRings {
 
-    private HiddenMembers() {}
+    private FalseRings() {}
 
-    /** A copy of a node's ring state, with the new members alone. */
-    static TestReply in(final ReplicaReply reply) {
-        final RingState ring = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
-        final RingState alone = new RingState(
+    /** A ring without the members from before a change. */
+    static RingState withNewMembersAlone(final RingState ring) {
+        return new RingState(
                 false,
                 ring.epoch(),
                 ring.selfName(),
@@ -25,8 +25,14 @@ final class HiddenMembers {
                         .withMembers(ring.nodes(), List.of())
                         .text(),
                 ring.updatedAtMs(),
-                ring.roster());
-        final byte[] encoded = RingStateCodec.encode(alone).array();
+                ring.roster(),
+                ring.cluster());
+    }
+
+    /** A copy of a node's reply, with another ring state in it. */
+    static TestReply replace(final ReplicaReply reply, final UnaryOperator<RingState> change) {
+        final RingState ring = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
+        final byte[] encoded = RingStateCodec.encode(change.apply(ring)).array();
         final TestReply copy = TestReply.copyOf(reply);
         final TestReply told = TestReply.of(copy.result(), copy.version(), encoded);
         return new TestReply(

@@ -1,0 +1,265 @@
+package io.quorate.testkit.simulation;
+
+import io.quorate.node.HistoryRecord;
+import io.quorate.node.StoreOrigin;
+import io.quorate.ring.RingState;
+import io.quorate.testkit.SeededRandom;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operator who makes one mistake at a time, and undoes it later. None of them may cost an acknowledged write, and nobody ever accepts a loss.
+ *
+ * <p><b>Threads.</b> The world's.
+ */
+final class SimulatedOperator {
+
+    /** The mistakes. */
+    enum Slip {
+        /** Some nodes, or all, start on empty folders. */
+        EMPTY_FOLDERS,
+        /** They start on backups from any earlier time. */
+        OLD_BACKUPS,
+        /** They start on the folders of another cluster with the same members. */
+        FOREIGN_FOLDERS,
+        /** One starts without its ring, on an empty folder or on its own. */
+        NO_RING,
+        /** The ring's source goes back to a snapshot, and some nodes restart, perhaps on new disks. */
+        STALE_SOURCE,
+        /** The ring is created again with a higher epoch and other weights, and some nodes restart. */
+        OTHER_PLACEMENT
+    }
+
+    /** The ring's source at an earlier time. */
+    private record Snapshot(RingState ring, HistoryRecord history) {}
+
+    private static final double SHORTEST_DOWN_NS = 1e6;
+    private static final double LONGEST_DOWN_NS = 300e6;
+    private static final int ONE_OF_THREE = 3;
+
+    private final SimulatedWorld world;
+    private final List<SimulatedNode> nodes;
+    private final SimulatedRing ring;
+    private final SimulatedHistory history;
+    private final List<String> keys;
+    private final PlantedBug bug;
+    private final BooleanSupplier haveClientsStarted;
+    private final Map<String, SimulatedStorage.Folder> backups = new TreeMap<>();
+    private @Nullable Snapshot snapshot;
+
+    SimulatedOperator(
+            final SimulatedWorld world,
+            final List<SimulatedNode> nodes,
+            final SimulatedRing ring,
+            final SimulatedHistory history,
+            final List<String> keys,
+            final PlantedBug bug,
+            final BooleanSupplier haveClientsStarted) {
+        this.world = world;
+        this.nodes = nodes;
+        this.ring = ring;
+        this.history = history;
+        this.keys = keys;
+        this.bug = bug;
+        this.haveClientsStarted = haveClientsStarted;
+    }
+
+    /** Not while a client starts: one that reaches nothing but a stray node cannot know of the cluster. */
+    boolean mayBegin() {
+        return haveClientsStarted.getAsBoolean();
+    }
+
+    /** Backs up those that have no backup yet, and now and then all. */
+    void backUp(final SeededRandom random) {
+        final boolean renews = random.below(ONE_OF_THREE * ONE_OF_THREE) == 0;
+        for (final SimulatedNode node : members()) {
+            if (node.votes() && (renews || !backups.containsKey(node.name()))) {
+                backups.put(node.name(), node.storage().backupOf(node.storage().folder()));
+            }
+        }
+        if (snapshot == null || renews) {
+            snapshot = new Snapshot(ring.ring(), history.record());
+        }
+    }
+
+    private List<SimulatedNode> members() {
+        return nodes.stream().filter(node -> ring.isMember(node.name())).toList();
+    }
+
+    /**
+     * Makes a mistake in a cluster in which no member lacks data.
+     *
+     * @param mayLoseAStore whether a store that has voted can go without any acknowledged write being gone
+     * @return how to undo it; null if this one cannot be made now
+     */
+    @Nullable
+    Runnable slip(final SeededRandom random, final BooleanSupplier mayLoseAStore) {
+        final Slip slip = bug.slip() != null ? bug.slip() : Slip.values()[random.below(Slip.values().length)];
+        final List<SimulatedNode> some = some(random);
+        final Restarts restarts = new Restarts(random, mayLoseAStore);
+        final Runnable undoSource =
+                switch (slip) {
+                    case EMPTY_FOLDERS -> {
+                        some.forEach(node -> restarts.on(node, node.storage().emptyFolder(), anyOptions(random)));
+                        yield () -> {};
+                    }
+                    case OLD_BACKUPS -> restoreBackups(some, restarts, random);
+                    case FOREIGN_FOLDERS -> mountForeignFolders(some, restarts, random);
+                    case NO_RING -> forgetRing(some.get(0), restarts, random);
+                    case STALE_SOURCE -> ring.isSettled() ? restoreSource(some, restarts, random) : null;
+                    case OTHER_PLACEMENT -> ring.isSettled() ? createRingAgain(some, restarts, random) : null;
+                };
+        if (undoSource == null) {
+            return null;
+        }
+        world.note(() -> "the operator slips: " + slip + ", " + restarts.names());
+        return () -> {
+            world.note(() -> "the operator undoes " + slip);
+            undoSource.run();
+            restarts.undo();
+        };
+    }
+
+    /** One member, all, or each with an even chance. */
+    private List<SimulatedNode> some(final SeededRandom random) {
+        final List<SimulatedNode> some = new ArrayList<>(members());
+        final SimulatedNode sure = some.get(random.below(some.size()));
+        final int kind = random.below(ONE_OF_THREE);
+        some.removeIf(node -> node != sure && (kind == 0 || (kind == 1 && random.below(2) == 0)));
+        return some;
+    }
+
+    private static SimulatedNode.Options anyOptions(final SeededRandom random) {
+        return random.below(2) == 0 ? SimulatedNode.Options.RIGHT : SimulatedNode.Options.DEFAULTS;
+    }
+
+    private @Nullable Runnable restoreBackups(
+            final List<SimulatedNode> some, final Restarts restarts, final SeededRandom random) {
+        for (final SimulatedNode node : some) {
+            final SimulatedStorage.Folder backup = backups.get(node.name());
+            if (backup != null) {
+                restarts.on(node, node.storage().backupOf(backup), anyOptions(random));
+            }
+        }
+        return restarts.names().isEmpty() ? null : () -> {};
+    }
+
+    private Runnable mountForeignFolders(
+            final List<SimulatedNode> some, final Restarts restarts, final SeededRandom random) {
+        final Map<String, SimulatedStorage.Folder> folders = ForeignCluster.found(nodes, keys);
+        final Map<SimulatedStorage.Folder, String> before = new LinkedHashMap<>();
+        for (final SimulatedNode node : some) {
+            final SimulatedStorage.Folder folder = Objects.requireNonNull(folders.get(node.name()));
+            if (bug == PlantedBug.HISTORY_NOT_COMPARED) {
+                folder.facts()
+                        .remember("history", node.storage().folder().facts().recall("history"));
+            } else {
+                before.put(folder, contentOf(folder));
+            }
+            restarts.on(node, folder, anyOptions(random));
+        }
+        return () -> before.forEach((folder, content) -> {
+            if (!content.equals(contentOf(folder))) {
+                world.fail(new IllegalStateException("a node has changed the folder of another cluster"));
+            }
+        });
+    }
+
+    /** What the folder's own cluster needs to find as it was. */
+    private static String contentOf(final SimulatedStorage.Folder folder) {
+        final StoreOrigin origin = StoreOrigin.of(folder.facts());
+        return Arrays.hashCode(folder.disk().read()) + " " + origin.history() + " " + origin.ring() + " "
+                + folder.facts().recall("stores");
+    }
+
+    /** Not with a single member: nothing tells it from the founder of a new cluster. */
+    private @Nullable Runnable forgetRing(
+            final SimulatedNode node, final Restarts restarts, final SeededRandom random) {
+        if (ring.fewestMembers() == 1) {
+            return null;
+        }
+        final boolean isEmpty = random.below(ONE_OF_THREE) != 0;
+        restarts.on(
+                node, isEmpty ? node.storage().emptyFolder() : node.storage().folder(), SimulatedNode.Options.NO_RING);
+        return () -> {};
+    }
+
+    private @Nullable Runnable restoreSource(
+            final List<SimulatedNode> some, final Restarts restarts, final SeededRandom random) {
+        final Snapshot old = snapshot;
+        if (old == null || old.ring().epoch() == ring.ring().epoch()) {
+            return null;
+        }
+        final HistoryRecord present = history.record();
+        ring.goBackTo(old.ring());
+        history.restore(old.history());
+        restartAnyhow(some, restarts, random);
+        return () -> {
+            history.restore(present.merge(history.record()));
+            ring.endSlip(random);
+        };
+    }
+
+    private Runnable createRingAgain(
+            final List<SimulatedNode> some, final Restarts restarts, final SeededRandom random) {
+        ring.createWithOtherWeights(random);
+        restartAnyhow(some.subList(0, random.below(some.size() + 1)), restarts, random);
+        return () -> ring.endSlip(random);
+    }
+
+    private static void restartAnyhow(
+            final List<SimulatedNode> some, final Restarts restarts, final SeededRandom random) {
+        for (final SimulatedNode node : some) {
+            final SimulatedStorage storage = node.storage();
+            restarts.on(
+                    node, random.below(2) == 0 ? storage.emptyFolder() : storage.folder(), SimulatedNode.Options.RIGHT);
+        }
+    }
+
+    /** The nodes of one slip, and their own folders. */
+    private static final class Restarts {
+        private final SeededRandom random;
+        private final BooleanSupplier mayLoseAStore;
+        private final Map<SimulatedNode, SimulatedStorage.Folder> own = new LinkedHashMap<>();
+
+        Restarts(final SeededRandom random, final BooleanSupplier mayLoseAStore) {
+            this.random = random;
+            this.mayLoseAStore = mayLoseAStore;
+        }
+
+        void on(final SimulatedNode node, final SimulatedStorage.Folder folder, final SimulatedNode.Options options) {
+            own.put(node, node.storage().folder());
+            node.restart(folder, options, downNs());
+        }
+
+        List<String> names() {
+            return own.keySet().stream().map(SimulatedNode::name).toList();
+        }
+
+        /** A folder that has been rebuilt meanwhile is the member's store now. To put the old one back is to lose a store. */
+        void undo() {
+            own.forEach((node, folder) -> {
+                final SimulatedStorage.Folder used = node.storage().folder();
+                final StoreOrigin origin = StoreOrigin.of(used.facts());
+                final boolean isRebuilt = !origin.lacksData()
+                        && used.facts().recall("stores") != null
+                        && Objects.equals(
+                                origin.history(), StoreOrigin.of(folder.facts()).history());
+                final boolean goesBack =
+                        !isRebuilt || (own.size() == 1 && mayLoseAStore.getAsBoolean() && random.below(2) == 0);
+                node.restart(goesBack ? folder : used, SimulatedNode.Options.RIGHT, downNs());
+            });
+        }
+
+        private long downNs() {
+            return (long) random.logUniform(SHORTEST_DOWN_NS, LONGEST_DOWN_NS);
+        }
+    }
+}
