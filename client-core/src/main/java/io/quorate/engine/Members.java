@@ -149,6 +149,9 @@ final class Members {
     void identify(final Node node, final RingState state, final List<Runnable> afterwards) {
         final String self = state.selfName();
         if (self == null || self.equals(node.name())) {
+            state.nodes().stream()
+                    .filter(member -> member.name().equals(node.name()) && !node.isIdentified())
+                    .forEach(node::identify);
             return;
         }
         final Node known = nodes.get(self);

@@ -85,13 +85,16 @@ final class Node implements ReplicaListener {
 
     /**
      * Whether the member's address in the ring state has changed. A dialled address that always differed from the ring state is not a move: the
-     * user's own address may lead through a tunnel.
+     * user's own address may lead through a tunnel. But a seed that has only the member's name, and has not proved to be it, may be a server that
+     * was replaced.
      */
     boolean hasMovedTo(final String address) {
-        final String before = toldAddress;
-        return before != null
-                && !before.equals(address)
-                && !descriptor.address().equals(address);
+        return !address.equals(toldAddress) && !descriptor.address().equals(address);
+    }
+
+    /** Whether a ring state has told this node's address. */
+    boolean isIdentified() {
+        return toldAddress != null;
     }
 
     /** Adopts the member's name and weight from the ring state, but keeps the dialled address. */

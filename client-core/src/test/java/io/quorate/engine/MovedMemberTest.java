@@ -108,6 +108,22 @@ class MovedMemberTest {
     }
 
     @Test
+    void shouldDialTheAddressInTheRingWhenTheSeedWithItsNameDoesNotAnswer() {
+        final RingState first = moved(2, NEW_ADDRESS);
+
+        rig.peers(peer -> {
+                    peer.ring = first;
+                    if (peer.node.address().equals("a:1")) {
+                        peer.dial = FakePeer.Dial.REFUSE;
+                    }
+                })
+                .start();
+
+        assertEquals(NEW_ADDRESS, rig.status("a:1").address());
+        assertTrue(rig.peer(NEW_ADDRESS).isConnected());
+    }
+
+    @Test
     void shouldStayWhereTheUserDialledItWhenTheRingNamesAnotherAddress() {
         final RingState first = moved(1, "a.internal:1");
         rig.peers(peer -> peer.ring = first).start();
