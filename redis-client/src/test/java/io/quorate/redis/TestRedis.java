@@ -29,7 +29,7 @@ public final class TestRedis implements AutoCloseable {
     private static final int MAX_REPLY_BYTES = 64 << 20;
 
     private final Path directory;
-    private final ServerProcess server;
+    private ServerProcess server;
 
     private TestRedis(final Path directory, final String... options) throws IOException, InterruptedException {
         this.directory = directory;
@@ -79,6 +79,23 @@ public final class TestRedis implements AutoCloseable {
     public void restart() {
         act(server::restart);
         awaitAnswer();
+    }
+
+    /**
+     * Kills the server if it runs, and starts it on the same port with other files or options.
+     *
+     * @param folder its files, for example {@link #folder()}
+     * @param options instead of those that it had
+     */
+    public void restartOn(final Path folder, final String... options) {
+        kill();
+        act(() -> server = RedisServers.start(port(), folder, options));
+        awaitAnswer();
+    }
+
+    /** {@return the folder in which the server was first started; it is deleted with the server} */
+    public Path folder() {
+        return directory;
     }
 
     /** It takes connections before it has read its files. */

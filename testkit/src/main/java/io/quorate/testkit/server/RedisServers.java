@@ -45,7 +45,21 @@ public final class RedisServers {
      */
     public static ServerProcess start(final Path folder, final String... options)
             throws IOException, InterruptedException {
-        final int port = ServerProcess.freePort();
+        return start(ServerProcess.freePort(), folder, options);
+    }
+
+    /**
+     * Starts a server on a given port, for example in the place of one that was closed, and waits until it serves.
+     *
+     * @param port its TCP port
+     * @param folder for its data and output
+     * @param options further arguments
+     * @return the server, to be closed by the caller
+     * @throws IOException if it does not start
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public static ServerProcess start(final int port, final Path folder, final String... options)
+            throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>(List.of(
                 OTHER == null ? PROGRAM : OTHER,
                 "--port",
