@@ -1,59 +1,98 @@
 package io.quorate.transport.redis;
 
 import io.quorate.redis.RespReply;
-import io.quorate.redis.RespWriter;
+import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
-import java.io.IOException;
+import io.quorate.ring.RingStateFormatException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys by which a server is a member of a ring.
+ * The keys by which a server is a member of a cluster, as they were when they were read.
  *
  * @param store the identity of its data, null for none
  * @param ring the ring, null for none
+ * @param facts the cluster's facts; null for none, as in a cluster that a release without them has founded
+ * @param marks how far its store and those of the others have come, null if nobody has made a mark yet
  */
-record Marker(@Nullable StoreId store, @Nullable RingState ring) {
+record Marker(
+        @Nullable StoreId store,
+        @Nullable RingState ring,
+        @Nullable Facts facts,
+        @Nullable Marks marks) {
+
     /** What the keys hold if they are not these, with the fix. */
-    static final String FOREIGN = "its keys " + Script.ID_KEY + " and " + Script.RING_KEY
+    static final String FOREIGN = "its keys " + String.join(", ", Script.MARKER_KEYS)
             + " hold something else: delete them if the server belongs to no ring";
 
-    private static final byte[] NONE = {};
-    private static final byte[] NOBODY = {'?'};
-    private static final String WRONG_TYPE = "WRONGTYPE";
+    static final String LATER_RELEASE = "a later release of Quorate has written its keys " + Script.FACTS_KEY + " and "
+            + Script.MARKS_KEY + ": upgrade this program";
 
-    static Marker read(final OperatorLink link) throws IOException, InterruptedException {
-        return write(link, Script.CLAIM, NOBODY, NONE, null);
+    /** Reads the values of {@link Script#MARKER_KEYS}. An {@link IllegalArgumentException} says why they are no marker, and the fix. */
+    static Marker decode(final RespReply reply) {
+        if (reply.size() != Script.MARKER_KEYS.size() || (reply.length(0) != 0 && reply.length(0) != StoreId.BYTES)) {
+            throw new IllegalArgumentException(FOREIGN);
+        }
+        final ByteBuffer buffer = reply.buffer();
+        final StoreId store = reply.length(0) == 0 ? null : StoreId.read(buffer, reply.offset(0));
+        try {
+            return new Marker(
+                    store,
+                    reply.length(1) == 0 ? null : RingStateCodec.decode(buffer, reply.offset(1), reply.length(1)),
+                    reply.length(2) == 0 ? null : Facts.parse(reply.text(2), store),
+                    reply.length(3) == 0 ? null : Marks.read(buffer.slice(reply.offset(3), reply.length(3)), store));
+        } catch (final RingStateFormatException e) {
+            throw new IllegalArgumentException(FOREIGN, e);
+        }
     }
 
-    /** Gives a server without a vote another identity, unless somebody else has done so since this marker was read. Returns the new marker. */
-    Marker claim(final OperatorLink link, final StoreId drawn, final @Nullable RingState newRing)
-            throws IOException, InterruptedException {
-        final Marker now = write(link, Script.CLAIM, store == null ? NONE : store.bytes(), drawn.bytes(), newRing);
-        if (now.store == null || now.store.high() != drawn.high() || now.store.low() != drawn.low()) {
-            throw link.failure("somebody else has just given it an identity: wait for them, then try again", null);
-        }
-        return now;
+    /** The store of a server that is known to have one. */
+    StoreId requireStore() {
+        return Objects.requireNonNull(store, "no store");
     }
 
-    /** Gives the store a ring of a higher epoch; does nothing if it has one of this epoch. */
-    void raise(final OperatorLink link, final RingState newRing) throws IOException, InterruptedException {
-        final StoreId known = Objects.requireNonNull(store, "no store");
-        final byte[] uuid = new byte[2 * Long.BYTES];
-        System.arraycopy(known.bytes(), Long.BYTES, uuid, 0, uuid.length);
-        final byte[] epoch =
-                ByteBuffer.allocate(Long.BYTES).putLong(newRing.epoch()).array();
-        final Marker now = write(link, Script.RING, uuid, epoch, newRing);
-        if (now.store == null || now.store.high() != known.high() || now.store.low() != known.low()) {
-            throw link.failure("it has just lost its data: try again", null);
-        }
-        if (!now.isOf(newRing)) {
-            throw link.failure("somebody else has just given it another ring: try again", null);
-        }
+    /** The ring of a server that is known to have one. */
+    RingState requireRing() {
+        return Objects.requireNonNull(ring, "no ring");
+    }
+
+    /** The ring with what a client's engine needs of the facts; null if there is no ring. */
+    @Nullable
+    RingState ringWithFacts() {
+        return ring == null || facts == null
+                ? ring
+                : ring.withCluster(new ClusterFacts(facts.history(), facts.writeQuorum()));
+    }
+
+    /** Whether the server has this store, perhaps with another epoch. */
+    boolean hasStore(final StoreId other) {
+        return store != null && store.high() == other.high() && store.low() == other.low();
+    }
+
+    /** The server's name in its ring, null if it has none. */
+    @Nullable
+    String name() {
+        return ring == null ? null : ring.selfName();
+    }
+
+    List<NodeDescriptor> members() {
+        return ring == null ? List.of() : ring.nodes();
+    }
+
+    /** Where a member is, by this server's ring; null if it is none. */
+    @Nullable
+    String addressOf(final @Nullable String member) {
+        return members().stream()
+                .filter(node -> node.name().equals(member))
+                .map(NodeDescriptor::address)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Whether the server has a ring of the same epoch and members, for clients with the same settings. */
@@ -64,55 +103,71 @@ record Marker(@Nullable StoreId store, @Nullable RingState ring) {
                 && Objects.equals(ring.fingerprintText(), other.fingerprintText());
     }
 
-    private static Marker write(
-            final OperatorLink link,
-            final Script script,
-            final byte[] first,
-            final byte[] second,
-            final @Nullable RingState newRing)
-            throws IOException, InterruptedException {
-        final byte[] ring = newRing == null ? NONE : encode(newRing, link.node());
-        try {
-            return link.ask(
-                            writer -> argument(
-                                    argument(argument(keys(script.callWithText(writer)), first), second), ring),
-                            Marker::decode)
-                    .orElseThrow(() -> link.failure(FOREIGN, null));
-        } catch (final IOException e) {
-            throw String.valueOf(e.getMessage()).contains(WRONG_TYPE) ? link.failure(FOREIGN, e) : e;
+    /** Whether two servers are known to belong to different clusters. Without a history, only the names of the members can tell. */
+    boolean isForeignTo(final Marker other) {
+        if (facts != null && other.facts != null) {
+            return !facts.history().equals(other.facts.history());
         }
+        return ring != null
+                && other.ring != null
+                && members().stream().allMatch(member -> other.addressOf(member.name()) == null);
     }
 
-    static RespWriter keys(final RespWriter writer) {
-        return writer.text(Script.ID_KEY).text(Script.RING_KEY);
+    /** Whether what another server remembers is about this one's cluster. One that knows its history believes none that does not. */
+    boolean believes(final Marker other) {
+        return other.ring != null && !isForeignTo(other) && (facts == null || other.facts != null);
     }
 
-    static RespWriter argument(final RespWriter writer, final byte[] bytes) {
-        return writer.argument(bytes, 0, bytes.length);
+    /** The cluster, for people. */
+    String cluster() {
+        return (facts == null ? "" : "history " + facts.history() + ", ") + "members "
+                + members().stream().map(NodeDescriptor::name).toList();
     }
 
-    /** The ring as this member tells it. */
-    private static byte[] encode(final RingState ring, final NodeDescriptor self) {
-        final ByteBuffer encoded = RingStateCodec.encode(new RingState(
-                false, ring.epoch(), self.name(), ring.members(), ring.fingerprintText(), ring.updatedAtMs()));
-        final byte[] bytes = new byte[encoded.limit()];
-        encoded.get(0, bytes);
-        return bytes;
+    /** Whether the other members were asked about this process of the server. */
+    boolean isVouchedFor(final long process) {
+        return marks != null && marks.process() == process && marks.vouched();
     }
 
-    /** Empty if the keys hold something else. */
-    private static Optional<Marker> decode(final RespReply reply) {
-        try {
-            if (reply.size() != 2 || (reply.length(0) != 0 && reply.length(0) != StoreId.BYTES)) {
-                return Optional.empty();
+    /** The number of marks in the files from which this process of the server started; 0 if it is not known to have been restarted. */
+    long countAtStartOf(final long process) {
+        return marks == null ? 0 : marks.countAtStartOf(process);
+    }
+
+    long markCount() {
+        return marks == null ? 0 : marks.count();
+    }
+
+    /** The latest that this server knows of a member, which may be itself; null for nothing. */
+    @Nullable
+    Sighting sightingOf(final String member) {
+        if (marks == null || store == null) {
+            return null;
+        }
+        return member.equals(name())
+                ? new Sighting(member, store.epoch(), marks.count(), store.tag(), marks.process())
+                : marks.others().get(member);
+    }
+
+    /** What other servers know of this one's fellow members, and it does not. */
+    List<Sighting> newsFrom(final Collection<Marker> others) {
+        final List<Marker> believed = others.stream().filter(this::believes).toList();
+        final List<Sighting> news = new ArrayList<>();
+        for (final NodeDescriptor member : members()) {
+            Sighting latest = sightingOf(member.name());
+            boolean isNews = false;
+            for (final Marker other : believed) {
+                final Sighting seen = other.sightingOf(member.name());
+                // A store of epoch 0 has never voted, and displaces none.
+                if (seen != null && seen.epoch() != 0 && (latest == null || seen.isLaterThan(latest))) {
+                    latest = seen;
+                    isNews = true;
+                }
             }
-            return Optional.of(new Marker(
-                    reply.length(0) == 0 ? null : StoreId.read(reply.buffer(), reply.offset(0)),
-                    reply.length(1) == 0
-                            ? null
-                            : RingStateCodec.decode(reply.buffer(), reply.offset(1), reply.length(1))));
-        } catch (final IllegalArgumentException e) {
-            return Optional.empty();
+            if (isNews && latest != null && !member.name().equals(name())) {
+                news.add(latest);
+            }
         }
+        return news;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.transport.redis;
 
+import io.quorate.redis.RedisFailure;
 import io.quorate.redis.RedisLimits;
 import io.quorate.redis.RedisThreads;
 import io.quorate.redis.RedisTls;
@@ -28,7 +29,11 @@ final class Operator implements AutoCloseable {
     OperatorLink dial(final NodeDescriptor node) {
         final OperatorLink link = new OperatorLink(node, options.dialTimeoutNs());
         final RedisLimits limits = new RedisLimits(options.dialTimeoutNs(), PATIENCE_NS, 1, MAX_REPLY_BYTES);
-        threads.dial(RedisTransport.server(node.address(), options, tls), limits, link);
+        try {
+            threads.dial(RedisTransport.server(node.address(), options, tls), limits, link);
+        } catch (final IllegalArgumentException e) {
+            link.onClosed(RedisFailure.UNUSABLE, String.valueOf(e.getMessage()));
+        }
         return link;
     }
 

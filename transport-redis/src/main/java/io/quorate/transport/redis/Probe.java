@@ -3,45 +3,59 @@ package io.quorate.transport.redis;
 import io.quorate.redis.RedisCall;
 import io.quorate.redis.RedisFailure;
 import io.quorate.redis.RespReply;
-import io.quorate.redis.RespReply.Kind;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The first question on a connection: loads the scripts, and learns the store's identity and the server's time. */
+/** The first question on a connection: learns the server's marker, loads the scripts, and learns the server's time. */
 final class Probe extends RedisCall {
-    static final int REPLIES = 3;
+    static final int REPLIES = 4;
 
-    /** Receives why the server cannot be used, or null; the store's identity, null if there is none; and the server's time. */
-    interface Answers {
-        void accept(@Nullable String problem, @Nullable StoreId id, long wallMs);
-    }
-
-    private final Answers answers;
+    private final ObjLongConsumer<Marker> answered;
+    private final Consumer<String> refused;
     private final Consumer<String> failed;
-    private int answered;
-    private @Nullable StoreId id;
+    private int replies;
+    private @Nullable Marker marker;
     private @Nullable String problem;
 
-    Probe(final Answers answers, final Consumer<String> failed) {
-        this.answers = answers;
+    /**
+     * Creates the question.
+     *
+     * @param answered receives the marker and the server's time
+     * @param refused receives why the server cannot be used
+     * @param failed receives why there is no answer
+     */
+    Probe(final ObjLongConsumer<Marker> answered, final Consumer<String> refused, final Consumer<String> failed) {
+        this.answered = answered;
+        this.refused = refused;
         this.failed = failed;
-        Script.STORE.load(newCommand());
+        MarkerCommands.read().accept(newCommand());
+        Script.STORE.load(lastCommand());
         Script.PURGE.load(lastCommand());
         lastCommand().command(1).text("TIME");
     }
 
     @Override
     protected void onReply(final RespReply reply) {
-        answered++;
+        replies++;
         if (reply.isError() && problem == null) {
             final String shown = reply.shown();
             problem =
                     shown.contains("WRONGTYPE") ? Marker.FOREIGN : "it refuses a command that Quorate needs: " + shown;
-        } else if (answered == 1 && reply.kind(0) == Kind.BYTES && reply.length(0) == StoreId.BYTES) {
-            id = StoreId.read(reply.buffer(), reply.offset(0));
+        } else if (replies == 1) {
+            try {
+                marker = Marker.decode(reply);
+            } catch (final IllegalArgumentException e) {
+                problem = e.getMessage();
+            }
         }
-        if (answered == REPLIES) {
-            answers.accept(problem, id, problem == null ? Session.wallMs(reply) : 0);
+        if (replies < REPLIES) {
+            return;
+        }
+        if (marker == null || problem != null) {
+            refused.accept(String.valueOf(problem));
+        } else {
+            answered.accept(marker, Session.wallMs(reply));
         }
     }
 

@@ -1,24 +1,21 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RedisInfo;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingMember;
-import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
+import io.quorate.transport.redis.MarkerCommands.Step;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable; methods block. Clients may go on working.
  *
  * <p><b>Guarantee.</b> A server that was rebuilt has every write that it had acknowledged before, as long as the others have kept theirs. So a
- * quorum of reads still meets every quorum of writes.
+ * quorum of reads still meets every quorum of writes. No record is ever deleted.
  */
 public final class RedisRebuild {
 
@@ -46,7 +43,8 @@ public final class RedisRebuild {
      * Prepares to rebuild servers.
      *
      * @param placement hash, virtual nodes and replication factor of the cluster
-     * @param readQuorum the R of the cluster's clients: so many of a key's other replicas must have their data
+     * @param readQuorum the R of the cluster's clients: at least so many of a key's other replicas must have their data, and more if the cluster's
+     *     smallest write quorum needs that; 0 to go by that quorum alone, or by a majority if the cluster has recorded none
      * @param durability what to expect from the servers
      * @param options how clients connect to the servers
      * @param env draws UUIDs
@@ -64,19 +62,47 @@ public final class RedisRebuild {
         this.env = env;
     }
 
-    /** A member, and what it has. */
-    private record Member(
-            NodeDescriptor node,
-            OperatorLink link,
-            RedisInfo info,
-            Marker marker,
-            @Nullable String lostVote) {}
+    /**
+     * What a rebuild has found.
+     *
+     * @param ring the ring that it leads to
+     * @param voters the members that have their data
+     * @param lost the members to fill
+     * @param retired the servers that are being replaced, as far as they answer and have a store
+     * @param missing a line about each member that is no voter
+     * @param hasAllAnswers whether all members answer
+     * @param isHandover whether each lost member only takes the place of a retired server that still votes
+     */
+    private record Plan(
+            RingState ring,
+            List<Server> voters,
+            List<Server> lost,
+            List<Server> retired,
+            List<String> missing,
+            boolean hasAllAnswers,
+            boolean isHandover) {
+
+        List<Server> members() {
+            return Stream.concat(voters.stream(), lost.stream()).toList();
+        }
+
+        /** The servers without a vote that may have records. Each may be the last that has one. */
+        List<Server> remnants() {
+            return Stream.concat(retired.stream(), lost.stream())
+                    .filter(server -> !server.wasEmpty())
+                    .toList();
+        }
+
+        List<Server> sources() {
+            return Stream.concat(voters.stream(), remnants().stream()).toList();
+        }
+    }
 
     /**
      * Rebuilds all members that have no vote. Can be repeated after an error.
      *
      * @param seeds some members, which know the others
-     * @param moved new addresses of members, by name: servers that replace them
+     * @param moved new addresses of members, by name or present address: servers that replace them
      * @param acceptLoss whether to go on although too few of the others have their data, so that acknowledged writes may be lost
      * @param progress is told what happens, a line at a time
      * @throws IOException if a server fails, or too few others have their data; the message names the cause and the fix
@@ -89,169 +115,230 @@ public final class RedisRebuild {
             final Consumer<String> progress)
             throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
-            // Twice: a server that has lost its vote may know an old ring, but also members that know the newest.
-            final RingState known = newestRing(operator, seeds);
-            final RingState ring = next(newestRing(operator, known.nodes()), moved);
-            final List<String> missing = new ArrayList<>();
-            final List<Member> members = members(operator, ring, missing);
-            final List<Member> lost =
-                    members.stream().filter(member -> member.lostVote != null).toList();
-            final List<Member> voters =
-                    members.stream().filter(member -> member.lostVote == null).toList();
-            lost.forEach(member -> missing.add(member.node.address() + ": " + member.lostVote));
-            if (lost.isEmpty() && !missing.isEmpty()) {
-                throw new IOException("cannot rebuild a server that does not answer: " + String.join("; ", missing));
+            final Plan plan = plan(operator, Survey.newest(operator, seeds), moved);
+            if (plan.lost.isEmpty() && !plan.hasAllAnswers) {
+                throw new IOException(
+                        "cannot rebuild a server that does not answer: " + String.join("; ", plan.missing));
             }
-            if (lost.isEmpty()) {
+            if (plan.lost.isEmpty()) {
                 progress.accept("nothing to do: every server has its vote");
+                moved.forEach((old, fresh) -> progress.accept(fresh + ": is the member " + old + " already"));
                 return;
             }
+            final Facts facts = facts(plan);
+            final String prefix = keyPrefix(plan, facts);
             if (!acceptLoss) {
-                requireQuorum(ring.members().size(), voters.size(), missing);
+                requireQuorum(plan, facts);
+                requireKnownRecords(plan, prefix);
             }
-            for (final Member voter : voters) {
-                voter.marker.raise(voter.link, ring);
-            }
-            for (final Member member : lost) {
-                fill(member, voters, ring, progress);
-            }
+            fence(plan, facts);
+            final Refill refill = new Refill(plan.ring, placement, prefix, progress);
+            // Remnants first, or they would pass on again what they have just got from the voters.
+            refill.copy(plan.remnants(), plan.lost);
+            refill.copy(plan.voters, plan.lost);
+            giveVotes(plan, progress);
         }
     }
 
-    private RingState newestRing(final Operator operator, final Collection<NodeDescriptor> seeds)
+    private Plan plan(final Operator operator, final Marker newest, final Map<String, String> moved)
             throws IOException, InterruptedException {
-        final List<OperatorLink> links = seeds.stream().map(operator::dial).toList();
-        final List<RingState> rings = new ArrayList<>();
-        final List<String> problems = new ArrayList<>();
-        for (final OperatorLink link : links) {
-            try {
-                final RingState ring = Marker.read(link).ring();
-                if (ring == null) {
-                    problems.add(link.node().address() + ": it knows no ring");
-                } else {
-                    rings.add(ring);
-                }
-            } catch (final IOException e) {
-                problems.add(String.valueOf(e.getMessage()));
+        final Map<String, String> addresses = byName(newest, moved);
+        final RingState ring = next(newest.requireRing(), addresses);
+        final Survey survey = Survey.of(operator, ring.nodes());
+        survey.requireMembersOf(newest);
+        for (final String name : addresses.keySet()) {
+            if (survey.named(name) == null) {
+                throw new IOException("cannot replace " + name + " by " + addresses.get(name)
+                        + ": start a server there that can be a replica (" + String.join("; ", survey.problems())
+                        + ")");
             }
         }
-        final Optional<RingState> newest = rings.stream().max(Comparator.comparingLong(RingState::epoch));
-        return newest.orElseThrow(() -> new IOException(
-                "no server knows the ring: name one that has its data, or begin a new ring: quorate redis init ("
-                        + String.join("; ", problems) + ")"));
+        final List<Marker> markers = survey.markers();
+        final List<Server> voters = new ArrayList<>();
+        final List<Server> lost = new ArrayList<>();
+        final List<String> missing = new ArrayList<>(survey.problems());
+        for (final Server server : survey.servers()) {
+            final boolean isNewcomer =
+                    !server.address().equals(newest.addressOf(server.node().name()));
+            // Even with a copy of the old server's files: nobody knows what that one has acknowledged since.
+            final NoVote why = isNewcomer ? NoVote.because("it is new in the ring") : server.noVote(markers);
+            if (why == null) {
+                voters.add(server);
+                continue;
+            }
+            if (why.revocation() != null) {
+                server.revoke(why.revocation());
+            }
+            server.refuseIf(RedisRing.unfit(server.info(), fingerprint(ring).linearizablePuts(), durability));
+            lost.add(server);
+            missing.add(server.address() + ": " + why.text());
+        }
+        final List<Server> retired = Survey.of(operator, leaving(newest, ring, moved)).servers().stream()
+                .filter(old -> old.marker().store() != null
+                        && old.node().name().equals(old.marker().name())
+                        && !old.marker().isForeignTo(newest)
+                        && survey.servers().stream().noneMatch(old::isSameAs))
+                .toList();
+        final List<String> handedOver = retired.stream()
+                .filter(old -> old.noVote(markers) == null)
+                .map(old -> old.node().name())
+                .toList();
+        final boolean isHandover = lost.stream()
+                .allMatch(server -> handedOver.contains(server.node().name()));
+        return new Plan(ring, voters, lost, retired, missing, survey.problems().isEmpty(), isHandover);
+    }
+
+    /** The members at the addresses that they give up. After an attempt that ended early, only the operator's list still has those. */
+    private static List<NodeDescriptor> leaving(
+            final Marker newest, final RingState ring, final Map<String, String> moved) {
+        final List<NodeDescriptor> leaving = new ArrayList<>(newest.members());
+        leaving.replaceAll(node ->
+                ring.nodes().contains(node) && moved.containsKey(node.name()) ? node.withAddress(node.name()) : node);
+        leaving.removeAll(ring.nodes());
+        return leaving;
+    }
+
+    /** The new addresses by member name. After a replacement, an operator may know a member only by its address. */
+    private static Map<String, String> byName(final Marker newest, final Map<String, String> moved) throws IOException {
+        final Map<String, String> addresses = new LinkedHashMap<>();
+        for (final Map.Entry<String, String> move : moved.entrySet()) {
+            final String old = move.getKey();
+            final String name = newest.addressOf(old) != null
+                    ? old
+                    : newest.members().stream()
+                            .filter(member -> member.address().equals(old))
+                            .map(NodeDescriptor::name)
+                            .findFirst()
+                            .orElseThrow(() -> new IOException("there is no member " + old + " to replace, only "
+                                    + newest.members().stream()
+                                            .map(NodeDescriptor::name)
+                                            .toList()));
+            addresses.put(name, move.getValue());
+        }
+        return addresses;
     }
 
     /** The same ring under the next epoch, with the new addresses. */
-    private RingState next(final RingState ring, final Map<String, String> moved) throws IOException {
-        final RingFingerprint cluster = RingFingerprint.parse(String.valueOf(ring.fingerprintText()));
+    private RingState next(final RingState ring, final Map<String, String> addresses) throws IOException {
+        final RingFingerprint cluster = fingerprint(ring);
         final String difference = RingFingerprint.of(placement, ring.nodes(), cluster.linearizablePuts())
                 .differenceTo(cluster);
         if (difference != null) {
             throw new IOException("the cluster has different settings: " + difference);
-        }
-        final List<String> names =
-                ring.nodes().stream().map(NodeDescriptor::name).toList();
-        for (final String name : moved.keySet()) {
-            if (!names.contains(name)) {
-                throw new IOException("there is no member " + name + " to replace, only " + names);
-            }
         }
         return new RingState(
                 false,
                 ring.epoch() + 1,
                 null,
                 ring.nodes().stream()
-                        .map(node ->
-                                new RingMember(node.withAddress(moved.getOrDefault(node.name(), node.address())), true))
+                        .map(node -> new RingMember(
+                                node.withAddress(addresses.getOrDefault(node.name(), node.address())), true))
                         .toList(),
                 ring.fingerprintText(),
                 Math.max(0, env.wallMs()));
     }
 
-    /** The members that answer; the others go to a list of problems. */
-    private List<Member> members(final Operator operator, final RingState ring, final List<String> missing)
-            throws IOException, InterruptedException {
-        final List<OperatorLink> links =
-                ring.nodes().stream().map(operator::dial).toList();
-        final List<Member> members = new ArrayList<>();
-        for (final OperatorLink link : links) {
-            try {
-                final RedisInfo info = link.info();
-                final String problem = ServerChecks.problem(info);
-                if (problem == null) {
-                    final Marker marker = Marker.read(link);
-                    members.add(
-                            new Member(link.node(), link, info, marker, ServerChecks.lostVote(marker.store(), info)));
-                } else {
-                    missing.add(link.node().address() + ": " + problem);
-                }
-            } catch (final IOException e) {
-                missing.add(String.valueOf(e.getMessage()));
+    private static RingFingerprint fingerprint(final RingState ring) {
+        return RingFingerprint.parse(String.valueOf(ring.fingerprintText()));
+    }
+
+    /** The cluster's facts, null if it has none. Those of a server without a vote may be old, so the one that has come furthest counts. */
+    private static @Nullable Facts facts(final Plan plan) throws IOException {
+        final Facts ofVoters = Survey.facts(plan.voters);
+        return ofVoters != null
+                ? ofVoters
+                : Server.markers(plan.remnants()).stream()
+                        .filter(marker -> marker.facts() != null)
+                        .max(Comparator.comparingLong(Marker::markCount))
+                        .map(Marker::facts)
+                        .orElse(null);
+    }
+
+    /** With a wrong prefix, nothing would be copied, and an empty server would vote. */
+    private String keyPrefix(final Plan plan, final @Nullable Facts facts) throws IOException, InterruptedException {
+        final String problem = facts == null
+                ? Census.of(plan.sources(), options.keyPrefix(), env).objection()
+                : Facts.prefixConflict(facts, options);
+        if (problem != null) {
+            throw new IOException(problem);
+        }
+        return Facts.keyPrefix(facts, options);
+    }
+
+    /** Every write has W acknowledgements, one of them perhaps by the lost server: n - W + 1 of the others meet the rest. */
+    private void requireQuorum(final Plan plan, final @Nullable Facts facts) throws IOException {
+        final int replicas =
+                Math.min(placement.replicationFactor(), plan.ring.members().size());
+        final int recorded = facts == null ? Facts.UNKNOWN_QUORUM : facts.writeQuorum();
+        final int majority = replicas / 2 + 1;
+        // What a get has confirmed may be on no more than a majority, whatever W is.
+        final int writeQuorum = recorded == Facts.UNKNOWN_QUORUM ? majority : Math.min(recorded, majority);
+        final int needed = recorded == Facts.UNKNOWN_QUORUM && readQuorum > 0
+                ? readQuorum
+                : Math.max(readQuorum, replicas - writeQuorum + 1);
+        final int available = replicas - (plan.ring.members().size() - plan.voters.size());
+        if (available < needed && !plan.isHandover) {
+            throw new IOException("too few servers have their data: a server is rebuilt from " + needed
+                    + " other replicas of each key"
+                    + (recorded == Facts.UNKNOWN_QUORUM ? "" : " (the smallest write quorum is " + recorded + ")")
+                    + ", and without " + plan.missing.size() + " servers some keys have only "
+                    + Math.max(0, available) + ". Bring them back with their data, or add --accept-loss: it keeps every"
+                    + " record that is left, but acknowledged writes may be lost (" + String.join("; ", plan.missing)
+                    + ")");
+        }
+    }
+
+    /** Records on a server without any marker may be another cluster's, and newer than this one's. */
+    private void requireKnownRecords(final Plan plan, final String prefix) throws IOException, InterruptedException {
+        for (final Server server : plan.lost) {
+            final Marker marker = server.marker();
+            if (marker.store() == null && marker.ring() == null && marker.facts() == null) {
+                final long records = Census.of(List.of(server), prefix, env).inside();
+                server.refuseIf(
+                        records == 0
+                                ? null
+                                : "it has " + records + " records, and nothing says of which cluster: start it on an"
+                                        + " empty folder, or add --accept-loss to make them this cluster's");
             }
         }
-        for (final Member member : members) {
-            requireFit(member, ring);
-        }
-        return members;
     }
 
-    private void requireFit(final Member member, final RingState ring) throws IOException {
-        final boolean linearizable =
-                RingFingerprint.parse(String.valueOf(ring.fingerprintText())).linearizablePuts();
-        final String unfit = RedisRing.unfit(member.info, linearizable, durability);
-        if (unfit != null && member.lostVote != null) {
-            throw member.link.failure(unfit, null);
+    /** Afterwards, no server that is read takes a write that was sent before. */
+    private void fence(final Plan plan, final @Nullable Facts facts) throws IOException, InterruptedException {
+        for (final Server voter : plan.voters) {
+            voter.raise(plan.ring);
         }
-        final RingState told = member.marker.ring();
-        if (told != null && !member.node.name().equals(told.selfName())) {
-            throw member.link.failure(
-                    "it is the member " + told.selfName() + " of another ring, not " + member.node.name()
-                            + ": if that ring is gone, delete the keys " + Script.ID_KEY + " and " + Script.RING_KEY,
-                    null);
+        // The ring stays on the servers, which may be the only ones that have it. As inactive, they are never taken
+        // for the empty servers of a new cluster.
+        final RingState filling = new RingState(
+                false,
+                plan.ring.epoch(),
+                null,
+                plan.ring.nodes().stream()
+                        .map(node -> new RingMember(node, false))
+                        .toList(),
+                plan.ring.fingerprintText(),
+                plan.ring.updatedAtMs());
+        for (final Server server : plan.lost) {
+            server.claim(StoreId.draw(server.info(), durability, env), filling, facts);
         }
-    }
-
-    /** Every write has W acknowledgements, one of them perhaps by the lost server: R of the others meet the rest. */
-    private void requireQuorum(final int memberCount, final int voterCount, final List<String> missing)
-            throws IOException {
-        final int others = Math.min(placement.replicationFactor(), memberCount) - 1;
-        final int unavailable = memberCount - voterCount - 1;
-        if (others - unavailable < readQuorum) {
-            throw new IOException("too few servers have their data: a server is rebuilt from " + readQuorum
-                    + " other replicas of each key, and without " + missing.size() + " servers some keys have only "
-                    + Math.max(0, others - unavailable) + ". Bring them back, or accept that acknowledged writes may be"
-                    + " lost (" + String.join("; ", missing) + ")");
+        for (final Server old : plan.retired) {
+            old.revoke(Revocation.REPLACED);
         }
     }
 
-    private void fill(
-            final Member member, final List<Member> voters, final RingState ring, final Consumer<String> progress)
+    private static void giveVotes(final Plan plan, final Consumer<String> progress)
             throws IOException, InterruptedException {
-        final Marker claimed = member.marker.claim(member.link, StoreId.draw(member.info, durability, env), null);
-        final byte[] prefix = options.keyPrefix().getBytes(StandardCharsets.US_ASCII);
-        final StoreFiller filler = new StoreFiller(
-                member.link, Objects.requireNonNull(claimed.store()), prefix, owns(member.node, ring, prefix.length));
-        for (final Member voter : voters) {
-            final StoreId old = Objects.requireNonNull(voter.marker.store());
-            final long copied = filler.copyFrom(voter.link, new StoreId(ring.epoch(), old.high(), old.low()));
-            progress.accept(member.node.address() + ": records from " + voter.node.address() + ": " + copied);
+        for (final Server voter : plan.voters) {
+            voter.note(Step.MARK, List.of(), null);
         }
-        claimed.raise(member.link, ring);
-        progress.accept(member.node.address() + ": has its vote again");
-    }
-
-    /** Whether a member is a replica of a record's key. */
-    private Predicate<byte[]> owns(final NodeDescriptor member, final RingState ring, final int prefixLength) {
-        final RingSnapshot placed = RingSnapshot.build(ring.nodes(), placement, ring.epoch());
-        final int index = placed.indexOf(member.name());
-        return name -> {
-            final int slot = placed.slotOf(placed.hash(name, prefixLength, name.length - prefixLength));
-            for (int i = 0; i < placed.replicaCount(); i++) {
-                if (placed.replica(slot, i) == index) {
-                    return true;
-                }
-            }
-            return false;
-        };
+        for (final Server server : plan.lost) {
+            server.note(Step.MARK_AND_VOUCH, List.of(), null);
+        }
+        Server.introduce(plan.members(), plan.ring.epoch());
+        for (final Server server : plan.lost) {
+            server.raise(plan.ring);
+            progress.accept(server.address() + ": has its vote again");
+        }
     }
 }

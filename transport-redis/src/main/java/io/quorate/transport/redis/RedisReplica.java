@@ -12,8 +12,8 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
 import io.quorate.transport.StateTeller;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,12 +29,14 @@ final class RedisReplica implements ReplicaConnection {
     private static final int MAX_ORPHANS = 256;
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(20);
 
+    /** A copy of a server's files is found out unless the server stops within two of these after the first write that the copy lacks. */
+    private static final long MARK_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final RedisTransport transport;
     private final NodeDescriptor node;
     private final ReplicaListener listener;
     private final StateTeller states;
     private final RedisLimits limits;
-    private final byte[] keyPrefix;
     private final CallPool calls;
     private final Object lock = new Object();
 
@@ -53,7 +55,6 @@ final class RedisReplica implements ReplicaConnection {
         this.node = node;
         this.listener = new SafeListener(listener);
         this.states = new StateTeller(node, this.listener);
-        this.keyPrefix = options.keyPrefix().getBytes(StandardCharsets.US_ASCII);
         this.limits = new RedisLimits(
                 options.dialTimeoutNs(),
                 options.silenceNs(),
@@ -71,17 +72,13 @@ final class RedisReplica implements ReplicaConnection {
         return calls;
     }
 
-    byte[] keyPrefix() {
-        return keyPrefix;
-    }
-
     @Override
     public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
         final Session current = session;
         if (closed) {
             return CLOSED;
         }
-        if (current == null) {
+        if (current == null || current.witness().isDismissed()) {
             return NOT_CONNECTED;
         }
         final ReplicaCall call = calls.take();
@@ -163,10 +160,23 @@ final class RedisReplica implements ReplicaConnection {
         }
     }
 
-    /** One dial, and the connection that it makes. All on one event loop. */
+    private void keepMarks(final Session current) {
+        if (session == current) {
+            current.checkKeyPrefix();
+            current.witness().keepUp();
+            transport.threads().schedule(() -> keepMarks(current), MARK_NS);
+        }
+    }
+
+    /** One dial, and the connection that it makes. */
     private final class Attempt implements RedisListener {
+        private volatile @Nullable Witness greeted;
+        private volatile int endState = ReplicaListener.DISCONNECTED;
+
+        /** Under the lock, like {@link #over}. */
         private @Nullable Session made;
-        private int endState = ReplicaListener.DISCONNECTED;
+
+        private boolean over;
 
         @Override
         public void onConnected(final RedisConnection connection, final RedisInfo info) {
@@ -176,21 +186,25 @@ final class RedisReplica implements ReplicaConnection {
                 return;
             }
             final Probe probe = new Probe(
-                    (problem, id, wallMs) -> {
-                        final String why = problem == null ? ServerChecks.lostVote(id, info) : problem;
-                        if (id == null || why != null) {
-                            refuse(connection, info, String.valueOf(why));
-                            return;
-                        }
-                        final String warning = ServerChecks.warning(id, info);
-                        if (warning != null && !warned) {
-                            warned = true;
-                            LOG.info("{}: {}", node.address(), warning);
-                        }
-                        begin(warning, new Session(connection, largeLane(connection), transport.options(), id, wallMs));
-                    },
+                    (marker, wallMs) -> greet(connection, info, marker, wallMs),
+                    problem -> refuse(connection, info, problem),
                     connection::abandon);
             connection.send(probe, Probe.REPLIES, System.nanoTime() + limits.dialNs());
+        }
+
+        private void greet(
+                final RedisConnection connection, final RedisInfo info, final Marker marker, final long wallMs) {
+            final Witness witness = new Witness(
+                    transport, connection, ServerChecks.process(info), marker, why -> refuse(connection, info, why));
+            greeted = witness;
+            final long probedNs = System.nanoTime();
+            final Consumer<String> admitted = keyPrefix -> {
+                final long nowMs = wallMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - probedNs);
+                begin(
+                        ServerChecks.warning(marker.requireStore(), info),
+                        new Session(connection, largeLane(connection), transport.options(), witness, keyPrefix, nowMs));
+            };
+            new Greeting(transport, node.address(), connection, witness, wallMs, admitted).begin(info);
         }
 
         private LargeLane largeLane(final RedisConnection beside) {
@@ -206,6 +220,9 @@ final class RedisReplica implements ReplicaConnection {
 
         private void begin(final @Nullable String warning, final Session begun) {
             synchronized (lock) {
+                if (over) {
+                    return;
+                }
                 made = begun;
                 if (closed) {
                     begun.connection().close();
@@ -215,16 +232,30 @@ final class RedisReplica implements ReplicaConnection {
                 session = begun;
                 states.add(ReplicaListener.CONNECTED, warning);
             }
+            if (warning != null && !warned) {
+                warned = true;
+                LOG.info("{}: {}", node.address(), warning);
+            }
             states.tell();
             transport.threads().schedule(() -> keepAlive(begun), KEEP_ALIVE_NS);
+            transport.threads().schedule(() -> keepMarks(begun), MARK_NS);
         }
 
         @Override
         public void onClosed(final RedisFailure failure, final String detail) {
-            if (made == null) {
+            final Session last;
+            synchronized (lock) {
+                over = true;
+                last = made;
+            }
+            final Witness witness = greeted;
+            if (witness != null) {
+                witness.end();
+            }
+            if (last == null) {
                 end(null, endState, detail);
             } else {
-                made.large().end(failure, detail, () -> end(made, endState, detail));
+                last.large().end(failure, detail, () -> end(last, endState, detail));
             }
         }
     }

@@ -7,11 +7,12 @@ import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingMember;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
+import io.quorate.transport.redis.MarkerCommands.Step;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class RedisRing {
     private final RingState state;
     private final boolean linearizablePuts;
+    private final int replicationFactor;
+
+    /** {@link Facts#UNKNOWN_QUORUM} if the caller has named none. */
+    private final int writeQuorum;
 
     /**
      * Describes a ring.
@@ -42,6 +47,8 @@ public final class RedisRing {
             throw new IllegalArgumentException("epoch=" + epoch + " must be 1 or higher");
         }
         this.linearizablePuts = linearizablePuts;
+        this.replicationFactor = placement.replicationFactor();
+        this.writeQuorum = Facts.UNKNOWN_QUORUM;
         this.state = new RingState(
                 false,
                 epoch,
@@ -51,17 +58,47 @@ public final class RedisRing {
                 Math.max(0, env.wallMs()));
     }
 
+    private RedisRing(final RedisRing ring, final int writeQuorum) {
+        this.state = ring.state;
+        this.linearizablePuts = ring.linearizablePuts;
+        this.replicationFactor = ring.replicationFactor;
+        this.writeQuorum = writeQuorum;
+    }
+
+    /**
+     * Returns a copy that founds a cluster with another smallest write quorum than a majority of the replicas. Clients with a lower one are warned
+     * when they connect, and a rebuild reads enough replicas to find what was written with this one.
+     *
+     * @param smallest the smallest W that any client will use
+     * @return the changed copy
+     * @throws IllegalArgumentException if it is not 1 to the replication factor
+     */
+    public RedisRing withWriteQuorum(final int smallest) {
+        checkWriteQuorum(smallest, replicationFactor);
+        return new RedisRing(this, smallest);
+    }
+
+    static void checkWriteQuorum(final int writeQuorum, final int replicationFactor) {
+        if (writeQuorum < 1 || writeQuorum > replicationFactor) {
+            throw new IllegalArgumentException(
+                    "writeQuorum=" + writeQuorum + " must be 1 to the replication factor, " + replicationFactor);
+        }
+    }
+
     /**
      * Gives this ring to servers. One that has a ring of a lower epoch keeps its data; one without a ring begins with an empty store. Does nothing to
      * servers that have this ring, so that it can be repeated after an error. Looks at all servers before it changes the first.
+     *
+     * <p>If no member has a store, this founds a cluster: the servers record a new history ID, the key prefix of the options, and the smallest write
+     * quorum.
      *
      * @param servers members to write to, normally all
      * @param durability what to expect from the servers
      * @param options how clients connect to them
      * @param env draws the UUIDs of new stores
      * @return for each server, what it means for its vote when it restarts
-     * @throws IOException if a server cannot be reached or cannot be a replica, has another ring of the same or a higher epoch, or has lost its data;
-     *     the message names the server and the fix
+     * @throws IOException if a server cannot be reached or cannot be a replica, has another ring of the same or a higher epoch, belongs to another
+     *     cluster, has lost its data, or has records but no store; the message names the server and the fix
      * @throws InterruptedException if the thread is interrupted
      */
     public List<String> write(
@@ -71,39 +108,140 @@ public final class RedisRing {
             final Env env)
             throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
-            final List<OperatorLink> links =
-                    servers.stream().map(operator::dial).toList();
-            final List<Marker> markers = new ArrayList<>();
-            for (final OperatorLink link : links) {
-                require(link, unfit(link.info(), linearizablePuts, durability));
-                final Marker marker = Marker.read(link);
-                require(link, conflict(marker));
-                if (!isNew(marker) && !isBeginning(marker)) {
-                    require(link, ServerChecks.lostVote(marker.store(), link.info()));
-                }
-                markers.add(marker);
+            final List<Server> given = new ArrayList<>();
+            for (final OperatorLink link : servers.stream().map(operator::dial).toList()) {
+                final Server server = new Server(link);
+                server.refuseIf(unfit(server.info(), linearizablePuts, durability));
+                server.refuseIf(conflict(server));
+                given.add(server);
             }
-            final boolean isUsed = markers.stream().anyMatch(this::isMember);
-            for (int i = 0; i < markers.size(); i++) {
-                if (isNew(markers.get(i))) {
-                    final OperatorLink link = links.get(i);
-                    // Others may have taken writes already that this server has acknowledged, too.
-                    require(link, isUsed ? ServerChecks.lostVote(markers.get(i).store(), link.info()) : null);
-                    markers.set(i, markers.get(i).claim(link, StoreId.draw(link.info(), durability, env), state));
-                }
+            final List<Server> fresh =
+                    given.stream().filter(server -> isNew(server.marker())).toList();
+            final List<Server> known = new ArrayList<>(given);
+            if (!fresh.isEmpty()) {
+                known.addAll(otherMembers(operator, servers));
             }
-            // Only now may clients use the first: none of them has been forgotten.
-            final List<String> written = new ArrayList<>();
-            for (int i = 0; i < markers.size(); i++) {
-                final OperatorLink link = links.get(i);
-                markers.get(i).raise(link, state);
-                written.add(link.node().address() + ": "
-                        + (Objects.requireNonNull(markers.get(i).store()).isBound()
-                                ? "a member, but loses its vote when it restarts ("
-                                        + link.info().persistence() + ")"
-                                : "a member"));
+            Survey.requireOneCluster(known);
+            for (final Server server : given) {
+                server.refuseIf(lostVote(server, given, known));
             }
-            return written;
+            final Facts facts = facts(known, options, env);
+            requireNoRecords(fresh, Facts.keyPrefix(facts, options), env);
+            for (final Server server : fresh) {
+                server.claim(StoreId.draw(server.info(), durability, env), state, facts);
+            }
+            return giveVotes(given);
+        }
+    }
+
+    /** Comes after all servers have their stores: clients may use the first at once, and none of them has been forgotten. */
+    private List<String> giveVotes(final List<Server> servers) throws IOException, InterruptedException {
+        final boolean areAll = servers.size() == state.members().size();
+        for (final Server server : servers) {
+            final boolean isVouchedFor =
+                    areAll || server.marker().requireStore().epoch() == 0;
+            server.note(isVouchedFor ? Step.MARK_AND_VOUCH : Step.MARK, List.of(), null);
+        }
+        Server.introduce(servers, state.epoch());
+        final List<String> written = new ArrayList<>();
+        for (final Server server : servers) {
+            server.raise(state);
+            written.add(server.address() + ": "
+                    + (server.marker().requireStore().isBound()
+                            ? "a member, but loses its vote when it restarts ("
+                                    + server.info().persistence() + ")"
+                            : "a member"));
+        }
+        return written;
+    }
+
+    /** The members that are not written to, as far as they answer. They may know that a server which looks new is not. */
+    private List<Server> otherMembers(final Operator operator, final Collection<NodeDescriptor> given)
+            throws InterruptedException {
+        final List<NodeDescriptor> others = new ArrayList<>(state.nodes());
+        others.removeAll(given);
+        return Survey.of(operator, others).servers();
+    }
+
+    /** Why only a rebuild can give a server its vote; null if it has one, or has never had one. */
+    private @Nullable String lostVote(final Server server, final List<Server> given, final List<Server> known) {
+        final Marker marker = server.marker();
+        if (isBeginning(marker)) {
+            return null;
+        }
+        if (isNew(marker)) {
+            final String name = server.node().name();
+            // Others may have taken writes already that this server has acknowledged, too.
+            final boolean wasMember = Server.markers(given).stream().anyMatch(this::isMember)
+                    || Server.markers(known).stream().anyMatch(other -> remembers(other, name));
+            return wasMember ? ServerChecks.lostVote(marker.store(), server.info()) : null;
+        }
+        final NoVote own = NoVote.of(marker, server.info());
+        if (own != null) {
+            return own.text();
+        }
+        final NoVote told = server.noVote(Server.markers(known));
+        // The rest is about addresses, which this ring may be about to change.
+        return told == null || told.revocation() == null ? null : told.text();
+    }
+
+    /** Whether a server that has had a vote knows that a member has had one too. */
+    private boolean remembers(final Marker marker, final String member) {
+        final StoreId store = marker.store();
+        return store != null
+                && store.epoch() != 0
+                && (marker.sightingOf(member) != null
+                        || (store.epoch() < state.epoch() && marker.addressOf(member) != null));
+    }
+
+    /** The facts for new stores: those of the cluster, which may have none, or new ones if it is being founded. */
+    private @Nullable Facts facts(final List<Server> known, final RedisTransportOptions options, final Env env)
+            throws IOException {
+        final List<Server> founded =
+                known.stream().filter(server -> !isNew(server.marker())).toList();
+        final Facts recorded = Survey.facts(founded.isEmpty() ? known : founded);
+        final String conflict = Facts.prefixConflict(recorded, options);
+        if (conflict != null) {
+            throw new IOException(conflict);
+        }
+        final int before = recorded == null ? Facts.UNKNOWN_QUORUM : recorded.writeQuorum();
+        if (writeQuorum != Facts.UNKNOWN_QUORUM && writeQuorum != before && (recorded != null || !founded.isEmpty())) {
+            throw new IOException("the cluster exists, and its smallest write quorum is not " + writeQuorum
+                    + ": change it with quorate redis configure --write-quorum " + writeQuorum);
+        }
+        if (!founded.isEmpty()) {
+            return recorded;
+        }
+        final int majority = Math.min(replicationFactor, state.members().size()) / 2 + 1;
+        final int wanted = writeQuorum == Facts.UNKNOWN_QUORUM ? majority : writeQuorum;
+        return new Facts(
+                new UUID(env.random(), env.random()),
+                recorded == null ? wanted : before,
+                Facts.keyPrefix(recorded, options));
+    }
+
+    /**
+     * Empty servers beside one with records would call its keys absent. The exception: all members were restored, and the operator has deleted their
+     * identities to say so.
+     */
+    private void requireNoRecords(final List<Server> fresh, final String prefix, final Env env)
+            throws IOException, InterruptedException {
+        final boolean areAllRestored = fresh.size() == state.members().size()
+                && Server.markers(fresh).stream()
+                        .allMatch(marker -> marker.store() == null
+                                && marker.ring() != null
+                                && state.fingerprintText() != null
+                                && state.fingerprintText()
+                                        .equals(marker.requireRing().fingerprintText()));
+        for (final Server server : areAllRestored ? List.<Server>of() : fresh) {
+            final long records = Census.of(List.of(server), prefix, env).inside();
+            if (records > 0) {
+                server.refuseIf("it has " + records + " records of a cluster, so it cannot begin with an empty store."
+                        + (server.marker().ring() == null
+                                ? " Start it on an empty folder, or choose another key prefix than " + prefix
+                                : " To keep them: quorate redis rebuild --accept-loss. Otherwise start it on an"
+                                        + " empty folder"));
+            }
         }
     }
 
@@ -126,27 +264,34 @@ public final class RedisRing {
         return marker.store() != null && marker.store().epoch() != 0 && marker.isOf(state);
     }
 
-    /** Whether a server has a new store for this ring, but no vote yet, because an earlier call ended early. */
+    /** Whether a server has a new store for this ring, but no vote yet, because an earlier call ended early. One that is being rebuilt is inactive. */
     private boolean isBeginning(final Marker marker) {
-        return marker.store() != null && marker.store().epoch() == 0 && marker.isOf(state);
+        return marker.store() != null
+                && marker.store().epoch() == 0
+                && marker.isOf(state)
+                && marker.requireRing().members().stream().allMatch(RingMember::active);
     }
 
     private boolean isNew(final Marker marker) {
         return (marker.store() == null || marker.store().epoch() == 0) && !isBeginning(marker);
     }
 
-    private @Nullable String conflict(final Marker marker) {
+    private @Nullable String conflict(final Server server) {
+        final Marker marker = server.marker();
         final RingState found = marker.ring();
-        if (found == null || marker.store() == null || marker.isOf(state) || found.epoch() < state.epoch()) {
+        if (found == null || marker.store() == null) {
+            return null;
+        }
+        if (!server.node().name().equals(marker.name())) {
+            return "it has the data of the member " + marker.name() + " (" + marker.cluster()
+                    + "): name the servers of one cluster as its ring does, or start it on an empty folder";
+        }
+        if (marker.isOf(state) || found.epoch() < state.epoch()) {
             return null;
         }
         return "it has a ring of epoch " + found.epoch() + " with the members "
-                + found.nodes().stream().map(NodeDescriptor::name).toList() + ": to replace it, give a higher epoch";
-    }
-
-    private static void require(final OperatorLink link, final @Nullable String problem) throws IOException {
-        if (problem != null) {
-            throw link.failure(problem, null);
-        }
+                + found.nodes().stream().map(NodeDescriptor::name).toList()
+                + ". If that is the cluster that you mean, use it as it is; quorate redis rebuild refills servers that"
+                + " have lost their data. To replace its ring, give a higher epoch (RedisRing)";
     }
 }

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. Only {@link #close()} blocks. Callbacks run on the event loops, or on the calling thread inside {@code send}.
  * Deadlines use {@link System#nanoTime()}, like {@link io.quorate.time.SystemEnv}.
  *
- * <p><b>Allocation.</b> None per request by this class; Netty allocates a few bytes per batch.
+ * <p><b>Allocation.</b> None per request by this class; Netty allocates a few bytes per batch, and each connection some kilobytes per second.
  *
  * <p><b>Errors.</b> The listener gets a readable cause if a server cannot be reached or cannot be a replica. Text from servers is truncated and
  * has no control characters.
  *
  * <p><b>Guarantee.</b> Stores are atomic: a script on the server compares versions, and checks that the server still has the data that it had
- * when it was dialled. A server that lost its data gives no further answer. Requests are never repeated unless the server said that it has not
+ * when it was dialled. A server that lost its data gives no further answer, nor does one that the other members know to be
+ * replaced, or started from an old copy of its files. Requests are never repeated unless the server said that it has not
  * executed them.
  */
 public final class RedisTransport implements Transport {
@@ -31,6 +32,7 @@ public final class RedisTransport implements Transport {
     private final @Nullable RedisTls tls;
     private final RedisThreads threads;
     private final Set<RedisReplica> replicas = ConcurrentHashMap.newKeySet();
+    private final Witnesses witnesses = new Witnesses();
     private volatile boolean closed;
 
     private RedisTransport(final RedisTransportOptions options) {
@@ -80,6 +82,10 @@ public final class RedisTransport implements Transport {
 
     RedisTransportOptions options() {
         return options;
+    }
+
+    Witnesses witnesses() {
+        return witnesses;
     }
 
     RedisThreads threads() {

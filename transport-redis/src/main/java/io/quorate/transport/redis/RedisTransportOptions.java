@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param user the ACL user, or null for the default user
  * @param password the password, or null for none
  * @param tls how to encrypt, or null for plaintext
- * @param keyPrefix what the names of all records begin with on the servers, ASCII; the same for all clients of a cluster
+ * @param keyPrefix what the names of all records begin with on the servers, ASCII. With the default, clients use the prefix that the
+ *     cluster has recorded; with any other, they refuse a cluster that has recorded a different one
  * @param maxKeyBytes longest key
  * @param maxValueBytes longest value
  * @param maxInFlight most requests in flight to a server; more are held back

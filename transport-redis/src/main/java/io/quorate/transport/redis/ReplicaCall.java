@@ -6,6 +6,8 @@ import io.quorate.redis.RedisConnection;
 import io.quorate.redis.RedisFailure;
 import io.quorate.redis.RespReply;
 import io.quorate.redis.RespWriter;
+import io.quorate.ring.RingState;
+import io.quorate.ring.RingStateCodec;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -13,12 +15,13 @@ import io.quorate.transport.ReplyFields;
 import io.quorate.version.Versions;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One request at a time to one server: turns it into commands, and their replies into an answer.
  *
- * <p><b>Threads.</b> As {@link RedisCall}. <b>Allocation.</b> None, except for failures.
+ * <p><b>Threads.</b> As {@link RedisCall}. <b>Allocation.</b> None, except for failures and the ring.
  */
 final class ReplicaCall extends RedisCall implements Refusals {
     private static final byte[] MGET = RespWriter.encode(3, "MGET");
@@ -26,10 +29,12 @@ final class ReplicaCall extends RedisCall implements Refusals {
     private static final int COMMAND_HEADER_BYTES = "*2\r\n".length();
     private static final byte[] HEADER_RANGE = range("0", Integer.toString(Records.HEADER_BYTES - 1));
     private static final byte[] GET_ID = RespWriter.encode(2, "GET", Script.ID_KEY);
+    private static final byte[] GET_MARKER = RespWriter.encode(
+            1 + Script.MARKER_KEYS.size(),
+            Stream.concat(Stream.of("MGET"), Script.MARKER_KEYS.stream()).toArray(String[]::new));
     private static final int MAX_RESENDS = 3;
 
     private final RedisReplica replica;
-    private final byte[] keyPrefix;
     private final int number;
 
     /** The pool's link to the next free call. */
@@ -59,7 +64,6 @@ final class ReplicaCall extends RedisCall implements Refusals {
 
     ReplicaCall(final RedisReplica replica, final int number) {
         this.replica = replica;
-        this.keyPrefix = replica.keyPrefix();
         this.number = number;
     }
 
@@ -131,7 +135,7 @@ final class ReplicaCall extends RedisCall implements Refusals {
                 }
             }
             case ReplicaRequest.RING_STATE -> {
-                newCommand().encoded(MGET).text(Script.RING_KEY).text(Script.ID_KEY);
+                newCommand().encoded(GET_MARKER);
                 return 1;
             }
             default -> on.checks().refuseKind(request, this);
@@ -158,6 +162,7 @@ final class ReplicaCall extends RedisCall implements Refusals {
     }
 
     private RespWriter key(final RespWriter writer, final ReplicaRequest request) {
+        final byte[] keyPrefix = current().keyPrefix();
         return writer.begin(keyPrefix.length + request.keyLength())
                 .part(keyPrefix, 0, keyPrefix.length)
                 .part(request.bytes(), request.keyOffset(), request.keyLength())
@@ -171,7 +176,11 @@ final class ReplicaCall extends RedisCall implements Refusals {
             onVersionReply(current, reply);
         } else if (reply.isError()) {
             onError(current, reply);
-        } else if (kind == ReplicaRequest.READ || kind == ReplicaRequest.RING_STATE) {
+        } else if (kind == ReplicaRequest.RING_STATE) {
+            if (isAdmitted(current, reply, 0)) {
+                answerRing(current, reply);
+            }
+        } else if (kind == ReplicaRequest.READ) {
             if (isAdmitted(current, reply, 1)) {
                 answerRead(current, reply);
             }
@@ -186,17 +195,30 @@ final class ReplicaCall extends RedisCall implements Refusals {
         }
     }
 
+    private void answerRing(final Session current, final RespReply reply) {
+        final Marker marker;
+        try {
+            marker = Marker.decode(reply);
+        } catch (final IllegalArgumentException e) {
+            fail(ReplicaListener.REFUSED, ReplicaListener.CODE_INVALID, e.getMessage());
+            return;
+        }
+        // Before the engine has the ring: no operation under it may count on a server that it has replaced.
+        current.witness().learn(marker);
+        current.checkKeyPrefix();
+        final RingState ring = (flags & ReplicaRequest.FLAG_WANT_CLUSTER) == 0 ? marker.ring() : marker.ringWithFacts();
+        final ByteBuffer encoded = ring == null ? ByteBuffer.allocate(0) : RingStateCodec.encode(ring);
+        final ReplyFields answer = current.reply();
+        answer.setHeld(ReplicaReply.VALUE, 0, 0);
+        answer.wrapValue(encoded, 0, encoded.limit());
+        answer(answer);
+    }
+
     private void answerRead(final Session current, final RespReply reply) {
         final ByteBuffer buffer = reply.buffer();
         final int offset = reply.offset(0);
         final int length = reply.length(0);
         final ReplyFields answer = current.reply();
-        if (kind == ReplicaRequest.RING_STATE) {
-            answer.setHeld(ReplicaReply.VALUE, 0, 0);
-            answer.wrapValue(buffer, offset, length);
-            answer(answer);
-            return;
-        }
         final int state = Records.state(buffer, offset, length);
         if (state == Records.MALFORMED) {
             failMalformed();
@@ -235,6 +257,7 @@ final class ReplicaCall extends RedisCall implements Refusals {
 
     /** Answers a store by what the server held before. An array says that the version was purged earlier. */
     private void answerStore(final Session current, final RespReply reply) {
+        current.witness().stored();
         final int index = reply.size() - 1;
         final ByteBuffer buffer = reply.buffer();
         final int offset = reply.offset(index);

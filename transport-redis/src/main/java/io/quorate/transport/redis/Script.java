@@ -6,26 +6,44 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The Lua scripts that servers run, and the keys that they use beside those of the records. */
 enum Script {
     /** Stores a record if it is newer. */
-    STORE("store.lua", 3),
+    STORE(3, "store.lua"),
     /** Forgets a version for good. */
-    PURGE("purge.lua", 2),
+    PURGE(2, "purge.lua"),
+    /** Reads the marker. */
+    MARKER(0, "marker.lua"),
     /** Gives a server a new identity. */
-    CLAIM("claim.lua", 3),
+    CLAIM(4, "claim.lua", "marker.lua"),
     /** Gives a store a newer ring. */
-    RING("ring.lua", 3),
+    RING(3, "ring.lua", "marker.lua"),
+    /** Updates a store's marks. */
+    MARKS(7, "marks.lua", "marker.lua"),
     /** Reads a page of records. */
-    PULL("pull.lua", 3);
+    PULL(3, "pull.lua"),
+    /** Counts the records on a page of keys. */
+    CENSUS(4, "census.lua");
 
     /** Key of a store's identity: epoch and UUID. */
     static final String ID_KEY = "quorate.id";
 
     /** Key of the ring, in the form of {@link io.quorate.ring.RingStateCodec}. */
     static final String RING_KEY = "quorate.ring";
+
+    /** Key of the cluster's {@link Facts}. */
+    static final String FACTS_KEY = "quorate.cluster";
+
+    /** Key of a store's {@link Marks}. */
+    static final String MARKS_KEY = "quorate.marks";
+
+    /** The keys of a {@link Marker}. */
+    static final List<String> MARKER_KEYS = List.of(ID_KEY, RING_KEY, FACTS_KEY, MARKS_KEY);
 
     private static final int KEYS = 2;
 
@@ -35,8 +53,8 @@ enum Script {
     @SuppressWarnings("ImmutableEnumChecker") // nobody changes it
     private final byte[] call;
 
-    Script(final String file, final int arguments) {
-        this.text = read(file);
+    Script(final int arguments, final String... files) {
+        this.text = Arrays.stream(files).map(Script::read).collect(Collectors.joining());
         this.arguments = arguments;
         this.call = RespWriter.encode(3 + KEYS + arguments, "EVALSHA", sha1(text), Integer.toString(KEYS));
     }
@@ -46,14 +64,20 @@ enum Script {
         return writer.encoded(call);
     }
 
-    /** Begins a call with the script itself; two keys and the arguments must follow. */
-    RespWriter callWithText(final RespWriter writer) {
-        return writer.command(3 + KEYS + arguments).text("EVAL").text(text).text(Integer.toString(KEYS));
+    /** Begins a call with the script itself and the keys of the marker; the arguments must follow. */
+    RespWriter callOnMarker(final RespWriter writer) {
+        callWithText(writer, MARKER_KEYS.size());
+        MARKER_KEYS.forEach(writer::text);
+        return writer;
+    }
+
+    private RespWriter callWithText(final RespWriter writer, final int keys) {
+        return writer.command(3 + keys + arguments).text("EVAL").text(text).text(Integer.toString(keys));
     }
 
     /** Makes the server know the script, without effect: no store has an identity of one byte. One reply, which begins with the identity. */
     void load(final RespWriter writer) {
-        callWithText(writer).text(ID_KEY).text(ID_KEY).text("?");
+        callWithText(writer, KEYS).text(ID_KEY).text(ID_KEY).text("?");
         for (int i = 1; i < arguments; i++) {
             writer.text("");
         }

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a server may be a replica, by what it says about itself. Texts name the fix. */
 final class ServerChecks {
+    static final String REBUILD = "give it the data of the others: quorate redis rebuild";
+
     private static final String OLDEST_VERSION = "6.2";
-    private static final String REBUILD = "give it the data of the others: quorate redis rebuild";
     private static final String ALWAYS = "set appendonly yes and appendfsync always";
     private static final int RUN_ID_DIGITS = 40;
     private static final int HALF_DIGITS = 16;
@@ -45,7 +46,12 @@ final class ServerChecks {
     /** Why a server has no vote, although it is a good one; null if it has. */
     static @Nullable String lostVote(final @Nullable StoreId id, final RedisInfo info) {
         if (id == null) {
-            return "it has lost its data, or was never in a ring: " + REBUILD + ", or begin a ring: quorate redis init";
+            return "it has lost its data, or was never in a ring: start it on its own folder, or " + REBUILD
+                    + ", or begin a new, empty cluster: quorate redis init";
+        }
+        final Revocation revocation = id.revocation();
+        if (revocation != null) {
+            return revocation.text();
         }
         if (id.epoch() == 0) {
             return "it is being rebuilt, and has no vote until that is done: if nobody is rebuilding it, " + REBUILD;
@@ -67,6 +73,11 @@ final class ServerChecks {
                 ? null
                 : "it no longer keeps every acknowledged write (" + info.persistence() + "): " + ALWAYS + ", or "
                         + REBUILD;
+    }
+
+    /** Whether a store that relies on an append-only file is on a server that has none. */
+    static boolean lacksItsLog(final @Nullable StoreId id, final RedisInfo info) {
+        return id != null && id.epoch() != 0 && !id.isBound() && !id.isAssumedToBeKept() && info.is("aof_enabled", "0");
     }
 
     /** Why nobody can tell whether a server keeps its data; null if somebody can. */

@@ -9,6 +9,7 @@ import io.quorate.redis.RespReply.Kind;
 import io.quorate.transport.ReplyFields;
 import io.quorate.version.HybridLogicalClock;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,6 +35,9 @@ final class Session {
 
     private final RedisConnection connection;
     private final LargeLane large;
+    private final Witness witness;
+    private final String keyPrefix;
+    private final byte[] keyPrefixBytes;
     private final RequestChecks checks;
     private final ReplyFields reply = new ReplyFields();
     private volatile StoreId id;
@@ -45,11 +49,15 @@ final class Session {
             final RedisConnection connection,
             final LargeLane large,
             final RedisTransportOptions options,
-            final StoreId id,
+            final Witness witness,
+            final String keyPrefix,
             final long serverWallMs) {
         this.connection = connection;
         this.large = large;
-        this.id = id;
+        this.witness = witness;
+        this.keyPrefix = keyPrefix;
+        this.keyPrefixBytes = keyPrefix.getBytes(StandardCharsets.US_ASCII);
+        this.id = witness.marker().requireStore();
         this.checks = new RequestChecks(
                 options.maxKeyBytes(),
                 options.maxValueBytes(),
@@ -70,6 +78,23 @@ final class Session {
 
     LargeLane large() {
         return large;
+    }
+
+    Witness witness() {
+        return witness;
+    }
+
+    /** What the names of all records begin with; not to be changed. */
+    byte[] keyPrefix() {
+        return keyPrefixBytes;
+    }
+
+    /** Gives the connection up if the cluster has recorded another prefix meanwhile: the next one uses that, or says why not. */
+    void checkKeyPrefix() {
+        final Facts facts = witness.marker().facts();
+        if (facts != null && !facts.keyPrefix().equals(keyPrefix)) {
+            connection.abandon("the cluster's key prefix is now " + facts.keyPrefix());
+        }
     }
 
     RequestChecks checks() {

@@ -50,12 +50,12 @@ final class StoreFiller {
             final String cursor = page.cursor;
             page = source.ask(
                     writer -> {
-                        Marker.argument(Marker.keys(Script.PULL.callWithText(writer)), store.bytes())
+                        MarkerCommands.arguments(Script.PULL.callOnMarker(writer), store.bytes())
                                 .text(cursor);
-                        Marker.argument(writer, pattern);
+                        MarkerCommands.arguments(writer, pattern);
                     },
                     Page::read);
-            copied += copy(source, page.records);
+            copied += copy(source, store, page.records);
         } while (!page.cursor.equals(FIRST_PAGE));
         return copied;
     }
@@ -88,7 +88,8 @@ final class StoreFiller {
         return copy.put(0, reply.buffer(), reply.offset(index), copy.capacity());
     }
 
-    private int copy(final OperatorLink source, final ByteBuffer page) throws IOException, InterruptedException {
+    private int copy(final OperatorLink source, final StoreId store, final ByteBuffer page)
+            throws IOException, InterruptedException {
         final List<CopiedRecord> records = new ArrayList<>();
         while (page.hasRemaining()) {
             final byte[] name = new byte[page.getInt()];
@@ -96,13 +97,14 @@ final class StoreFiller {
             page.get(name);
             final ByteBuffer record;
             if (length < 0) {
-                record = source.ask(
-                        writer -> Marker.argument(writer.command(2).text("GET"), name), reply -> bytes(reply, 0));
+                record = readLarge(source, store, name);
             } else {
                 record = page.slice(page.position(), length);
                 page.position(page.position() + length);
             }
-            if (Records.state(record, 0, record.limit()) != Records.MALFORMED && isWanted.test(name)) {
+            if (record.limit() > 0
+                    && Records.state(record, 0, record.limit()) != Records.MALFORMED
+                    && isWanted.test(name)) {
                 records.add(new CopiedRecord(name, record));
             }
         }
@@ -114,6 +116,19 @@ final class StoreFiller {
                     StoreFiller::checkStore);
         }
         return records.size();
+    }
+
+    private static ByteBuffer readLarge(final OperatorLink source, final StoreId store, final byte[] name)
+            throws IOException, InterruptedException {
+        return source.ask(
+                writer -> MarkerCommands.arguments(writer.command(3).text("MGET"), name)
+                        .text(Script.ID_KEY),
+                reply -> {
+                    if (!store.isSameStore(reply.buffer(), reply.offset(1), reply.length(1))) {
+                        throw new IllegalStateException(CHANGED);
+                    }
+                    return bytes(reply, 0);
+                });
     }
 
     /** A record as another server has it. */
@@ -148,7 +163,8 @@ final class StoreFiller {
         }
 
         private RespWriter key(final RespWriter writer, final byte[] id) {
-            return Marker.argument(Marker.argument(writer, name).text(Script.ID_KEY), id);
+            return MarkerCommands.arguments(
+                    MarkerCommands.arguments(writer, name).text(Script.ID_KEY), id);
         }
     }
 }

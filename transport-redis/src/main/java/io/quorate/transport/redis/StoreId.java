@@ -3,6 +3,7 @@ package io.quorate.transport.redis;
 import io.quorate.redis.RedisInfo;
 import io.quorate.time.Env;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The identity of a server's data: ring epoch, and a UUID that is drawn when the server gets an empty store. Under epoch 0 the store has no vote.
@@ -59,6 +60,22 @@ final class StoreId {
     /** Whether the store lives only as long as the server's process. */
     boolean isBound() {
         return (high & LIFE_MASK) == BOUND_TO_PROCESS;
+    }
+
+    /** The same store without its vote: bound to a process that does not exist, which the clients of every release refuse. */
+    StoreId revoked(final Revocation why) {
+        return new StoreId(epoch, tag() | BOUND_TO_PROCESS, why.code());
+    }
+
+    /** Why the store's vote was taken away; null if it was not. */
+    @Nullable
+    Revocation revocation() {
+        return isBound() ? Revocation.of(low) : null;
+    }
+
+    /** The part of the UUID that tells the store from others, and stays when its vote is taken away. */
+    long tag() {
+        return high & ~LIFE_MASK;
     }
 
     /** Whether the operator vouches for what the server acknowledges. */

@@ -1,7 +1,7 @@
--- Gives a server that has no vote a new identity. Returns identity and ring that it has now.
--- KEYS: the identity's key, the ring's key. ARGV: identity that the sender has seen, empty for none; new identity; ring, or empty.
+-- Gives a server another identity, unless somebody else has just done so. Returns the marker that it has now.
+-- KEYS: those of the marker. ARGV: identity that the sender has seen, empty for none; new identity; ring and facts, each empty to keep it.
 if (redis.call('GET', KEYS[1]) or '') == ARGV[1] then
-  redis.call('SET', KEYS[2], ARGV[3])
+  if ARGV[3] ~= '' then redis.call('SET', KEYS[2], ARGV[3]) end
+  if ARGV[4] ~= '' then redis.call('SET', KEYS[3], ARGV[4]) end
   redis.call('SET', KEYS[1], ARGV[2])
 end
-return {redis.call('GET', KEYS[1]), redis.call('GET', KEYS[2]) or ''}

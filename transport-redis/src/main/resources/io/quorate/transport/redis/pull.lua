@@ -1,6 +1,6 @@
 -- Reads a page of records. Returns the next cursor and, for each record, lengths and bytes of key and record. A record that the page has no room for
 -- has the length -1. Returns {id} if this is not the store that the sender means.
--- KEYS: the identity's key, the ring's key. ARGV: identity, cursor, pattern of the keys.
+-- KEYS: those of the marker. ARGV: identity, cursor, pattern of the keys.
 local id = redis.call('GET', KEYS[1])
 if id ~= ARGV[1] then return {id or ''} end
 local page = redis.call('SCAN', ARGV[2], 'MATCH', ARGV[3], 'COUNT', 250, 'TYPE', 'string')

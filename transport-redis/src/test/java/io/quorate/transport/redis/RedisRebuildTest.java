@@ -72,11 +72,12 @@ class RedisRebuildTest {
     void shouldHaveTheNewestOfEveryRecordWhenRebuilt() throws Exception {
         start();
         final int keys = 1_000;
+        final List<Link> links = List.of(link(0), link(1));
         for (int i = 0; i < keys; i++) {
             final byte[] key = ("key-" + i).getBytes(StandardCharsets.US_ASCII);
-            link(i % 2).ask(TestRequest.store(key, VALUE, new Version(1 + i, 1)));
+            links.get(i % 2).ask(TestRequest.store(key, VALUE, new Version(1 + i, 1)));
             if (i % 100 == 0) {
-                link(1).ask(TestRequest.delete(key, new Version(2 + i, 1)));
+                links.get(1).ask(TestRequest.delete(key, new Version(2 + i, 1)));
             }
         }
         final byte[] large = new byte[900_000];

@@ -1,0 +1,91 @@
+package io.quorate.transport.redis;
+
+import io.quorate.redis.RespWriter;
+import io.quorate.ring.RingState;
+import io.quorate.ring.RingStateCodec;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that read or change a server's {@link Marker}. The reply to each is the marker as it is afterwards. */
+final class MarkerCommands {
+    private static final byte[] NONE = {};
+
+    /** What an update of a store's {@link Marks} does beside taking news of other members. */
+    enum Step {
+        NEWS_ONLY,
+        MARK,
+        MARK_AND_VOUCH
+    }
+
+    private MarkerCommands() {}
+
+    static Consumer<RespWriter> read() {
+        return Script.MARKER::callOnMarker;
+    }
+
+    /** Gives a server another identity, unless it has another than the one that was seen. A ring or facts that are null stay as they are. */
+    static Consumer<RespWriter> claim(
+            final @Nullable StoreId seen,
+            final StoreId store,
+            final @Nullable RingState ring,
+            final @Nullable Facts facts) {
+        return writer -> arguments(
+                        Script.CLAIM.callOnMarker(writer),
+                        seen == null ? NONE : seen.bytes(),
+                        store.bytes(),
+                        ring == null ? NONE : encode(ring))
+                .text(facts == null ? "" : facts.text(store));
+    }
+
+    /** Takes a store's vote away until it is rebuilt. Its records stay. */
+    static Consumer<RespWriter> revoke(final StoreId store, final Revocation why) {
+        return claim(store, store.revoked(why), null, null);
+    }
+
+    /** Gives a store a ring of a higher epoch; does nothing if it has one of this epoch. */
+    static Consumer<RespWriter> raise(final StoreId store, final RingState ring) {
+        return writer -> arguments(Script.RING.callOnMarker(writer), uuid(store), bytes(ring.epoch()), encode(ring));
+    }
+
+    /** Updates a store's marks, and its facts unless they are null. */
+    static Consumer<RespWriter> note(
+            final StoreId store,
+            final long process,
+            final Step step,
+            final Collection<Sighting> news,
+            final @Nullable Facts facts) {
+        return writer -> {
+            arguments(Script.MARKS.callOnMarker(writer), uuid(store), Marks.start(store), bytes(process))
+                    .text(step == Step.NEWS_ONLY ? "0" : "1")
+                    .text(step == Step.MARK_AND_VOUCH ? "1" : "0");
+            arguments(writer, Sighting.encode(news)).text(facts == null ? "" : facts.text(store));
+        };
+    }
+
+    static RespWriter arguments(final RespWriter writer, final byte[]... arguments) {
+        for (final byte[] bytes : arguments) {
+            writer.argument(bytes, 0, bytes.length);
+        }
+        return writer;
+    }
+
+    private static byte[] uuid(final StoreId store) {
+        return Arrays.copyOfRange(store.bytes(), Long.BYTES, StoreId.BYTES);
+    }
+
+    private static byte[] bytes(final long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+
+    /** Without anything that the clients of any release would refuse to read. */
+    private static byte[] encode(final RingState ring) {
+        final ByteBuffer encoded = RingStateCodec.encode(new RingState(
+                false, ring.epoch(), ring.selfName(), ring.members(), ring.fingerprintText(), ring.updatedAtMs()));
+        final byte[] bytes = new byte[encoded.limit()];
+        encoded.get(0, bytes);
+        return bytes;
+    }
+}

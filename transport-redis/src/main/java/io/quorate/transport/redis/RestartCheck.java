@@ -1,0 +1,134 @@
+package io.quorate.transport.redis;
+
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.redis.Inquiry.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a new process of a server may vote, by what the other members say. A server cannot know whether it was started on the right
+ * files: an old copy, and those of another cluster, look as good as its own.
+ *
+ * <p><b>Threads.</b> Immutable.
+ */
+final class RestartCheck {
+    private final String dialled;
+    private final Marker marker;
+    private final long process;
+    private final Map<String, Answer> answers;
+    private final List<String> others;
+    private final List<Answer> ofOthers;
+
+    /**
+     * Takes the answers.
+     *
+     * @param dialled where the server was reached
+     * @param marker its marker
+     * @param process its process
+     * @param answers what the servers of {@link #whomToAsk} said
+     */
+    RestartCheck(final String dialled, final Marker marker, final long process, final Map<String, Answer> answers) {
+        this.dialled = dialled;
+        this.marker = marker;
+        this.process = process;
+        this.answers = answers;
+        this.others = otherMembers(marker);
+        this.ofOthers =
+                others.stream().filter(answers::containsKey).map(answers::get).toList();
+    }
+
+    /** The other members; and the server's own address in its ring, if it was reached at another. */
+    static List<String> whomToAsk(final String dialled, final Marker marker) {
+        final List<String> addresses = new ArrayList<>(otherMembers(marker));
+        final String home = marker.addressOf(marker.name());
+        if (home != null && !home.equals(dialled)) {
+            addresses.add(home);
+        }
+        return addresses;
+    }
+
+    private static List<String> otherMembers(final Marker marker) {
+        return marker.members().stream()
+                .filter(member -> !member.name().equals(marker.name()))
+                .map(NodeDescriptor::address)
+                .toList();
+    }
+
+    /** Why the server has no vote; null if it has. */
+    @Nullable
+    NoVote noVote() {
+        // First, because the data of another cluster is left as it is.
+        if (isAwayFromHome()) {
+            return NoVote.because("it has the data of the member " + marker.name() + ", which should be at "
+                    + marker.addressOf(marker.name()) + " (" + marker.cluster() + "): " + NoVote.OWN_FOLDER
+                    + "; if that member has moved here: quorate redis rebuild --replace " + marker.name() + "="
+                    + dialled);
+        }
+        final Marker rival = rival();
+        if (rival != null) {
+            return NoVote.because("it has the data of another cluster (" + marker.cluster() + ") than " + rival.name()
+                    + " (" + rival.cluster() + "): " + NoVote.OWN_FOLDER);
+        }
+        final NoVote remembered = NoVote.by(markers(), marker, process);
+        if (remembered != null || !isRestarted() || isComplete() || hasWitness()) {
+            return remembered;
+        }
+        return NoVote.because("it was restarted, and none of the other members " + others
+                + " can confirm that it has its latest files: start one of them on its own folder; if they are gone"
+                + " for good: quorate redis rebuild --accept-loss --replace OLD=NEW,...");
+    }
+
+    /** Whether nobody needs to ask about this process again: every other member has answered, and none for another cluster. */
+    boolean isComplete() {
+        return ofOthers.size() == others.size() && markers().stream().noneMatch(marker::isForeignTo);
+    }
+
+    /** The cluster's facts, which a store lacks if a release without them has rebuilt it; null if nobody has any. */
+    @Nullable
+    Facts facts() {
+        return marker.facts() != null
+                ? marker.facts()
+                : markers().stream()
+                        .filter(marker::believes)
+                        .map(Marker::facts)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private List<Marker> markers() {
+        return ofOthers.stream().map(Answer::marker).toList();
+    }
+
+    private boolean isRestarted() {
+        return marker.countAtStartOf(process) > 0;
+    }
+
+    private boolean hasWitness() {
+        return markers().stream().anyMatch(other -> other.ring() != null && !marker.isForeignTo(other));
+    }
+
+    /** Another spelling of the address leads to the same process. Through a tunnel, no address of the ring leads anywhere. */
+    private boolean isAwayFromHome() {
+        final String home = marker.addressOf(marker.name());
+        if (home == null || home.equals(dialled)) {
+            return false;
+        }
+        final Answer atHome = answers.get(home);
+        return atHome == null ? isRestarted() && !ofOthers.isEmpty() : atHome.process() != process;
+    }
+
+    /** A server of another cluster that counts this one among its members, and was there first. */
+    private @Nullable Marker rival() {
+        return ofOthers.stream()
+                .filter(other -> marker.isForeignTo(other.marker())
+                        && other.marker().isVouchedFor(other.process())
+                        && other.marker().addressOf(marker.name()) != null)
+                .map(Answer::marker)
+                .findFirst()
+                .orElse(null);
+    }
+}

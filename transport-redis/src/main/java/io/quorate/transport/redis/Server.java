@@ -1,0 +1,154 @@
+package io.quorate.transport.redis;
+
+import io.quorate.redis.RedisInfo;
+import io.quorate.redis.RespWriter;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
+import io.quorate.transport.redis.MarkerCommands.Step;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server as an operator's command sees and changes it. Every exception names the server.
+ *
+ * <p><b>Threads.</b> One; methods block.
+ */
+final class Server {
+    private static final String WRONG_TYPE = "WRONGTYPE";
+
+    private final OperatorLink link;
+    private final RedisInfo info;
+    private Marker marker;
+
+    /** Waits for the connection, and reads the marker of a server that can be a replica. */
+    Server(final OperatorLink link) throws IOException, InterruptedException {
+        this.link = link;
+        this.info = link.info();
+        final String problem = ServerChecks.problem(info);
+        if (problem != null) {
+            throw link.failure(problem, null);
+        }
+        this.marker = ask(link, MarkerCommands.read());
+    }
+
+    static List<Marker> markers(final Collection<Server> servers) {
+        return servers.stream().map(Server::marker).toList();
+    }
+
+    OperatorLink link() {
+        return link;
+    }
+
+    NodeDescriptor node() {
+        return link.node();
+    }
+
+    String address() {
+        return link.node().address();
+    }
+
+    RedisInfo info() {
+        return info;
+    }
+
+    /** As after the last change. */
+    Marker marker() {
+        return marker;
+    }
+
+    /** Whether the server had no key at all when it was dialled. */
+    boolean wasEmpty() {
+        return info.isKnown() && info.field("db0") == null;
+    }
+
+    /** Whether two addresses lead to one server. */
+    boolean isSameAs(final Server other) {
+        return address().equals(other.address())
+                || (info.field("run_id") != null && ServerChecks.process(info) == ServerChecks.process(other.info));
+    }
+
+    /** Fails if there is a problem. */
+    void refuseIf(final @Nullable String problem) throws IOException {
+        if (problem != null) {
+            throw link.failure(problem, null);
+        }
+    }
+
+    /** Why the server has no vote, by its own marker and those of others; null if it has. */
+    @Nullable
+    NoVote noVote(final Collection<Marker> others) {
+        final NoVote own = NoVote.of(marker, info);
+        return own == null ? NoVote.by(others, marker, ServerChecks.process(info)) : own;
+    }
+
+    /** Gives the server a new store without a vote, unless somebody else has done so since its marker was read. Its records stay. */
+    void claim(final StoreId drawn, final RingState ring, final @Nullable Facts facts)
+            throws IOException, InterruptedException {
+        changeIdentity(MarkerCommands.claim(marker.store(), drawn, ring.reportedBy(node().name()), facts), drawn);
+    }
+
+    /** Takes the store's vote away. From then on it takes no write. */
+    void revoke(final Revocation why) throws IOException, InterruptedException {
+        final StoreId store = marker.requireStore();
+        changeIdentity(MarkerCommands.revoke(store, why), store.revoked(why));
+    }
+
+    /** Gives the store a ring of a higher epoch; does nothing if it has one of this epoch. */
+    void raise(final RingState ring) throws IOException, InterruptedException {
+        changeStore(MarkerCommands.raise(marker.requireStore(), ring.reportedBy(node().name())));
+        refuseIf(marker.isOf(ring) ? null : "somebody else has just given it another ring: try again");
+    }
+
+    /** Updates the store's marks, and its facts unless they are null. */
+    void note(final Step step, final Collection<Sighting> news, final @Nullable Facts facts)
+            throws IOException, InterruptedException {
+        changeStore(MarkerCommands.note(marker.requireStore(), ServerChecks.process(info), step, news, facts));
+    }
+
+    /**
+     * Tells each server what all others know, and that those have their stores in this epoch. Comes before a new store gets its vote, so that no
+     * store that it replaces can vote beside it.
+     */
+    static void introduce(final List<Server> servers, final long epoch) throws IOException, InterruptedException {
+        for (final Server server : servers) {
+            server.note(Step.NEWS_ONLY, server.marker.newsFrom(markers(servers)), null);
+            final List<Sighting> others = servers.stream()
+                    .filter(other -> other != server)
+                    .map(other -> other.ownSighting().inEpoch(epoch))
+                    .toList();
+            server.note(Step.NEWS_ONLY, others, null);
+        }
+    }
+
+    private Sighting ownSighting() {
+        return Objects.requireNonNull(marker.sightingOf(node().name()), "no marks");
+    }
+
+    private void changeIdentity(final Consumer<RespWriter> command, final StoreId expected)
+            throws IOException, InterruptedException {
+        marker = ask(link, command);
+        refuseIf(
+                marker.hasStore(expected)
+                        ? null
+                        : "somebody else has just given it an identity: wait for them, then try again");
+    }
+
+    private void changeStore(final Consumer<RespWriter> command) throws IOException, InterruptedException {
+        final StoreId store = marker.requireStore();
+        marker = ask(link, command);
+        refuseIf(marker.hasStore(store) ? null : "it has just lost its data: try again");
+    }
+
+    private static Marker ask(final OperatorLink link, final Consumer<RespWriter> command)
+            throws IOException, InterruptedException {
+        try {
+            return link.ask(command, Marker::decode);
+        } catch (final IOException e) {
+            throw String.valueOf(e.getMessage()).contains(WRONG_TYPE) ? link.failure(Marker.FOREIGN, e) : e;
+        }
+    }
+}

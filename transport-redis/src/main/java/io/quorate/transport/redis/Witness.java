@@ -1,0 +1,142 @@
+package io.quorate.transport.redis;
+
+import io.quorate.redis.RedisConnection;
+import io.quorate.transport.redis.MarkerCommands.Step;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connected server as one of the {@link Witnesses}: its marker as the client last saw it, and the way to update it.
+ *
+ * <p><b>Threads.</b> Thread-safe; never blocks. <b>Allocation.</b> None by {@link #stored} and {@link #isDismissed}.
+ */
+final class Witness {
+    private final Witnesses all;
+    private final RedisConnection connection;
+    private final long process;
+    private final long patienceNs;
+    private final Consumer<String> refuse;
+    private final AtomicBoolean dismissed = new AtomicBoolean();
+    private volatile Marker marker;
+    private volatile boolean hasStored;
+
+    /**
+     * Creates a witness that is not among the others yet.
+     *
+     * @param transport whose connection it is
+     * @param connection the connection to the server
+     * @param process the server's process
+     * @param marker its marker
+     * @param refuse ends the connection, and tells why the server must not be used
+     */
+    Witness(
+            final RedisTransport transport,
+            final RedisConnection connection,
+            final long process,
+            final Marker marker,
+            final Consumer<String> refuse) {
+        this.all = transport.witnesses();
+        this.patienceNs = transport.options().dialTimeoutNs();
+        this.connection = connection;
+        this.process = process;
+        this.marker = marker;
+        this.refuse = refuse;
+    }
+
+    Marker marker() {
+        return marker;
+    }
+
+    long process() {
+        return process;
+    }
+
+    /** The server has acknowledged a write, which a copy of its files from before would lack. */
+    void stored() {
+        if (!hasStored) {
+            hasStored = true;
+        }
+    }
+
+    /** Whether the server has turned out to have no vote, so that its connection ends soon, or that has ended. */
+    boolean isDismissed() {
+        return dismissed.get();
+    }
+
+    /** The connection has ended. */
+    void end() {
+        dismissed.set(true);
+        all.leave(this);
+    }
+
+    /** Takes the server's vote away: for this client, or with a revocation for all. */
+    void dismiss(final NoVote why) {
+        if (!dismissed.compareAndSet(false, true)) {
+            return;
+        }
+        all.leave(this);
+        final Revocation revocation = why.revocation();
+        if (revocation == null) {
+            refuse.accept(why.text());
+        } else {
+            SideCall.send(
+                    connection,
+                    MarkerCommands.revoke(marker.requireStore(), revocation),
+                    patienceNs,
+                    Marker::decode,
+                    now -> refuse.accept(why.text()));
+        }
+    }
+
+    /** Makes a mark if the server has stored something since the last one, and tells it the news. */
+    void keepUp() {
+        if (hasStored) {
+            hasStored = false;
+            mark(Step.MARK, null, () -> {});
+        } else {
+            tell(all.markers());
+        }
+    }
+
+    /** Makes a mark and tells the news. Then runs a task, even after a failure: a server that is too full for a mark still answers reads. */
+    void mark(final Step step, final @Nullable Facts facts, final Runnable then) {
+        note(step, marker.newsFrom(all.markers()), facts, then);
+    }
+
+    /** Tells the server what these others know, unless it knows it all. */
+    void tell(final List<Marker> others) {
+        final List<Sighting> news = marker.newsFrom(others);
+        if (!news.isEmpty()) {
+            note(Step.NEWS_ONLY, news, null, () -> {});
+        }
+    }
+
+    private void note(final Step step, final List<Sighting> news, final @Nullable Facts facts, final Runnable then) {
+        if (isDismissed()) {
+            return;
+        }
+        SideCall.send(
+                connection,
+                MarkerCommands.note(marker.requireStore(), process, step, news, facts),
+                patienceNs,
+                Marker::decode,
+                now -> {
+                    if (now != null) {
+                        learn(now);
+                    }
+                    if (!isDismissed()) {
+                        then.run();
+                    }
+                });
+    }
+
+    /** Takes a marker that the server has sent. Another store is none of this witness's business: the session ends when it sees that. */
+    void learn(final Marker now) {
+        if (now.hasStore(marker.requireStore())) {
+            marker = now;
+            all.hear(this);
+        }
+    }
+}
