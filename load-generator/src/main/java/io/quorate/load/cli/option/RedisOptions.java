@@ -33,8 +33,8 @@ public final class RedisOptions {
             names = "--redis-prefix",
             paramLabel = "TEXT",
             defaultValue = "q:",
-            description = "Redis servers: prefix of all record keys; must match the cluster (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Redis servers: prefix of all record keys (default: the one that the cluster has recorded,"
+                    + " else ${DEFAULT-VALUE}).")
     private String keyPrefix;
 
     /** {@return the user, or null for the default user} */
@@ -51,6 +51,11 @@ public final class RedisOptions {
 
     String keyPrefix() {
         return keyPrefix;
+    }
+
+    /** {@return the prefix if the command line names one, else null} */
+    public @Nullable String namedKeyPrefix() {
+        return spec.commandLine().getParseResult().hasMatchedOption("--redis-prefix") ? keyPrefix : null;
     }
 
     /** Refuses these options for servers of another kind. The options of an earlier run name defaults too. */

@@ -11,6 +11,7 @@ import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.redis.RedisDurability;
 import io.quorate.transport.redis.RedisRebuild;
 import io.quorate.transport.redis.RedisRing;
+import io.quorate.transport.redis.RedisSettings;
 import io.quorate.transport.redis.RedisTransport;
 import io.quorate.transport.redis.RedisTransportOptions;
 import java.io.IOException;
@@ -82,11 +83,26 @@ public final class RedisServers {
             final List<NodeDescriptor> servers,
             final RingConfig placement,
             final boolean linearizablePuts,
+            final @Nullable Integer writeQuorum,
             final String durability)
             throws InterruptedException {
         try (Env env = new SystemEnv("redis-init")) {
-            return new RedisRing(servers, placement, linearizablePuts, 1, env)
+            final RedisRing ring = new RedisRing(servers, placement, linearizablePuts, 1, env);
+            return (writeQuorum == null ? ring : ring.withWriteQuorum(writeQuorum))
                     .write(servers, durability(durability), options, env);
+        } catch (final IOException e) {
+            throw failure(e);
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Changes the settings that are not null, and returns a line about each setting. */
+    public List<String> configure(
+            final List<NodeDescriptor> servers, final @Nullable String keyPrefix, final @Nullable Integer writeQuorum)
+            throws InterruptedException {
+        try (Env env = new SystemEnv("redis-configure")) {
+            return new RedisSettings(options, env).change(servers, keyPrefix, writeQuorum);
         } catch (final IOException e) {
             throw failure(e);
         } catch (final IllegalArgumentException e) {

@@ -3,6 +3,7 @@ package io.quorate.load.cli.redis;
 import io.quorate.load.cli.option.RingOptions;
 import io.quorate.load.cli.program.ExitCode;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,7 +15,8 @@ import picocli.CommandLine.Spec;
         name = "init",
         description = {
             "Creates a new cluster from Redis or Valkey servers.",
-            "List every server in --target. A server that already has a ring keeps it, so you can repeat init after an error."
+            "List every server in --target. A server that already has a ring keeps it, so you can repeat init after an error.",
+            "The servers record the key prefix and the write quorum, so clients and other commands need not repeat them."
         },
         footer = {
             "",
@@ -31,6 +33,9 @@ public final class InitCommand implements Callable<Integer> {
     private MemberOptions members;
 
     @Mixin
+    private DurabilityOption durability;
+
+    @Mixin
     private RingOptions ring;
 
     @Option(
@@ -38,10 +43,17 @@ public final class InitCommand implements Callable<Integer> {
             description = "Require --consistency=linearizable from all clients, and durable writes from all servers.")
     private boolean linearizablePuts;
 
+    @Option(
+            names = "--write-quorum",
+            paramLabel = "W",
+            description = "The smallest write quorum that clients will use. A rebuild reads enough replicas for it"
+                    + " (default: a majority of the replicas).")
+    private @Nullable Integer writeQuorum;
+
     @Override
     public Integer call() throws InterruptedException {
         members.connect()
-                .init(members.servers(), ring.config(), linearizablePuts, members.durability())
+                .init(members.servers(), ring.config(), linearizablePuts, writeQuorum, durability.kind())
                 .forEach(spec.commandLine().getOut()::println);
         return ExitCode.OK;
     }

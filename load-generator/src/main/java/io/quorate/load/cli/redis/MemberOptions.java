@@ -7,12 +7,13 @@ import io.quorate.load.cli.option.TlsOptions;
 import io.quorate.ring.NodeDescriptor;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The servers of a command, and what to expect from them. */
+/** The servers of a command, and how to log in to them. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class MemberOptions {
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
@@ -27,17 +28,6 @@ final class MemberOptions {
             description = "Redis or Valkey servers, separated by commas.")
     private String target;
 
-    @Option(
-            names = "--durability",
-            paramLabel = "KIND",
-            defaultValue = "checked",
-            description = "Durability of the servers. checked: as their settings say. Without 'appendonly yes' and"
-                    + " 'appendfsync always', a server loses its vote at every restart, and is refused if puts"
-                    + " are linearizable. assumed: they keep every acknowledged write whatever their settings"
-                    + " say, for managed services. forgetful: like checked, but linearizable puts may use"
-                    + " servers that can lose writes (default: ${DEFAULT-VALUE}).")
-    private String durability;
-
     @Mixin
     private RedisOptions login;
 
@@ -48,8 +38,9 @@ final class MemberOptions {
         return ServerList.parse(spec, "--target", target);
     }
 
-    String durability() {
-        return durability;
+    @Nullable
+    String namedKeyPrefix() {
+        return login.namedKeyPrefix();
     }
 
     RedisServers connect() {

@@ -37,16 +37,18 @@ public final class RebuildCommand implements Callable<Integer> {
     private MemberOptions members;
 
     @Mixin
+    private DurabilityOption durability;
+
+    @Mixin
     private RingOptions ring;
 
     @Option(
             names = "--read-quorum",
             paramLabel = "R",
-            defaultValue = "2",
             description =
-                    "The read quorum of the cluster's clients: that many other replicas of each key must have their"
-                            + " data (default: ${DEFAULT-VALUE}).")
-    private int readQuorum;
+                    "The read quorum of the cluster's clients: at least that many other replicas of each key must have"
+                            + " their data (default: as many as the cluster's smallest write quorum needs; 2 of 3).")
+    private @Nullable Integer readQuorum;
 
     @Option(
             names = "--replace",
@@ -59,12 +61,13 @@ public final class RebuildCommand implements Callable<Integer> {
     @Option(
             names = "--accept-loss",
             description =
-                    "Continue even if too few of the other servers have their data. Acknowledged writes may be lost.")
+                    "Continue even if too few of the other servers have their data. Every record that is left is kept, but"
+                            + " acknowledged writes may be lost.")
     private boolean acceptLoss;
 
     @Override
     public Integer call() throws InterruptedException {
-        if (readQuorum < 1) {
+        if (readQuorum != null && readQuorum < 1) {
             throw new UsageError(spec, "--read-quorum=" + readQuorum + " must be at least 1");
         }
         final Map<String, String> moved = new LinkedHashMap<>();
@@ -76,8 +79,8 @@ public final class RebuildCommand implements Callable<Integer> {
                 .rebuild(
                         members.servers(),
                         ring.config(),
-                        readQuorum,
-                        members.durability(),
+                        readQuorum == null ? 0 : readQuorum,
+                        durability.kind(),
                         moved,
                         acceptLoss,
                         spec.commandLine().getOut()::println);

@@ -89,6 +89,24 @@ class RedisCommandsTest {
     }
 
     @Test
+    void shouldNeedNoOptionTwiceWhenTheServersHaveRecordedIt() {
+        final String all = start();
+        final String target = "--target=" + all;
+        fail(ExitCode.USAGE, Cli.run("redis", "init", target, "--write-quorum=4"), "--write-quorum=4 must be 1 to");
+        succeed(Cli.run("redis", "init", target, "--redis-prefix=app:", "--write-quorum=3"), "a member");
+        succeed(run("put", all, "--write-quorum=3", "k", "precious"), "put version");
+        succeed(Cli.run("redis", "configure", target), "key prefix: app:");
+        succeed(Cli.run("redis", "configure", target, "--write-quorum=1"), "smallest write quorum: 1");
+        servers.get(0).run("FLUSHALL");
+
+        fail(ExitCode.CANNOT_CONNECT, Cli.run("redis", "rebuild", target), "add --accept-loss");
+        succeed(Cli.run("redis", "rebuild", target, "--accept-loss"), "has its vote again");
+
+        assertEquals("1", servers.get(0).run("EXISTS", "app:k"));
+        succeed(run("get", all, "k"), "precious");
+    }
+
+    @Test
     void shouldNameTheFixWhenAServerCannotBeUsed() {
         refuse("cluster-enabled no", "--cluster-enabled", "yes");
         refuse("set maxmemory-policy noeviction", "--maxmemory", "100mb", "--maxmemory-policy", "allkeys-lru");
