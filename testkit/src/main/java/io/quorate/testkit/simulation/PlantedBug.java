@@ -254,7 +254,8 @@ public enum PlantedBug {
         }
         switch (this) {
             case JOIN_BY_OLD_RING -> {
-                options.spareNodes(2);
+                // One answer decides a get, so that any key that the store lacks shows.
+                options.quorums(EACH_OF_THREE, 1, EACH_OF_THREE).spareNodes(2);
                 faults.add(FaultClass.MEMBER_CHANGE);
             }
             case PLACEMENT_NOT_CHECKED -> options.quorums(1, 1, 1).spareNodes(2);

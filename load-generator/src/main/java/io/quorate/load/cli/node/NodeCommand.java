@@ -187,8 +187,7 @@ public final class NodeCommand implements Callable<Integer> {
         if (problem != null) {
             throw new CommandFailure(
                     ExitCode.DISK_FAILED,
-                    "the node stopped because its disk failed: " + problem
-                            + ": repair or replace the disk, then start the node again");
+                    "the node stopped because " + problem);
         }
         return exitCode;
     }
