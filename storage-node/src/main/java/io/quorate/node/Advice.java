@@ -59,7 +59,7 @@ final class Advice {
 
     static String lostOrDeleted(final long count) {
         return "its data folder has " + count + " old records that no other member has. They were deleted since, or"
-                + " went missing when the cluster accepted a loss. To keep them, restart this node with --accept-loss. To"
+                + " the cluster has lost them. To keep them, restart this node with --accept-loss. To"
                 + " drop them, start it on an empty folder";
     }
 }

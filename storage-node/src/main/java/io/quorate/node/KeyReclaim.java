@@ -85,6 +85,11 @@ final class KeyReclaim implements KeySweep.Rules {
     }
 
     @Override
+    public long epochOfMembers() {
+        return ring.epoch();
+    }
+
+    @Override
     public boolean concerns(final PeerEntry own) {
         return true;
     }

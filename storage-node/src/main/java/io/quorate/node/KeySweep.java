@@ -33,6 +33,9 @@ final class KeySweep {
         @Nullable
         List<String> membersToAsk(int slot);
 
+        /** The epoch that members must serve to be asked, or 0 for any. */
+        long epochOfMembers();
+
         /** Whether a key may go at all. */
         boolean concerns(PeerEntry own);
 
@@ -162,7 +165,7 @@ final class KeySweep {
         final String member = members.next();
         peers.call(
                 member,
-                new PeerRequest.LookUp(places.epoch(), keys),
+                new PeerRequest.LookUp(rules.epochOfMembers(), keys),
                 answer -> {
                     if (isStopped) {
                         return;

@@ -204,11 +204,17 @@ final class PeerAnswers {
                 .orElse(null);
     }
 
-    /** Whether somebody knows this store as one of those that have founded the cluster. */
+    /** Whether this store is one of those that have founded the cluster: somebody knows it as such, or the history has its ID. */
     boolean isFounder() {
-        return remembered()
-                .anyMatch(known ->
-                        known.generation() == StoreRecord.FIRST_GENERATION && known.isSameStore(roster.self()));
+        final StoreRecord self = roster.self();
+        if (ring.others().isEmpty()
+                && history.isSettled()
+                && history.get().id().equals(new UUID(self.high(), self.low()))) {
+            return true;
+        }
+        // A member that founds while it answers has this store in its list, but did not remember it before the call.
+        return Stream.concat(remembered(), latest.values().stream().flatMap(answer -> answer.stores().stream()))
+                .anyMatch(known -> known.generation() == StoreRecord.FIRST_GENERATION && known.isSameStore(self));
     }
 
     /** Whether the operator has just added this member by a higher epoch, without a change of members. It has lost nothing then. */

@@ -25,7 +25,9 @@ final class RingMove implements Puller {
     private final StoreRoster roster;
     private final PresentRing ring;
     private final Peers peers;
-    private final boolean acceptsLoss;
+    private final StoreHistory history;
+    private final StorageNode node;
+    private final long acceptLossAfterNs;
     private final Runnable whenComplete;
     /** What the store lacks, or null if it lacks nothing. */
     private @Nullable PullPlan plan;
@@ -35,9 +37,12 @@ final class RingMove implements Puller {
     private final Set<String> unread = new LinkedHashSet<>();
     /** Those of them that know this store, so that they give it keys. */
     private final Set<String> ready = new LinkedHashSet<>();
+    /** Since when it waits for members: the beginning, or when it last lost one. */
+    private long waitsSinceNs;
 
     RingMove(
             final StoreRoster roster,
+            final StoreHistory history,
             final PresentRing ring,
             final StorageNode node,
             final Peers peers,
@@ -46,7 +51,9 @@ final class RingMove implements Puller {
         this.roster = roster;
         this.ring = ring;
         this.peers = peers;
-        this.acceptsLoss = options.acceptsLoss();
+        this.history = history;
+        this.node = node;
+        this.acceptLossAfterNs = options.acceptLossAfterNs();
         this.whenComplete = whenComplete;
         this.pulls = new Pulls(this, node, peers, options.bytesPerSecond());
     }
@@ -60,6 +67,7 @@ final class RingMove implements Puller {
         stop();
         final PullPlan wanted = ring.planForNewKeys();
         plan = wanted;
+        waitsSinceNs = node.nowNs();
         for (final String member : ring.others()) {
             if (!read.contains(member) && !wanted.sharedWith(member).isEmpty()) {
                 unread.add(member);
@@ -91,7 +99,7 @@ final class RingMove implements Puller {
                         return;
                     }
                     if (!answer.votes() || !answer.knowsAsker()) {
-                        later(() -> greet(member));
+                        greetLater(member);
                         return;
                     }
                     pulls.add(answer.self(), current.sharedWith(member));
@@ -100,9 +108,14 @@ final class RingMove implements Puller {
                 },
                 problem -> {
                     if (current == plan) {
-                        later(() -> greet(member));
+                        greetLater(member);
                     }
                 });
+    }
+
+    private void greetLater(final String member) {
+        later(() -> greet(member));
+        next();
     }
 
     /** Runs an action after a pause, if the move is still wanted. */
@@ -144,10 +157,14 @@ final class RingMove implements Puller {
             return;
         }
         if (!current.coverage(pulls.ended(), pulls.gaps()).isWhole()) {
-            if (!acceptsLoss || !unread.isEmpty()) {
+            final boolean canReadMore = unread.stream().anyMatch(ready::contains);
+            if (canReadMore || node.nowNs() - waitsSinceNs < acceptLossAfterNs) {
+                if (!canReadMore && unread.isEmpty() && acceptLossAfterNs != SyncOptions.NEVER) {
+                    later(this::next);
+                }
                 return;
             }
-            LOG.warn("{} accepts the loss of some new keys: {}", roster.self().member(), pulls.damage());
+            acceptLoss();
         }
         roster.complete(current.epoch());
         LOG.info(
@@ -156,6 +173,17 @@ final class RingMove implements Puller {
                         : "{} has all keys of the ring of epoch {}",
                 roster.self().member(),
                 current.epoch());
+    }
+
+    private void acceptLoss() {
+        history.noteLoss(node.wallMs());
+        LOG.warn(
+                "{} may lack some of its new keys, and its operator accepts that: {}",
+                roster.self().member(),
+                Objects.requireNonNullElse(pulls.damage(), unread + " could not be read"));
+        // The greeting carries the history.
+        ring.others()
+                .forEach(member -> peers.call(member, new PeerRequest.Greeting(true), answer -> {}, problem -> {}));
     }
 
     @Override
@@ -170,10 +198,10 @@ final class RingMove implements Puller {
 
     @Override
     public void onFailure(final String member, final String problem) {
+        waitsSinceNs = node.nowNs();
         ready.remove(member);
         pulls.pause(member);
-        later(() -> greet(member));
-        next();
+        greetLater(member);
     }
 
     @Override

@@ -81,6 +81,11 @@ final class Salvage implements Puller {
     }
 
     @Override
+    public boolean skipsDamaged(final int keyCount) {
+        return true;
+    }
+
+    @Override
     public void onProgress() {
         listener.onStep();
     }

@@ -32,9 +32,10 @@ final class StaleRecords implements KeySweep.Rules {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(StaleRecords.class);
-    private static final long BUSY_PAUSE_NS = 500_000_000;
+    private static final long PAUSE_NS = 500_000_000;
 
     private final String selfName;
+    private final Peers peers;
     private final PullPlan plan;
     private final PullPlan.Coverage coverage;
     private final boolean isComplete;
@@ -61,6 +62,7 @@ final class StaleRecords implements KeySweep.Rules {
             final StoreJoin.Listener listener) {
         this.selfName = node.config().selfName();
         this.plan = ring.planForAllKeys();
+        this.peers = peers;
         this.coverage = coverage;
         this.isComplete = coverage.isWhole();
         this.purgedUpTo = purgedUpTo;
@@ -96,6 +98,11 @@ final class StaleRecords implements KeySweep.Rules {
     }
 
     @Override
+    public long epochOfMembers() {
+        return plan.epochOfSources();
+    }
+
+    @Override
     public boolean concerns(final PeerEntry own) {
         return !own.tombstone() && Long.compareUnsigned(own.timestamp(), purgedUpTo) <= 0;
     }
@@ -120,11 +127,24 @@ final class StaleRecords implements KeySweep.Rules {
     @Override
     public long retryAfterNs(final String member, final @Nullable PeerAnswer answer) {
         if (answer != null && answer.votes() && answer.knowsAsker()) {
-            return BUSY_PAUSE_NS;
+            return PAUSE_NS;
         }
+        fail(member);
+        return SyncOptions.NEVER;
+    }
+
+    /** In a later ring, a member may have given keys away. */
+    @Override
+    public boolean trusts(final PeerAnswer answer) {
+        if (answer.ringEpoch() > plan.epoch()) {
+            fail(answer.member());
+        }
+        return outcome == Outcome.RUNNING;
+    }
+
+    private void fail(final String member) {
         outcome = Outcome.FAILED;
         listener.onFailure(member, "cannot tell which keys it holds");
-        return SyncOptions.NEVER;
     }
 
     @Override
@@ -141,9 +161,14 @@ final class StaleRecords implements KeySweep.Rules {
             return;
         }
         if (discards && goneCount < foundCount) {
-            // The disk has refused some.
-            outcome = Outcome.FAILED;
-        } else if (!discards && foundCount > 0) {
+            // The disk has refused some, and may need a while.
+            peers.after(KeySweep.TRY_AGAIN_NS, () -> {
+                outcome = Outcome.FAILED;
+                listener.onStep();
+            });
+            return;
+        }
+        if (!discards && foundCount > 0) {
             outcome = Outcome.FOUND;
         } else {
             outcome = isOvertaken ? Outcome.OVERTAKEN : Outcome.DONE;

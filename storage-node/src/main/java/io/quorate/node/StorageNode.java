@@ -126,11 +126,13 @@ public final class StorageNode implements AutoCloseable {
         return remembersRings;
     }
 
-    /** Whether the store's keys are where a ring expects them, as far as the store remembers. */
+    /** Whether the store's keys are where a ring expects them, as far as the store remembers. One that joins gets them by that ring. */
     boolean hasKeysFor(final RingState next) {
         final StoreOrigin origin = StoreOrigin.of(engine.facts());
         final RingState served = origin.ring();
-        return served == null || RingSuccession.leadsTo(served, origin.isComplete(), next, config.selfName());
+        return served == null
+                || origin.lacksData()
+                || RingSuccession.leadsTo(served, origin.isComplete(), next, config.selfName());
     }
 
     /**
@@ -426,7 +428,7 @@ public final class StorageNode implements AutoCloseable {
      */
     public synchronized void followRing(final RingState next) {
         ring.checkSuccessor(next);
-        if (sync != null && remembersRings && ring.standing == Standing.VOTES && !hasKeysFor(next)) {
+        if (sync != null && remembersRings && !hasKeysFor(next)) {
             if (RingSuccession.countsOn(next, config.selfName())) {
                 ring = new ServedRing(ring.state, Math.min(ring.refusedEpoch, next.epoch()));
                 throw new IllegalArgumentException(Advice.otherPlacement(ring.state, next));

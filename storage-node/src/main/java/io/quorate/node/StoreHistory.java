@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.ClusterHistory.Origin;
+import io.quorate.node.StoreRoster.Phase;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -21,6 +22,7 @@ final class StoreHistory {
     private static final int PURGED = 3;
     private static final int LOSS = 4;
     private static final int LOSS_AT_VOTE = 5;
+    private static final int BOOT = 6;
 
     private final StoreFacts facts;
     private final Consumer<ClusterHistory> publisher;
@@ -29,19 +31,34 @@ final class StoreHistory {
     private long lossAtVoteMs;
 
     /**
-     * Reads what the store remembers.
+     * Reads what the store remembers, and notes this start.
      *
-     * @param first the history of a store that remembers none
+     * @param purgeLimit the highest timestamp that this node can have forgotten by now
      * @param publisher takes the history now and after each change; called with this object locked
      */
-    StoreHistory(final StoreFacts facts, final ClusterHistory first, final Consumer<ClusterHistory> publisher) {
-        this.facts = facts;
+    StoreHistory(
+            final StorageEngine engine,
+            final long purgeLimit,
+            final Phase phase,
+            final Consumer<ClusterHistory> publisher) {
+        this.facts = engine.facts();
         this.publisher = publisher;
         final String text = facts.recall(FACT);
-        this.history = text == null ? first : parse(text);
-        this.lossAtVoteMs = text == null ? 0 : Long.parseLong(text.split(SEPARATOR, -1)[LOSS_AT_VOTE]);
-        change(history.withWriteQuorum(first.writeQuorum()), lossAtVoteMs);
-        publisher.accept(history);
+        final boolean hasRunWithout;
+        if (text == null) {
+            final UUID own = new UUID(engine.incarnationHigh(), engine.incarnationLow());
+            this.history = ClusterHistory.UNKNOWN.withId(own, Origin.PROPOSED);
+            // Nothing says which losses an older release's backup has lived through, or whether it is of this cluster.
+            this.lossAtVoteMs = phase == Phase.NEW && engine.entryCount() > 0 ? -1 : 0;
+            hasRunWithout = phase != Phase.NEW;
+        } else {
+            final String[] words = text.split(SEPARATOR, -1);
+            this.history = parse(text);
+            this.lossAtVoteMs = Long.parseLong(words[LOSS_AT_VOTE]);
+            hasRunWithout = Long.parseLong(words[BOOT]) < facts.bootCount() - 1;
+        }
+        // An older release forgets tombstones without a note.
+        write(hasRunWithout ? history.withPurge(purgeLimit) : history, lossAtVoteMs);
     }
 
     /** Reads the fact. A later release may add words. */
@@ -110,16 +127,19 @@ final class StoreHistory {
         change(history, history.lossAcceptedMs());
     }
 
-    /** Whether the cluster has given up data since this store voted. Then a key that the others lack may be lost, instead of deleted. */
+    /** Whether the cluster may have given up data since this store voted. Then a key that the others lack may be lost, instead of deleted. */
     synchronized boolean predatesALoss() {
         return lossAtVoteMs < history.lossAcceptedMs();
     }
 
     /** Changes all of it, or nothing if the disk fails. */
     private void change(final ClusterHistory next, final long nextLossAtVoteMs) {
-        if (next.equals(history) && nextLossAtVoteMs == lossAtVoteMs && facts.recall(FACT) != null) {
-            return;
+        if (!next.equals(history) || nextLossAtVoteMs != lossAtVoteMs) {
+            write(next, nextLossAtVoteMs);
         }
+    }
+
+    private void write(final ClusterHistory next, final long nextLossAtVoteMs) {
         final String text = String.join(
                 SEPARATOR,
                 next.id().toString(),
@@ -127,7 +147,8 @@ final class StoreHistory {
                 Integer.toString(next.writeQuorum()),
                 Long.toString(next.purgedUpTo()),
                 Long.toString(next.lossAcceptedMs()),
-                Long.toString(nextLossAtVoteMs));
+                Long.toString(nextLossAtVoteMs),
+                Long.toString(facts.bootCount()));
         facts.remember(FACT, text);
         history = next;
         lossAtVoteMs = nextLossAtVoteMs;

@@ -30,6 +30,7 @@ final class StoreJoin implements Puller {
     private final PeerAnswers answers;
     private final PresentRing ring;
     private final Listener listener;
+    private final boolean acceptsLoss;
     private final Pulls pulls;
     /** Members that are being asked to fence. */
     private final Set<String> fencing = new LinkedHashSet<>();
@@ -44,14 +45,15 @@ final class StoreJoin implements Puller {
             final StoreRoster roster,
             final PeerAnswers answers,
             final PresentRing ring,
-            final long bytesPerSecond,
+            final SyncOptions options,
             final Listener listener) {
         this.peers = peers;
         this.roster = roster;
         this.answers = answers;
         this.ring = ring;
         this.listener = listener;
-        this.pulls = new Pulls(this, node, peers, bytesPerSecond);
+        this.acceptsLoss = options.acceptsLoss();
+        this.pulls = new Pulls(this, node, peers, options.bytesPerSecond());
     }
 
     /** Gives up. What has been pulled stays in the store. */
@@ -224,6 +226,12 @@ final class StoreJoin implements Puller {
     public void onPulled(final String member) {
         pulls.end(member);
         listener.onStep();
+    }
+
+    /** Such keys stay errors on this node. The rest of its old folder may be all that is left. */
+    @Override
+    public boolean skipsDamaged(final int keyCount) {
+        return acceptsLoss;
     }
 
     @Override

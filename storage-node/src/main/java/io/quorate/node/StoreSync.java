@@ -135,7 +135,9 @@ public final class StoreSync {
         this.source = source;
         this.selfName = node.config().selfName();
         this.roster = new StoreRoster(node.engine(), selfName, env, node::stand);
-        this.history = new StoreHistory(node.engine().facts(), firstHistory(), this::tellNode);
+        this.history = new StoreHistory(
+                node.engine(), purgeLimitOf(node.config().tombstoneGraceMs()), roster.phase(), this::tellNode);
+        history.declare(options.declaredWriteQuorum(node.config().placement().replicationFactor()));
         this.lineage = new Lineage(node.engine(), roster, history);
         this.handler = new PeerRequestHandler(node, roster, history, lineage);
         this.peers = new Peers(network, roster, history);
@@ -143,26 +145,15 @@ public final class StoreSync {
                 node, network, options.readQuorum(), () -> history.get().writeQuorum());
         this.answers = new PeerAnswers(roster, history, ring, source);
         this.greetings = new Greetings(peers, roster, history, lineage, ring, answers, events);
-        this.join = new StoreJoin(node, peers, roster, answers, ring, options.bytesPerSecond(), events);
+        this.join = new StoreJoin(node, peers, roster, answers, ring, options, events);
         this.salvage = new Salvage(node, peers, options.bytesPerSecond(), events);
         this.reclaim = new KeyReclaim(node, roster, ring, peers, options.reclaimAfterNs());
         this.repair = new ReplicaRepair(node, roster, history, ring, peers, options);
-        this.move = new RingMove(roster, ring, node, peers, options, this::beginUpkeep);
+        this.move = new RingMove(roster, history, ring, node, peers, options, this::beginUpkeep);
         this.report = new WaitReport(roster, peers);
         node.doubtRing();
         node.attach(this);
         roster.tell("starts");
-    }
-
-    /** The history of a store that remembers none. If an older release has run it, that one may have forgotten tombstones without a note. */
-    private ClusterHistory firstHistory() {
-        final ClusterHistory first = ClusterHistory.UNKNOWN
-                .withId(new UUID(node.incarnationHigh(), node.incarnationLow()), Origin.PROPOSED)
-                .withWriteQuorum(
-                        options.declaredWriteQuorum(node.config().placement().replicationFactor()));
-        return roster.phase() == Phase.NEW
-                ? first
-                : first.withPurge(purgeLimitOf(node.config().tombstoneGraceMs()));
     }
 
     /** The highest timestamp that a node with this grace can have forgotten by now. */
@@ -532,9 +523,9 @@ public final class StoreSync {
 
     // ---- DISCARDING
 
-    /** The cluster's past decides that, and no option of this start. */
+    /** The cluster's past decides that, and no option of this start. But what may be the only copy of a write always stays. */
     private boolean mayHoldDeletedValues() {
-        return hasOldRecords && purgedUpTo() != 0;
+        return hasOldRecords && purgedUpTo() != 0 && !join.mayLackSingleCopies();
     }
 
     private long purgedUpTo() {
@@ -550,7 +541,8 @@ public final class StoreSync {
     private void enterDiscarding() {
         roster.stand(Standing.ASKING, "looks for keys that have been deleted");
         report.end();
-        // After a loss, what the others lack may be the last copy of a key, so the operator has to decide.
+        // If the cluster may have lost keys since, what the others lack may be the last copy, so the operator has to
+        // decide.
         staleRecords =
                 new StaleRecords(node, peers, ring, join.coverage(), purgedUpTo(), !history.predatesALoss(), events);
         staleRecords.begin();
@@ -603,8 +595,8 @@ public final class StoreSync {
             }
             roster.complete(ring.epoch());
         }
-        history.noteVote();
         roster.vote();
+        history.noteVote();
         report.end();
         roster.stand(Standing.VOTES, ring.isChanging() ? RingMove.WAITS : "");
         LOG.info("{} votes: {}", selfName, reason);
@@ -704,7 +696,8 @@ public final class StoreSync {
 
         @Override
         public void onLost(final String member) {
-            if (join.dropSource(member) || (state == State.SALVAGING && salvage.reads(member))) {
+            if (join.dropSource(member) || salvage.reads(member)) {
+                salvage.stop();
                 beginToWait();
             }
             advance();
@@ -784,7 +777,9 @@ public final class StoreSync {
             return Advice.laterRing(ring.epoch(), later);
         }
         final RingState served = ServedEpoch.ringOf(node.engine().facts());
-        if (roster.phase() == Phase.VOTED && served != null && isMisplaced()) {
+        // If a member votes in the ring, the ring is right, and it is this store that is old.
+        final boolean isRingRefused = answers.areComplete() && answers.sources().isEmpty();
+        if (roster.phase() == Phase.VOTED && served != null && isRingRefused && isMisplaced()) {
             return Advice.otherPlacement(served, node.ringState());
         }
         for (final PeerAnswer stranger : answers.strangers()) {
@@ -797,7 +792,7 @@ public final class StoreSync {
             return Advice.damagedSource(damage);
         }
         // While a member is down, starting it is the thing to do.
-        return answers.areComplete() && answers.isClusterOlder()
+        return answers.areComplete() && (answers.isClusterOlder() || !lineage.isNew())
                 ? Advice.tooFewSources(roster.phase() != Phase.VOTED && join.mayLackSingleCopies())
                 : null;
     }

@@ -80,6 +80,11 @@ final class TombstonePurge implements KeySweep.Rules {
     }
 
     @Override
+    public long epochOfMembers() {
+        return ring.epoch();
+    }
+
+    @Override
     public boolean concerns(final PeerEntry own) {
         return own.tombstone() && node.isPastGrace(own.timestamp());
     }

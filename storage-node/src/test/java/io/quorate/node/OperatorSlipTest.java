@@ -364,7 +364,94 @@ class OperatorSlipTest extends SyncedNodes {
         return backup;
     }
 
+    @Test
+    void shouldKeepEveryRecordOfABackupWhenItMayHaveTheOnlyCopies() {
+        final Disk backup = backupBeforeAPurge();
+        start(0, backup, ACCEPTS_LOSS.withWriteQuorum(1));
+        settle();
+
+        assertEquals(Standing.VOTES, node(0).standing());
+        assertEquals(KEYS + 1, keyCount(0));
+    }
+
+    @Test
+    void shouldNotEmptyABackupWhenNothingSaysThatItIsOfThisCluster() {
+        tombstoneGraceMs = GRACE_MS;
+        foundByAnOlderRelease();
+        store(0, "only in the backup", 1);
+        final Disk backup = backupOf(0);
+        backup.remember(StoreHistory.FACT, null);
+        start(0, backup, SyncOptions.DEFAULT);
+        settle();
+
+        assertEquals(KEYS + 1, keyCount(0));
+        assertAdvice("1 old records that no other member has");
+    }
+
+    @Test
+    void shouldSayWhatToDoWhenASingleNodeStartsOnABackupWithoutAHistory() {
+        members = MEMBERS.subList(0, 1);
+        found();
+        final Disk backup = backupOf(0);
+        backup.remember(StoreHistory.FACT, null);
+        disks[0] = backup;
+        restart(0);
+        settle();
+        assertAdvice("--accept-loss");
+
+        start(0, backup, ACCEPTS_LOSS);
+        settle();
+        assertAllVoteWithAllKeys();
+    }
+
+    @Test
+    void shouldAssumeAPurgeWhenAnOlderReleaseHasRunTheStoreInBetween() {
+        tombstoneGraceMs = GRACE_MS;
+        found();
+        startAgain(0);
+        assertFalse(StoreOrigin.of(disks[0]).mayHavePurged());
+        disks[0].boots++;
+        startAgain(0);
+
+        assertTrue(StoreOrigin.of(disks[0]).mayHavePurged());
+    }
+
+    @Test
+    void shouldRemoveADeadMemberWhenItMayHaveSingleCopiesAndTheLossIsAccepted() {
+        found();
+        stop(2);
+        present = MemberChange.begin(node(0).ringState(), MEMBERS.subList(0, 2), 0);
+        for (int number = 0; number < 2; number++) {
+            disks[number].boots++;
+            start(number, disks[number], SyncOptions.DEFAULT.withWriteQuorum(1));
+        }
+        settle();
+        assertTrue(roster(0).completeEpoch() < present.epoch());
+        assertTrue(roster(0).progress().endsWith("c:1"), roster(0).progress());
+
+        for (int number = 0; number < 2; number++) {
+            disks[number].boots++;
+            start(number, disks[number], ACCEPTS_LOSS);
+            settle();
+            assertEquals(present.epoch(), roster(number).completeEpoch());
+            assertEquals(KEYS, keyCount(number));
+        }
+    }
+
     // ---- damage
+
+    @Test
+    void shouldKeepTheRestOfItsOwnDamagedFolderWhenTheLossIsAccepted() {
+        found();
+        final Disk backup = backupOf(0);
+        backup.damagedTimestamp = KEYS + 1;
+        store(1, "lands on a damaged record", KEYS + 1);
+        start(0, backup, ACCEPTS_LOSS);
+        settle();
+
+        assertEquals(Standing.VOTES, node(0).standing());
+        assertEquals(KEYS, keyCount(0));
+    }
 
     @Test
     void shouldTakeARangeElsewhereWhenASourceCannotReadIt() {

@@ -28,6 +28,7 @@ final class Nemesis {
     private static final long MOST_DRIFT_PPM = 200_000;
     private static final long LONGEST_FLAP_NS = 100_000_000;
     private static final long LONGEST_HOLD_NS = 200_000_000;
+    private static final long LATE_HOLD_NS = 600_000_000;
     private static final long LONGEST_WRITING_NS = 30_000_000;
 
     private final SimulatedWorld world;
@@ -269,7 +270,9 @@ final class Nemesis {
         final long writingNs = random.between(0, LONGEST_WRITING_NS);
         for (final SimulatedNode other : nodes) {
             if (other != node) {
-                final long untilNs = world.nowNs() + writingNs + random.between(0, LONGEST_HOLD_NS);
+                // The longer one replica still lacks an acknowledged write, the more gets can miss it.
+                final long lateNs = random.below(2) == 0 ? 0 : LATE_HOLD_NS;
+                final long untilNs = world.nowNs() + writingNs + random.between(0, LONGEST_HOLD_NS) + lateNs;
                 network.route(client, other.number()).holdStores(untilNs);
             }
         }

@@ -185,9 +185,7 @@ public final class NodeCommand implements Callable<Integer> {
         // Now, because the last sync may fail too.
         final String problem = diskFailure.get();
         if (problem != null) {
-            throw new CommandFailure(
-                    ExitCode.DISK_FAILED,
-                    "the node stopped because " + problem);
+            throw new CommandFailure(ExitCode.DISK_FAILED, "the node stopped because " + problem);
         }
         return exitCode;
     }

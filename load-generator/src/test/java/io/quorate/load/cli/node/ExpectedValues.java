@@ -46,7 +46,11 @@ final class ExpectedValues {
 
     /** Puts or deletes some keys. Any of that may fail. */
     void write(final QuorateClient client) {
-        write(client, new ArrayList<>(KEYS.stream().filter(key -> random.nextInt(4) == 0).toList()), true);
+        write(
+                client,
+                new ArrayList<>(
+                        KEYS.stream().filter(key -> random.nextInt(4) == 0).toList()),
+                true);
     }
 
     /** Any get may fail, but none may be wrong. */
@@ -92,13 +96,15 @@ final class ExpectedValues {
 
     private boolean read(final QuorateClient client, final List<String> keys) {
         final Map<String, CompletableFuture<Optional<String>>> ends = new HashMap<>();
-        keys.forEach(key -> ends.put(key, client.async().get(key, BRIEF).thenApply(found -> Optional.ofNullable(found.text()))));
+        keys.forEach(key ->
+                ends.put(key, client.async().get(key, BRIEF).thenApply(found -> Optional.ofNullable(found.text()))));
         keys.removeIf(key -> {
             if (!succeeds(ends.get(key))) {
                 return false;
             }
             final Optional<String> found = ends.get(key).join();
-            assertTrue(allowed.get(key).contains(found), () -> key + " is " + found + " instead of " + allowed.get(key));
+            assertTrue(
+                    allowed.get(key).contains(found), () -> key + " is " + found + " instead of " + allowed.get(key));
             checkedCount++;
             return true;
         });

@@ -55,12 +55,15 @@ class OperatorIT {
         final Map<Slip, Integer> counts = new EnumMap<>(Slip.class);
         for (int first = 0; first < SEQUENCES; first += SEQUENCES_PER_CLUSTER) {
             final Members members = first / SEQUENCES_PER_CLUSTER % 4 == 1 ? Members.PEERS : Members.RING;
-            try (SlippingCluster cluster = new SlippingCluster(Files.createDirectory(temp.resolve("from-" + first)), members);
+            try (SlippingCluster cluster =
+                            new SlippingCluster(Files.createDirectory(temp.resolve("from-" + first)), members);
                     QuorateClient client = found(cluster)) {
                 for (int sequence = first; sequence < Math.min(SEQUENCES, first + SEQUENCES_PER_CLUSTER); sequence++) {
                     final Slip slip = Slip.values()[random.nextInt(members == Members.RING ? 6 : 4)];
-                    final List<Integer> some = slip == Slip.NO_RING ? some(cluster).subList(0, 1) : some(cluster);
-                    System.out.println("sequence " + sequence + ": " + slip + " on " + some + " with " + members);
+                    final List<Integer> some =
+                            slip == Slip.NO_RING ? some(cluster).subList(0, 1) : some(cluster);
+                    System.out.println("sequence " + sequence + ": " + slip + " on " + some + " with " + members
+                            );
                     run(slip, some, cluster, client);
                     counts.merge(slip, 1, Integer::sum);
                 }
@@ -94,7 +97,8 @@ class OperatorIT {
         return all.subList(0, List.of(1, 1, 2, all.size()).get(random.nextInt(4)));
     }
 
-    private void run(final Slip slip, final List<Integer> some, final SlippingCluster cluster, final QuorateClient client)
+    private void run(
+            final Slip slip, final List<Integer> some, final SlippingCluster cluster, final QuorateClient client)
             throws Exception {
         // Without a source of the ring, nothing remembers the cluster when none of its folders is there.
         final boolean isForgotten =
@@ -114,7 +118,9 @@ class OperatorIT {
                 case EMPTY_FOLDERS -> cluster.start(number, cluster.emptyFolder());
                 case OLD_BACKUPS -> cluster.start(number, cluster.copyOfBackup(number), "--sync=none");
                 case FOREIGN_FOLDERS -> cluster.start(number, cluster.foreignFolder(number));
-                case NO_RING -> cluster.startAlone(number, random.nextInt(4) == 0 ? cluster.ownFolder(number) : cluster.emptyFolder());
+                case NO_RING ->
+                    cluster.startAlone(
+                            number, random.nextInt(4) == 0 ? cluster.ownFolder(number) : cluster.emptyFolder());
                 case STALE_SOURCE, OTHER_PLACEMENT ->
                     cluster.start(number, random.nextBoolean() ? cluster.ownFolder(number) : cluster.emptyFolder());
             }
@@ -155,7 +161,8 @@ class OperatorIT {
                     cluster.start(number, folders.get(number));
                 }
                 cluster.node(0).awaitErr("quorate: waiting: .* restart the waiting nodes with --accept-loss");
-                final Cli.Result status = Cli.run("ring", "--target=" + cluster.name(0), "--wait-healthy=1ms", "--dial-timeout=60s");
+                final Cli.Result status =
+                        Cli.run("ring", "--target=" + cluster.name(0), "--wait-healthy=1ms", "--dial-timeout=60s");
                 assertEquals(ExitCode.FAILED, status.exitCode(), status::toString);
                 assertTrue(status.out().contains("too few members have their data"), status::toString);
 

@@ -104,7 +104,11 @@ final class SlippingCluster implements AutoCloseable {
 
     void backUp() {
         for (final int number : numbers()) {
-            succeed("node", "backup", "--data=" + ownFolder(number), file("backup-" + number).toString());
+            succeed(
+                    "node",
+                    "backup",
+                    "--data=" + ownFolder(number),
+                    file("backup-" + number).toString());
         }
     }
 
@@ -154,7 +158,8 @@ final class SlippingCluster implements AutoCloseable {
 
     void start(final int number, final Path data, final String... more) throws IOException {
         final String source = hasRing() ? "--ring=file:" + ringFile() : "--peers=" + String.join(",", names);
-        startAlone(number, data, Stream.concat(Stream.of(source), Stream.of(more)).toArray(String[]::new));
+        startAlone(
+                number, data, Stream.concat(Stream.of(source), Stream.of(more)).toArray(String[]::new));
     }
 
     void startAlone(final int number, final Path data, final String... more) throws IOException {
@@ -178,14 +183,15 @@ final class SlippingCluster implements AutoCloseable {
 
     void awaitHealthy() throws InterruptedException {
         for (final int number : numbers()) {
-            node(number).awaitOut("listening on ");
+            node(number).awaitErr(" votes: ");
         }
         final StringBuilder last = new StringBuilder();
         assertTrue(
                 Program.eventually(LIMIT_S, () -> {
                     try (QuorateClient client = connect()) {
                         last.setLength(0);
-                        client.nodes().forEach(node -> last.append(NodeStatuses.text(node)).append('\n'));
+                        client.nodes().forEach(node -> last.append(NodeStatuses.text(node))
+                                .append('\n'));
                         return NodeStatuses.areHealthy(client);
                     }
                 }),
