@@ -48,8 +48,7 @@ final class FolderWatch {
             if (Files.notExists(folder.resolve(StoreIdentity.FILE))) {
                 return lost("has lost " + StoreIdentity.FILE);
             }
-            // Twice, since one listing may miss both the log that goes and the one that comes.
-            if (LogSync.logsOf(database).isEmpty() && LogSync.logsOf(database).isEmpty()) {
+            if (!hasLog()) {
                 return "the *.log files in " + database + " were deleted, which held its latest writes: start the"
                         + " node with an empty folder, and it gets its keys from the other replicas";
             }
@@ -61,6 +60,16 @@ final class FolderWatch {
         }
         witnessChangedMs = changedMs;
         return null;
+    }
+
+    /** Looks twice, since one listing may miss both the log that goes and the one that comes. */
+    private boolean hasLog() throws IOException {
+        for (int look = 0; look < 2; look++) {
+            if (!LogSync.logsOf(database).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private String lost(final String how) {

@@ -116,7 +116,7 @@ class DamagedBlockTest {
             try (Stores store = Stores.open(data)) {
                 await(new DamageMark(data)::isSet);
 
-                assertEquals(LARGE_WRITES, writeMuch(store, outerKeys(), 10 + start * 1_000));
+                assertEquals(LARGE_WRITES, writeMuch(store, outerKeys(), 10 + start * 1_000L));
 
                 assertFalse(store.failure.isDone());
             }

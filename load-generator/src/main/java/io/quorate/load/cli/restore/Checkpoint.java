@@ -59,8 +59,14 @@ final class Checkpoint {
             if (!isUsable || !Files.exists(file)) {
                 return Point.START;
             }
-            final String text = Files.size(file) > MAX_BYTES ? "" : Files.readString(file, StandardCharsets.ISO_8859_1);
-            if (!text.isEmpty() ? !text.startsWith(SCHEMA) : Files.size(file) > 0) {
+            if (!Files.isRegularFile(file)) {
+                giveUp(file + " is no plain file");
+                return Point.START;
+            }
+            final long size = Files.size(file);
+            final String text = size > MAX_BYTES ? "" : Files.readString(file, StandardCharsets.ISO_8859_1);
+            // A power loss may leave it empty.
+            if (size > 0 && !text.startsWith(SCHEMA)) {
                 giveUp(file + " is some other file");
                 return Point.START;
             }

@@ -155,7 +155,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private void checkOptions() {
         from.check();
-        if (ringSource != null ? target != null : target == null && !isDryRun) {
+        final int namedCount = (ringSource == null ? 0 : 1) + (target == null ? 0 : 1);
+        if (namedCount > 1 || (namedCount == 0 && !isDryRun)) {
             throw new UsageError(spec, "name the cluster to restore into with either --ring or --target");
         }
         if (rate != null && rate < 1) {

@@ -138,7 +138,10 @@ final class RunningCluster {
                 try {
                     read = calls.scan(start, 0);
                 } catch (final IOException e) {
-                    throw new IOException(member + " cannot be read: " + e.getMessage(), e);
+                    throw new IOException(
+                            member + " cannot be read (if it stays so, stop it: the others may be enough): "
+                                    + e.getMessage(),
+                            e);
                 }
                 if (read.ringEpoch() != epoch) {
                     throw new IOException("the members of " + OPTION + " have changed meanwhile");

@@ -30,7 +30,7 @@ final class Transfer {
      * Prepares it.
      *
      * @param keysPerS the highest rate; may be infinite
-     * @param totalCount how many keys there are, if that is known
+     * @param totalCount how many keys there are; empty for a running cluster
      */
     Transfer(
             final Destination destination,
@@ -53,7 +53,10 @@ final class Transfer {
         added = start;
         written = start;
         if (start.restoredCount() > 0) {
-            pulse.tell("goes on behind the " + Numbers.counted(start.restoredCount(), "key") + " of an earlier run");
+            pulse.tell("goes on behind the " + Numbers.counted(start.restoredCount(), "key") + " of an earlier run"
+                    + (totalCount.isPresent()
+                            ? ""
+                            : "; if the old cluster has taken writes since, run it once more after this"));
         }
         batchBeganNs = System.nanoTime();
         try {

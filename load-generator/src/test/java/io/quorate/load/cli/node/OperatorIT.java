@@ -62,8 +62,7 @@ class OperatorIT {
                     final Slip slip = Slip.values()[random.nextInt(members == Members.RING ? 6 : 4)];
                     final List<Integer> some =
                             slip == Slip.NO_RING ? some(cluster).subList(0, 1) : some(cluster);
-                    System.out.println("sequence " + sequence + ": " + slip + " on " + some + " with " + members
-                            );
+                    System.out.println("sequence " + sequence + ": " + slip + " on " + some + " with " + members);
                     run(slip, some, cluster, client);
                     counts.merge(slip, 1, Integer::sum);
                 }

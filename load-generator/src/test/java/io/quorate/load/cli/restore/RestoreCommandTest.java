@@ -41,10 +41,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -386,28 +388,78 @@ class RestoreCommandTest {
         cluster.assertHolds(List.of());
     }
 
-    /** The scan of the first release: by key, and pages begin at keys. */
-    private static StorageEngine inKeyOrder(final StorageEngine engine) {
-        return (StorageEngine) Proxy.newProxyInstance(
-                StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class}, (proxy, method, args) -> {
-                    if (!method.getName().equals("scan")) {
-                        return method.invoke(engine, args);
-                    }
-                    final TreeMap<byte[], byte[]> places = new TreeMap<>(Arrays::compareUnsigned);
-                    engine.scan(new byte[0], new byte[0], Integer.MAX_VALUE, false, (key, entry) -> {
-                        final long token = KeyHash.XXH3_64.hash(key, 0, key.length);
-                        return places.put(key.clone(), Order.RING.positionOf(token, key)) == null;
-                    });
-                    int left = Math.min((int) args[2], 100);
-                    for (final Map.Entry<byte[], byte[]> at :
-                            places.tailMap((byte[]) args[0]).entrySet()) {
-                        if (left-- == 0) {
-                            return at.getKey();
-                        }
-                        engine.scan(at.getValue(), new byte[0], 1, true, (StorageEngine.Visitor) args[4]);
+    @Test
+    void shouldRestoreWhenAChangeOfMembersHasEnded() throws Exception {
+        final String backup = backup(config(members("m", 1), 0), RECORDS);
+        final RingState stable = cluster.node(0).ringState();
+        final List<NodeDescriptor> former = stable.nodes().subList(0, 3);
+        final String joint = Placements.fingerprintOf(stable)
+                .withMembers(stable.nodes(), former)
+                .text();
+        cluster.node(0).updateRing(new RingState(false, 2, cluster.name(0), stable.members(), former, joint, 0, null));
+        refused(ExitCode.FAILED, "let 'quorate cluster resume' end that, then restore", backup);
+
+        IntStream.range(0, 4)
+                .mapToObj(cluster::node)
+                .forEach(node -> node.updateRing(node.config().withEpoch(3).ringState(0)));
+        restore(backup);
+
+        cluster.assertHolds(RECORDS);
+    }
+
+    @Test
+    void shouldCopyARunningClusterWhenItsDamagedNodeIsStopped() throws Exception {
+        final AtomicBoolean isFirst = new AtomicBoolean(true);
+        final UnaryOperator<StorageEngine> firstIsDamaged = engine -> !isFirst.getAndSet(false)
+                ? engine
+                : withScan(engine, args -> {
+                    if ((int) args[2] > 1) {
+                        throw new IllegalStateException("the scan meets a damaged record");
                     }
                     return null;
                 });
+        try (MemoryCluster old = new MemoryCluster(3, config -> config, firstIsDamaged, options -> options)) {
+            old.fill(RECORDS);
+            refused(ExitCode.FAILED, old.name(0) + " cannot be read (if it stays so, stop it", "--from=" + old.name(1));
+
+            old.stop(0);
+            restore("--from=" + old.name(1));
+
+            cluster.assertHolds(RECORDS);
+        }
+    }
+
+    private interface Scan {
+        byte @Nullable [] run(Object[] arguments);
+    }
+
+    /** An engine with another scan. */
+    private static StorageEngine withScan(final StorageEngine engine, final Scan scan) {
+        return (StorageEngine) Proxy.newProxyInstance(
+                StorageEngine.class.getClassLoader(),
+                new Class<?>[] {StorageEngine.class},
+                (proxy, method, args) ->
+                        method.getName().equals("scan") ? scan.run(args) : method.invoke(engine, args));
+    }
+
+    /** The scan of the first release: by key, and pages begin at keys. */
+    private static StorageEngine inKeyOrder(final StorageEngine engine) {
+        return withScan(engine, args -> {
+            final TreeMap<byte[], byte[]> places = new TreeMap<>(Arrays::compareUnsigned);
+            engine.scan(new byte[0], new byte[0], Integer.MAX_VALUE, false, (key, entry) -> {
+                final long token = KeyHash.XXH3_64.hash(key, 0, key.length);
+                return places.put(key.clone(), Order.RING.positionOf(token, key)) == null;
+            });
+            int left = Math.min((int) args[2], 100);
+            for (final Map.Entry<byte[], byte[]> at :
+                    places.tailMap((byte[]) args[0]).entrySet()) {
+                if (left-- == 0) {
+                    return at.getKey();
+                }
+                engine.scan(at.getValue(), new byte[0], 1, true, (StorageEngine.Visitor) args[4]);
+            }
+            return null;
+        });
     }
 
     @ParameterizedTest

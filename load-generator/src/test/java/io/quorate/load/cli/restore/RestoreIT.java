@@ -59,8 +59,10 @@ class RestoreIT {
                 RingProcesses next = new RingProcesses(Files.createDirectory(temp.resolve("new")), Map.of())) {
             makeBackups(old);
             next.init(5);
+            final String target = "--target=" + next.name(4);
+            final String checkpoint = "--checkpoint=" + temp.resolve("new/quorate-restore.checkpoint");
 
-            final Cli.Result gaps = next.begin("restore", backup(0)).end();
+            final Cli.Result gaps = Cli.run("cluster", "restore", target, backup(0));
             assertEquals(ExitCode.USAGE, gaps.exitCode(), gaps::toString);
             assertTrue(gaps.err().contains("add the data of more of the members"), gaps::toString);
             assertEquals(0, IntStream.range(0, 5).mapToLong(next::keyCount).sum());
@@ -69,7 +71,7 @@ class RestoreIT {
             killed.awaitErr("restored [0-9]+ of " + KEYS + " keys");
             killed.kill();
             final Cli.Result resumed =
-                    next.begin("restore", backup(0), backup(1), backup(2)).end();
+                    Cli.run("cluster", "restore", target, checkpoint, backup(0), backup(1), backup(2));
 
             assertEquals(ExitCode.OK, resumed.exitCode(), resumed::toString);
             assertTrue(resumed.err().contains("goes on behind the "), resumed::toString);

@@ -1,6 +1,6 @@
 package io.quorate.load.cli.restore;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RecordImport;
@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -71,9 +72,13 @@ final class TestRecords {
     /** Makes a node hold records, whether or not it owns them. */
     static void plant(final StorageNode node, final List<PeerEntry> records) throws Exception {
         final RingState ring = node.ringState();
-        final CompletableFuture<RecordImport.Refusal> end = new CompletableFuture<>();
+        final CompletableFuture<Optional<RecordImport.Refusal>> end = new CompletableFuture<>();
         new RecordImport(node)
-                .take(ring.epoch(), String.valueOf(ring.fingerprintText()), new ArrayList<>(records), end::complete);
-        assertNull(end.get(60, TimeUnit.SECONDS));
+                .take(
+                        ring.epoch(),
+                        String.valueOf(ring.fingerprintText()),
+                        new ArrayList<>(records),
+                        refusal -> end.complete(Optional.ofNullable(refusal)));
+        assertEquals(Optional.empty(), end.get(60, TimeUnit.SECONDS));
     }
 }
