@@ -106,7 +106,7 @@ public final class GrpcNodeServer implements AutoCloseable {
      * @throws IllegalArgumentException if other machines can reach the host and that is not allowed
      */
     public static GrpcNodeServer start(final StorageNode node, final GrpcNodeServerOptions options) throws IOException {
-        return start(node, node::handle, options);
+        return start(node, new RosterlessClients(node::handle, node::ringState), options);
     }
 
     /** With a handler between gRPC and the node. */

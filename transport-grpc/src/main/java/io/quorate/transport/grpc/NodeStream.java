@@ -58,6 +58,7 @@ final class NodeStream extends ServerCall.Listener<InputStream> {
     private final long maxIdleNs;
     private final RequestFrameReader reader = new RequestFrameReader();
     private final ReplyFrames replies;
+    private final RingFlags ringFlags;
     private final List<Answer> answers = new ArrayList<>();
     private final ConcurrentLinkedQueue<Answer> answeredElsewhere = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean willDrainElsewhere = new AtomicBoolean();
@@ -91,6 +92,7 @@ final class NodeStream extends ServerCall.Listener<InputStream> {
         this.maxOperations = options.maxConcurrentCallsPerConnection();
         this.maxIdleNs = options.maxConnectionIdleNs();
         this.replies = new ReplyFrames(call, headers, client, limits);
+        this.ringFlags = RingFlags.of(headers);
     }
 
     static ServerServiceDefinition service(
@@ -195,6 +197,7 @@ final class NodeStream extends ServerCall.Listener<InputStream> {
             } else {
                 final Answer answer = takeAnswer(reader.callId());
                 answer.requestBytes = bytesOf(reader);
+                answer.isRingState = reader.kind() == ReplicaRequest.RING_STATE;
                 node.handle(reader, answer.reply, answer);
             }
         }
@@ -299,6 +302,8 @@ final class NodeStream extends ServerCall.Listener<InputStream> {
             if (!over && !answer.cancelled) {
                 if (answer.failed) {
                     replies.failure(answer.callId, answer.fate, answer.code, answer.detail);
+                } else if (answer.isRingState && !ringFlags.canRead(answer.reply)) {
+                    replies.askAgainUnary(answer.callId);
                 } else {
                     replies.reply(answer.callId, answer.reply);
                 }
@@ -399,6 +404,7 @@ final class NodeStream extends ServerCall.Listener<InputStream> {
         private @Nullable Answer nextFree;
         private long callId;
         private int requestBytes;
+        private boolean isRingState;
         private boolean open;
         private boolean cancelled;
         private boolean failed;

@@ -105,15 +105,20 @@ final class ReplyFrames {
         count++;
     }
 
+    /** Answers a read with "too large", which makes the client repeat it as a unary call. */
+    void askAgainUnary(final long callId) {
+        makeRoom(ReplyFrameWriter.MAX_BARE_ENTRY_BYTES);
+        at += ReplyFrameWriter.tooLarge(callId, frame, at);
+        count++;
+    }
+
     /**
      * Handles an answer that is too large for a shared frame. A read can be repeated by a unary call; the previous value of a store cannot, so
      * it gets a frame of its own.
      */
     private void large(final long callId, final NodeReply reply, final long entryBytes) {
         if (reply.result() < ReplicaReply.STORED) {
-            makeRoom(ReplyFrameWriter.MAX_BARE_ENTRY_BYTES);
-            at += ReplyFrameWriter.tooLarge(callId, frame, at);
-            count++;
+            askAgainUnary(callId);
             return;
         }
         send();

@@ -122,6 +122,7 @@ final class StreamSession extends ClientCall.Listener<InputStream> implements Se
     void open() {
         final Metadata headers = new Metadata();
         headers.put(StreamMethod.MAX_FRAME_BYTES, Integer.toString(maxReplyBytes));
+        RingFlags.announce(headers);
         call.start(this, headers);
         call.request(2 * FRAMES_ASKED_FOR);
     }

@@ -1,0 +1,81 @@
+package io.quorate.transport.grpc;
+
+import io.quorate.node.NodeReply;
+import io.quorate.node.NodeRequest;
+import io.quorate.node.ReplySink;
+import io.quorate.ring.RingState;
+import io.quorate.ring.Roster;
+import io.quorate.ring.StoreRecord;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves clients that know ring epochs but no roster numbers, for as long as that is safe, and tells them to upgrade when it is not.
+ *
+ * <p>A roster number keeps a client from counting the answer of a store that has been replaced. While every member has its first store, there is no
+ * such answer, so the node fills in its own number. The node compares that number again before it answers, so a fence in between still counts.
+ *
+ * <p>Such clients also place keys without zones and without former members, so they would ask the wrong replicas.
+ */
+final class RosterlessClients implements NodeHandler {
+
+    private final NodeHandler node;
+    private final Supplier<RingState> ring;
+    private volatile @Nullable Verdict latest;
+
+    private record Verdict(RingState state, @Nullable String refusal) {}
+
+    RosterlessClients(final NodeHandler node, final Supplier<RingState> ring) {
+        this.node = node;
+        this.ring = ring;
+    }
+
+    @Override
+    public void handle(final ReplicaRequest request, final NodeReply reply, final ReplySink sink) {
+        // Without an epoch, it is a request for the ring or comes from a client of the plain contract.
+        final RingState state = request.roster() == 0 && request.ringEpoch() != 0 ? ring.get() : null;
+        final Roster roster = state == null ? null : state.roster();
+        if (state == null || roster == null) {
+            node.handle(request, reply, sink);
+            return;
+        }
+        final String refusal = refusalIn(state, roster);
+        if (refusal == null) {
+            node.handle(new NodeRequest().copyOf(request).roster(roster.number()), reply, sink);
+        } else {
+            reply.setNode(0, 0, state.epoch());
+            // With this code, a newer client that merely has not heard the number yet asks for it and goes on.
+            sink.onFailure(reply, ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_ROSTER, refusal);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a node keeps one object until its state changes
+    private @Nullable String refusalIn(final RingState state, final Roster roster) {
+        Verdict verdict = latest;
+        if (verdict == null || verdict.state() != state) {
+            final String obstacle = obstacleIn(state, roster);
+            verdict = new Verdict(
+                    state, obstacle == null ? null : "upgrade the client: it cannot work safely " + obstacle);
+            latest = verdict;
+        }
+        return verdict.refusal();
+    }
+
+    private static @Nullable String obstacleIn(final RingState state, final Roster roster) {
+        if (!state.former().isEmpty()) {
+            return "while the members change";
+        }
+        if (state.nodes().stream().anyMatch(member -> !member.zone().isEmpty())) {
+            return "with zones";
+        }
+        for (final StoreRecord store : roster.stores()) {
+            if (store.generation() > StoreRecord.FIRST_GENERATION
+                    && state.nodes().stream().anyMatch(member -> member.name().equals(store.member()))) {
+                return "since " + store.member() + " has a store that joined later";
+            }
+        }
+        return null;
+    }
+}
