@@ -203,6 +203,7 @@ class ModuleRulesTest {
     private static final List<String> MAY_LOOK_UP = List.of(
             "io.quorate.engine.ReadRepairer",
             "io.quorate.engine.RingAsks",
+            "io.quorate.node.DefaultFacts",
             "io.quorate.ring.RingState",
             "io.quorate.testkit.simulation.NewVersionPerRetry");
 

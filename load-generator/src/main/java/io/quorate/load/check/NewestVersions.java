@@ -18,6 +18,7 @@ final class NewestVersions {
     private final AtomicLong newestForeign = new AtomicLong();
     private volatile long writerId;
     private volatile long preloaded;
+    private boolean recorded = true;
 
     NewestVersions(final int keys) {
         this.acknowledged = new AtomicLongArray(keys);
@@ -50,7 +51,7 @@ final class NewestVersions {
 
     /** Whether somebody else wrote a version. */
     boolean isForeign(final long timestamp, final long otherWriterId) {
-        return timestamp != 0 && otherWriterId != 0 && otherWriterId != writerId;
+        return recorded && timestamp != 0 && otherWriterId != 0 && otherWriterId != writerId;
     }
 
     /** Somebody else's version was found where this run has written, or reads. */
@@ -63,6 +64,11 @@ final class NewestVersions {
 
     long newestForeign() {
         return newestForeign.get();
+    }
+
+    /** For a saved run that did not record its versions: no version can be told from its own, so none excuses a violation. */
+    void markUnrecorded() {
+        recorded = false;
     }
 
     long writerId() {

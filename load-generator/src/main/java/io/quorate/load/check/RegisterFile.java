@@ -29,6 +29,8 @@ import java.util.zip.CheckedOutputStream;
  *  4 bytes   CRC-32C of all before it
  * </pre>
  *
+ * <p>Form 2, which is read too, lacks the lowest version preloaded, the writer id and the newest versions.
+ *
  * <p>Numbers have seven bits to a byte, the lowest first, and the highest bit where more follow; versions and what an entry of the
  * ring holds take 8 bytes.
  *
@@ -38,6 +40,7 @@ final class RegisterFile {
 
     private static final int MAGIC = 0x51524547;
     private static final int VERSION = 3;
+    private static final int WITHOUT_VERSIONS = 2;
     private static final int MOST_KEY_BYTES = 1 << 16;
     private static final int CHECKSUM_BYTES = 4;
     private static final int BITS = 7;
@@ -148,15 +151,22 @@ final class RegisterFile {
         try (DataInputStream in =
                 new DataInputStream(new BufferedInputStream(Files.newInputStream(file), COPY_BYTES))) {
             in.readInt();
-            in.readInt();
+            final boolean hasVersions = in.readInt() != WITHOUT_VERSIONS;
             final Saved saved = head(in);
             final Register register = saved.register;
+            if (hasVersions) {
+                register.versions().preloaded(number(in), number(in));
+            } else {
+                register.versions().markUnrecorded();
+            }
             final int keys = register.settings().mode().knowsOrder()
                     ? register.settings().keyCount()
                     : 0;
             list(in, keys, false, register.newest()::restore);
             list(in, keys, false, register.deletes()::restore);
-            list(in, keys, true, register.versions()::restore);
+            if (hasVersions) {
+                list(in, keys, true, register.versions()::restore);
+            }
             list(in, register.ring().size(), true, register.ring()::restore);
             return saved;
         } catch (final IllegalArgumentException | EOFException e) {
@@ -173,9 +183,9 @@ final class RegisterFile {
                 throw new IOException(file + " does not hold the writes of a run");
             }
             final int version = in.readInt();
-            if (version != VERSION) {
-                throw new IOException(file + " has form " + version + ", but this program reads form " + VERSION
-                        + ": use the program that made the run");
+            if (version < WITHOUT_VERSIONS || version > VERSION) {
+                throw new IOException(file + " has form " + version + ", but this program reads forms "
+                        + WITHOUT_VERSIONS + " to " + VERSION + ": use the program that made the run");
             }
         }
         final CRC32C crc = new CRC32C();
@@ -219,7 +229,6 @@ final class RegisterFile {
         }
         final byte[] lastKey = in.readNBytes(length);
         register.ring().restore(number(in) - 1, number(in) - 1);
-        register.versions().preloaded(number(in), number(in));
         return new Saved(register, loadBegan, lastKey);
     }
 

@@ -115,10 +115,10 @@ public final class Comparability {
     }
 
     private static void differences(final RecordedRun one, final RecordedRun other, final List<String> objections) {
-        final JsonObject config = object(one.json(), "config");
-        final JsonObject otherConfig = object(other.json(), "config");
+        final JsonObject config = OptionsInForce.of(one.json());
+        final JsonObject otherConfig = OptionsInForce.of(other.json());
         for (final String name : differingOptions(config, otherConfig)) {
-            difference(one, other, "--" + name, shown(config.get(name)), shown(otherConfig.get(name)), objections);
+            difference(one, other, "--" + name, shown(one, config, name), shown(other, otherConfig, name), objections);
         }
         difference(one, other, "servers", servers(one.json()), servers(other.json()), objections);
         final JsonObject machine = object(one.json(), "environment");
@@ -169,11 +169,11 @@ public final class Comparability {
 
     /** Whether second {@code i} of every run had the same operations; in a closed loop that is the target's doing. */
     static boolean haveEqualArrivals(final List<RecordedRun> base, final List<RecordedRun> candidate) {
-        final JsonObject first = object(base.get(0).json(), "config");
+        final JsonObject first = OptionsInForce.of(base.get(0).json());
         return first.has(SEED)
                 && !first.has(CLOSED)
                 && Stream.concat(base.stream(), candidate.stream())
-                        .allMatch(run -> differingOptions(first, object(run.json(), "config"))
+                        .allMatch(run -> differingOptions(first, OptionsInForce.of(run.json()))
                                 .isEmpty());
     }
 
@@ -185,6 +185,11 @@ public final class Comparability {
     private static String text(final JsonObject parent, final String name) {
         final JsonElement member = parent.get(name);
         return member != null && member.isJsonPrimitive() ? member.getAsString() : "";
+    }
+
+    /** An option's value in force, or as the run has recorded it if it has no effect. */
+    private static String shown(final RecordedRun run, final JsonObject inForce, final String name) {
+        return shown((inForce.has(name) ? inForce : object(run.json(), "config")).get(name));
     }
 
     private static String shown(final @Nullable JsonElement value) {

@@ -23,6 +23,8 @@ final class ConfigNames {
         for (final OptionSpec option : command.options()) {
             final String name = name(option);
             if (option.longestName().startsWith(PREFIX)
+                    // Hidden options exist for old command lines. In a file, they are meant for another command.
+                    && !option.hidden()
                     && !option.usageHelp()
                     && !option.versionHelp()
                     && !NEVER.contains(name)) {

@@ -76,6 +76,22 @@ public final class ResolvedConfig {
                                 && file.values(option) != null));
     }
 
+    /**
+     * Whether only the file sets an option, and to the value that it would have anyway.
+     *
+     * @param command the command that was parsed
+     * @param name the option, without hyphens
+     * @return true if so
+     */
+    public static boolean isDefaultInFile(final CommandSpec command, final String name) {
+        final OptionSpec option = ConfigNames.of(command).get(name);
+        return option != null
+                && option.defaultValue() != null
+                && !command.commandLine().getParseResult().hasMatchedOption(option)
+                && command.defaultValueProvider() instanceof ConfigDefaults file
+                && List.of(option.defaultValue()).equals(file.values(option));
+    }
+
     private static Object given(final OptionSpec option) {
         final List<String> texts = option.stringValues();
         if (option.isMultiValue()) {

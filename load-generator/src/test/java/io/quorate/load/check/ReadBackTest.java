@@ -160,7 +160,7 @@ class ReadBackTest {
                 .contains("does not hold the writes of a run"));
         final byte[] newer = right.clone();
         newer[7] = 4;
-        assertTrue(problem(newer).contains("has form 4, but this program reads form 3"), problem(newer));
+        assertTrue(problem(newer).contains("has form 4, but this program reads forms 2 to 3"), problem(newer));
         assertFalse(Files.exists(temp.resolve(RegisterCheck.FILE + ".next")));
     }
 

@@ -288,7 +288,9 @@ class RepeatedOptionsTest {
                 .get(command)
                 .getCommandSpec()
                 .options()) {
-            names.add(option.longestName().replaceFirst("^-+", ""));
+            if (!option.hidden()) {
+                names.add(option.longestName().replaceFirst("^-+", ""));
+            }
         }
         names.removeAll(NO_PART);
         return names;

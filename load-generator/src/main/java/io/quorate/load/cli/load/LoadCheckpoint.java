@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.quorate.load.cli.program.Version;
+import io.quorate.load.config.LaterOptions;
 import io.quorate.load.report.JsonText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -101,11 +103,15 @@ final class LoadCheckpoint {
         for (final String name : names) {
             final String now = config.get(name);
             final String then = text(saved, name);
-            if (now == null ? then != null : !now.equals(then)) {
+            if (!Objects.equals(stated(name, now), stated(name, then))) {
                 throw new IOException("its load has " + shown(name, then) + ", but this one has " + shown(name, now)
                         + ": use the same options, or choose another folder");
             }
         }
+    }
+
+    private static @Nullable String stated(final String name, final @Nullable String value) {
+        return value == null || LaterOptions.isImplied(name, value) ? null : value;
     }
 
     private static String shown(final String name, final @Nullable String value) {

@@ -18,6 +18,7 @@ import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.cli.session.PreloadProgress;
 import io.quorate.load.cli.session.TargetOpener;
+import io.quorate.load.config.LaterOptions;
 import io.quorate.load.engine.Preload;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
@@ -25,6 +26,7 @@ import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -202,7 +204,7 @@ public final class LoadCommand implements Callable<Integer> {
     private LoadCheckpoint state(final Workload workload, final Map<String, Object> resolved) {
         final Map<String, Object> identity = new LinkedHashMap<>(resolved);
         identity.keySet().removeAll(FREE);
-        final Path folder = out == null ? DEFAULT_PARENT.resolve(DEFAULT_NAME + ConfigOptions.runId(identity)) : out;
+        final Path folder = out == null ? defaultFolder(identity) : out;
         final String name =
                 shard.isShard() ? "load." + (shard.number() + 1) + "-of-" + shard.of() + ".json" : "load.json";
         try {
@@ -214,6 +216,13 @@ public final class LoadCommand implements Callable<Integer> {
                             + (out == null ? ": choose a folder with --out" : ""),
                     e);
         }
+    }
+
+    /** The name follows from the options. A release that had fewer options may have begun the same load under another name. */
+    private static Path defaultFolder(final Map<String, Object> identity) {
+        final Path folder = DEFAULT_PARENT.resolve(DEFAULT_NAME + ConfigOptions.runId(identity));
+        final Path earlier = DEFAULT_PARENT.resolve(DEFAULT_NAME + ConfigOptions.runId(LaterOptions.without(identity)));
+        return !Files.exists(folder) && Files.exists(earlier) ? earlier : folder;
     }
 
     private void write(

@@ -34,7 +34,8 @@ final class ConflictingOptions {
         VOID.forEach((name, voided) -> {
             if (ResolvedConfig.isSet(command, name)) {
                 for (final String other : voided) {
-                    if (ResolvedConfig.isSet(command, other)) {
+                    // Some releases wrote every default into their files, also those without effect.
+                    if (ResolvedConfig.isSet(command, other) && !ResolvedConfig.isDefaultInFile(command, other)) {
                         throw new ParameterException(
                                 command.commandLine(),
                                 "--" + other + " has no effect with --" + name + ": remove one of them",

@@ -48,6 +48,9 @@ abstract class ProbeCommand implements Callable<Integer> {
     @Mixin
     LoadTestOptions options;
 
+    @Mixin
+    private RunOnlyOptions ofRun;
+
     /** Runs loads and reports them. */
     @FunctionalInterface
     interface Loads {
@@ -61,6 +64,7 @@ abstract class ProbeCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws InterruptedException {
+        ofRun.check();
         options.check(options.load().maxInFlight());
         final Workload planned = options.newWorkload();
         final Loads loads = loads(planned.mix());

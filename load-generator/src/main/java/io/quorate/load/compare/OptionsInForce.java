@@ -1,0 +1,71 @@
+package io.quorate.load.compare;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.quorate.load.config.LaterOptions;
+import io.quorate.load.workload.KeyChoice;
+import io.quorate.load.workload.Mix;
+import io.quorate.load.workload.Preset;
+import java.util.List;
+
+/** The options of a run, in one form for all releases. Some releases record what was typed, others what was in force. */
+final class OptionsInForce {
+
+    private static final String MIX = "mix";
+    private static final String KEY_DIST = "key-dist";
+    private static final String CHECK = "check";
+    private static final String WORKLOAD = "workload";
+
+    /** What a release that did not record its mix used without --mix and --workload. */
+    private static final String UNRECORDED_WORKLOAD = "mix:get=95,put=5";
+
+    private static final List<String> OF_OPEN_LOOPS =
+            List.of("rate", "steps", "arrival", "ramp", "max-in-flight", "overload");
+
+    private OptionsInForce() {}
+
+    static JsonObject of(final JsonObject run) {
+        final JsonObject config =
+                run.get("config") instanceof JsonObject recorded ? recorded.deepCopy() : new JsonObject();
+        config.entrySet()
+                .removeIf(option -> option.getValue().isJsonPrimitive()
+                        && LaterOptions.isImplied(
+                                option.getKey(), option.getValue().getAsString()));
+        if (config.has("closed")) {
+            OF_OPEN_LOOPS.forEach(config::remove);
+        }
+        if (config.has("steps")) {
+            config.remove("rate");
+        }
+        if (text(config, "loaded", "").equals("true")) {
+            config.remove("no-preload");
+        }
+        spellOutWorkload(config);
+        if (!config.has(CHECK) && run.get(CHECK) instanceof JsonObject check && check.has("mode")) {
+            config.add(CHECK, check.get("mode"));
+        }
+        // A run without a check has no result of one, whether or not it recorded the option.
+        if (text(config, CHECK, "").equals("off")) {
+            config.remove(CHECK);
+        }
+        return config;
+    }
+
+    private static void spellOutWorkload(final JsonObject config) {
+        try {
+            final Preset preset = Preset.parse(text(config, WORKLOAD, UNRECORDED_WORKLOAD));
+            final Mix mix = config.has(MIX) ? Mix.parse(text(config, MIX, "")) : preset.mix();
+            final KeyChoice keys =
+                    config.has(KEY_DIST) ? KeyChoice.parse(text(config, KEY_DIST, "")) : preset.keyChoice();
+            config.addProperty(MIX, mix.toString());
+            config.addProperty(KEY_DIST, keys.toString());
+        } catch (final IllegalArgumentException e) {
+            // A later release may know other workloads. They are compared as they were recorded.
+        }
+    }
+
+    private static String text(final JsonObject config, final String name, final String otherwise) {
+        final JsonElement value = config.get(name);
+        return value != null && value.isJsonPrimitive() ? value.getAsString() : otherwise;
+    }
+}

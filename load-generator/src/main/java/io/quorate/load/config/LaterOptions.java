@@ -1,0 +1,43 @@
+package io.quorate.load.config;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Options that some release did not record, each with the value that describes what that release did. Runs and loads are compared with these values
+ * left out, so a new option does not make the records of an earlier release differ.
+ *
+ * <p><b>Threads.</b> Any.
+ */
+public final class LaterOptions {
+
+    /** A new option of run or load that has a default belongs here. ReleasedCommandsTest fails without it. */
+    private static final Map<String, String> IMPLIED =
+            Map.of("tls", "false", "transport", "grpc", "redis-prefix", "q:", "pacers", "auto");
+
+    private LaterOptions() {}
+
+    /**
+     * Whether an option's value says no more than a record without that option.
+     *
+     * @param name the option, without hyphens
+     * @param value its recorded value
+     * @return true if so
+     */
+    public static boolean isImplied(final String name, final String value) {
+        return value.equals(IMPLIED.get(name));
+    }
+
+    /**
+     * Leaves out the options that {@link #isImplied are implied}.
+     *
+     * @param options values by name
+     * @return the others, in the same order
+     */
+    public static Map<String, Object> without(final Map<String, ?> options) {
+        final Map<String, Object> rest = new LinkedHashMap<>(options);
+        rest.entrySet()
+                .removeIf(option -> isImplied(option.getKey(), option.getValue().toString()));
+        return rest;
+    }
+}
