@@ -64,6 +64,17 @@ public final class Program implements AutoCloseable {
         return start(folder, args[0], command, environment);
     }
 
+    /** The program of another jar, such as that of a release. */
+    public static Program startOther(final Path jar, final Path folder, final String... args) throws IOException {
+        if (jar.equals(Path.of(System.getProperty("quorate.jar")))) {
+            return start(folder, args);
+        }
+        final List<String> command = java();
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
+        command.addAll(List.of(args));
+        return start(folder, args[0], command, Map.of());
+    }
+
     /** Another program, from the classes of the tests. */
     public static Program startClass(
             final Path folder, final String jvmOption, final Class<?> program, final String... args)
