@@ -47,6 +47,11 @@ record Census(String prefix, long inside, long outside, String example) {
         return all;
     }
 
+    /** Whether a census has failed because the user may not list keys. */
+    static boolean isDenied(final IOException failure) {
+        return String.valueOf(failure.getMessage()).contains("NOPERM");
+    }
+
     /** The command for a sample of a server's keys. */
     static Consumer<RespWriter> firstPage(final String prefix, final long nowMs) {
         return page(FIRST_PAGE, prefix, nowMs);

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param history drawn when the cluster is founded; it tells two clusters with the same addresses apart
  * @param writeQuorum the smallest W that clients use, or {@link #UNKNOWN_QUORUM}
- * @param keyPrefix what the names of all records begin with
+ * @param keyPrefix what the names of all records begin with; null if nobody has named a prefix, so that each process uses its own
  */
-record Facts(UUID history, int writeQuorum, String keyPrefix) {
+record Facts(UUID history, int writeQuorum, @Nullable String keyPrefix) {
     static final int UNKNOWN_QUORUM = 0;
 
     private static final String KIND = "cluster/";
@@ -53,7 +53,7 @@ record Facts(UUID history, int writeQuorum, String keyPrefix) {
             return new Facts(
                     UUID.fromString(field(fields, "history")),
                     Integer.parseInt(field(fields, "write-quorum")),
-                    field(fields, "prefix"));
+                    fields.get("prefix"));
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException(Marker.FOREIGN, e);
         }
@@ -73,13 +73,18 @@ record Facts(UUID history, int writeQuorum, String keyPrefix) {
 
     /** The line on the server of this store. */
     String text(final StoreId store) {
-        return FORMAT + " store=" + tag(store) + " history=" + history + " write-quorum=" + writeQuorum + " prefix="
-                + keyPrefix;
+        return FORMAT + " store=" + tag(store) + " history=" + history + " write-quorum=" + writeQuorum
+                + (keyPrefix == null ? "" : " prefix=" + keyPrefix);
     }
 
     /** The prefix to use: the cluster's, if it has recorded one. */
     static String keyPrefix(final @Nullable Facts facts, final RedisTransportOptions options) {
-        return facts == null ? options.keyPrefix() : facts.keyPrefix;
+        return facts == null || facts.keyPrefix == null ? options.keyPrefix() : facts.keyPrefix;
+    }
+
+    /** The prefix to record: the cluster's, or else one that was told. Clients of a cluster that was told none may each name theirs. */
+    static @Nullable String prefixToRecord(final @Nullable Facts facts, final RedisTransportOptions options) {
+        return (facts != null && facts.keyPrefix != null) || isPrefixTold(options) ? keyPrefix(facts, options) : null;
     }
 
     /** Whether a process was told a prefix. The default counts as none. */
@@ -94,6 +99,7 @@ record Facts(UUID history, int writeQuorum, String keyPrefix) {
             return null;
         }
         return "the cluster's key prefix is " + keyPrefix(facts, options) + " and not " + told
-                + ": leave the prefix out, or change the cluster's: quorate redis configure --redis-prefix " + told;
+                + ": if its records have " + told + ", run quorate redis configure --redis-prefix " + told
+                + "; otherwise leave the prefix out";
     }
 }

@@ -57,7 +57,7 @@ final class Greeting {
     }
 
     private void askTheOthers(final Marker marker) {
-        Inquiry.ask(transport, RestartCheck.whomToAsk(address, marker), answers -> {
+        Inquiry.ask(transport, RestartCheck.whomToAsk(address, marker, transport.addresses()), answers -> {
             final RestartCheck check = new RestartCheck(address, marker, witness.process(), answers);
             final NoVote why = check.noVote();
             if (why == null) {

@@ -83,7 +83,14 @@ final class MarkerCommands {
     /** Without anything that the clients of any release would refuse to read. */
     private static byte[] encode(final RingState ring) {
         final ByteBuffer encoded = RingStateCodec.encode(new RingState(
-                false, ring.epoch(), ring.selfName(), ring.members(), ring.fingerprintText(), ring.updatedAtMs()));
+                false,
+                ring.epoch(),
+                ring.selfName(),
+                ring.members(),
+                ring.former(),
+                ring.fingerprintText(),
+                ring.updatedAtMs(),
+                null));
         final byte[] bytes = new byte[encoded.limit()];
         encoded.get(0, bytes);
         return bytes;

@@ -16,6 +16,10 @@ record NoVote(String text, @Nullable Revocation revocation) {
     static final String OWN_FOLDER =
             "start it on its own folder, or on an empty one and then run quorate redis rebuild";
 
+    /** A store without a history, among members whose history it has had no part in. Either side may be on the wrong folders. */
+    static final NoVote STRANGER = because(
+            "its store is not the one that the other members know: start every member on its own folder; if they are, start this one on an empty one and then run quorate redis rebuild");
+
     static NoVote because(final String text) {
         return new NoVote(text, null);
     }
@@ -64,8 +68,12 @@ record NoVote(String text, @Nullable Revocation revocation) {
             }
         } else if (seen != null && seen.epoch() > store.epoch()) {
             return revoked(Revocation.REPLACED);
-        } else if (seen != null && seen.epoch() == store.epoch() && marker.facts() == null && other.facts() != null) {
-            return because("its store is not the one that the other members know: " + OWN_FOLDER);
+        } else if (seen != null
+                && marker.facts() == null
+                && other.facts() != null
+                && (seen.epoch() == store.epoch() || other.requireRing().epoch() < store.epoch())) {
+            // A rebuild that had made this store would have given the other server its epoch.
+            return STRANGER;
         }
         final String address = other.addressOf(name);
         // Not revoked: a store that only gets another address looks like this until it has the new ring too.

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,19 +69,29 @@ public final class RedisRebuild {
      * @param ring the ring that it leads to
      * @param voters the members that have their data
      * @param lost the members to fill
-     * @param retired the servers that are being replaced, as far as they answer and have a store
+     * @param retired the servers that are being replaced, as far as they answer
+     * @param complete those of them that have all writes of their members
      * @param missing a line about each member that is no voter
      * @param hasAllAnswers whether all members answer
-     * @param isHandover whether each lost member only takes the place of a retired server that still votes
      */
     private record Plan(
             RingState ring,
             List<Server> voters,
             List<Server> lost,
             List<Server> retired,
+            List<Server> complete,
             List<String> missing,
-            boolean hasAllAnswers,
-            boolean isHandover) {
+            boolean hasAllAnswers) {
+
+        /** Whether each lost member gets all its data from its former server. A majority must learn of that, or another rebuild could miss it. */
+        boolean isHandover() {
+            final List<String> handedOver =
+                    complete.stream().map(old -> old.node().name()).toList();
+            return lost.stream()
+                            .allMatch(
+                                    server -> handedOver.contains(server.node().name()))
+                    && 2 * (voters.size() + complete.size()) > ring.members().size();
+        }
 
         List<Server> members() {
             return Stream.concat(voters.stream(), lost.stream()).toList();
@@ -115,7 +126,7 @@ public final class RedisRebuild {
             final Consumer<String> progress)
             throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
-            final Plan plan = plan(operator, Survey.newest(operator, seeds), moved);
+            final Plan plan = plan(operator, Survey.newest(operator, seeds), moved, progress);
             if (plan.lost.isEmpty() && !plan.hasAllAnswers) {
                 throw new IOException(
                         "cannot rebuild a server that does not answer: " + String.join("; ", plan.missing));
@@ -140,7 +151,11 @@ public final class RedisRebuild {
         }
     }
 
-    private Plan plan(final Operator operator, final Marker newest, final Map<String, String> moved)
+    private Plan plan(
+            final Operator operator,
+            final Marker newest,
+            final Map<String, String> moved,
+            final Consumer<String> progress)
             throws IOException, InterruptedException {
         final Map<String, String> addresses = byName(newest, moved);
         final RingState ring = next(newest.requireRing(), addresses);
@@ -166,6 +181,7 @@ public final class RedisRebuild {
                 voters.add(server);
                 continue;
             }
+            server.refuseIf(why.equals(NoVote.STRANGER) ? why.text() : null);
             if (why.revocation() != null) {
                 server.revoke(why.revocation());
             }
@@ -173,29 +189,50 @@ public final class RedisRebuild {
             lost.add(server);
             missing.add(server.address() + ": " + why.text());
         }
-        final List<Server> retired = Survey.of(operator, leaving(newest, ring, moved)).servers().stream()
-                .filter(old -> old.marker().store() != null
-                        && old.node().name().equals(old.marker().name())
+        final Survey leaving = Survey.of(operator, leaving(newest, ring, lost));
+        leaving.problems().forEach(problem -> progress.accept("not read: " + problem));
+        final List<Server> retired = leaving.servers().stream()
+                .filter(old -> old.node().name().equals(old.marker().name())
                         && !old.marker().isForeignTo(newest)
                         && survey.servers().stream().noneMatch(old::isSameAs))
                 .toList();
-        final List<String> handedOver = retired.stream()
-                .filter(old -> old.noVote(markers) == null)
-                .map(old -> old.node().name())
-                .toList();
-        final boolean isHandover = lost.stream()
-                .allMatch(server -> handedOver.contains(server.node().name()));
-        return new Plan(ring, voters, lost, retired, missing, survey.problems().isEmpty(), isHandover);
+        final List<Server> complete =
+                retired.stream().filter(old -> isComplete(old, markers)).toList();
+        return new Plan(
+                ring,
+                voters,
+                lost,
+                retired,
+                complete,
+                missing,
+                survey.problems().isEmpty());
     }
 
-    /** The members at the addresses that they give up. After an attempt that ended early, only the operator's list still has those. */
-    private static List<NodeDescriptor> leaving(
-            final Marker newest, final RingState ring, final Map<String, String> moved) {
-        final List<NodeDescriptor> leaving = new ArrayList<>(newest.members());
-        leaving.replaceAll(node ->
-                ring.nodes().contains(node) && moved.containsKey(node.name()) ? node.withAddress(node.name()) : node);
-        leaving.removeAll(ring.nodes());
-        return leaving;
+    /** The members at the addresses that they give up, now or in an attempt that ended early. */
+    private static List<NodeDescriptor> leaving(final Marker newest, final RingState ring, final List<Server> lost) {
+        final Map<String, NodeDescriptor> leaving = new LinkedHashMap<>();
+        newest.members().stream()
+                .filter(node -> !ring.nodes().contains(node))
+                .forEach(node -> leaving.put(node.name(), node));
+        // These win: the server that an attempt was filling has nothing that they lack.
+        final Stream<Marker> unfinished = Stream.concat(Stream.of(newest), Server.markers(lost).stream());
+        unfinished
+                .filter(marker -> marker.ring() != null)
+                .flatMap(marker -> marker.requireRing().former().stream())
+                .forEach(node -> leaving.put(node.name(), node));
+        return List.copyOf(leaving.values());
+    }
+
+    /** Whether a server that is being replaced has every write that its member has acknowledged. */
+    private static boolean isComplete(final Server old, final List<Marker> markers) {
+        final StoreId store = old.marker().store();
+        if (store == null || store.revocation() != Revocation.HANDED_OVER) {
+            return old.noVote(markers) == null;
+        }
+        // Unless a successor has had the vote since.
+        return markers.stream()
+                .map(marker -> marker.sightingOf(old.node().name()))
+                .noneMatch(seen -> seen != null && seen.tag() != store.tag() && seen.epoch() > store.epoch());
     }
 
     /** The new addresses by member name. After a replacement, an operator may know a member only by its address. */
@@ -254,15 +291,19 @@ public final class RedisRebuild {
                         .orElse(null);
     }
 
-    /** With a wrong prefix, nothing would be copied, and an empty server would vote. */
+    /** With a wrong prefix, nothing would be copied, and an empty server would vote. The records decide: not all clients read the facts. */
     private String keyPrefix(final Plan plan, final @Nullable Facts facts) throws IOException, InterruptedException {
-        final String problem = facts == null
-                ? Census.of(plan.sources(), options.keyPrefix(), env).objection()
-                : Facts.prefixConflict(facts, options);
-        if (problem != null) {
-            throw new IOException(problem);
+        final String prefix = Facts.isPrefixTold(options) ? options.keyPrefix() : Facts.keyPrefix(facts, options);
+        final Census census = Census.of(plan.sources(), prefix, env);
+        final String conflict = Facts.prefixConflict(facts, options);
+        final String objection = census.objection();
+        if (conflict != null && (objection != null || census.inside() == 0)) {
+            throw new IOException(conflict);
         }
-        return Facts.keyPrefix(facts, options);
+        if (objection != null) {
+            throw new IOException(objection);
+        }
+        return prefix;
     }
 
     /** Every write has W acknowledgements, one of them perhaps by the lost server: n - W + 1 of the others meet the rest. */
@@ -277,7 +318,7 @@ public final class RedisRebuild {
                 ? readQuorum
                 : Math.max(readQuorum, replicas - writeQuorum + 1);
         final int available = replicas - (plan.ring.members().size() - plan.voters.size());
-        if (available < needed && !plan.isHandover) {
+        if (available < needed && !plan.isHandover()) {
             throw new IOException("too few servers have their data: a server is rebuilt from " + needed
                     + " other replicas of each key"
                     + (recorded == Facts.UNKNOWN_QUORUM ? "" : " (the smallest write quorum is " + recorded + ")")
@@ -305,11 +346,8 @@ public final class RedisRebuild {
 
     /** Afterwards, no server that is read takes a write that was sent before. */
     private void fence(final Plan plan, final @Nullable Facts facts) throws IOException, InterruptedException {
-        for (final Server voter : plan.voters) {
-            voter.raise(plan.ring);
-        }
         // The ring stays on the servers, which may be the only ones that have it. As inactive, they are never taken
-        // for the empty servers of a new cluster.
+        // for the empty servers of a new cluster. Its former members tell a later attempt where else to read.
         final RingState filling = new RingState(
                 false,
                 plan.ring.epoch(),
@@ -317,13 +355,24 @@ public final class RedisRebuild {
                 plan.ring.nodes().stream()
                         .map(node -> new RingMember(node, false))
                         .toList(),
+                plan.retired.stream().map(Server::node).toList(),
                 plan.ring.fingerprintText(),
-                plan.ring.updatedAtMs());
+                plan.ring.updatedAtMs(),
+                null);
         for (final Server server : plan.lost) {
             server.claim(StoreId.draw(server.info(), durability, env), filling, facts);
         }
         for (final Server old : plan.retired) {
-            old.revoke(Revocation.REPLACED);
+            final StoreId store = Objects.requireNonNullElseGet(
+                    old.marker().store(), () -> StoreId.draw(old.info(), durability, env));
+            // With the new ring, so that a rebuild which starts from the old one finds the successor.
+            old.claim(
+                    store.revoked(plan.complete.contains(old) ? Revocation.HANDED_OVER : Revocation.REPLACED),
+                    plan.ring,
+                    null);
+        }
+        for (final Server voter : plan.voters) {
+            voter.raise(plan.ring);
         }
     }
 

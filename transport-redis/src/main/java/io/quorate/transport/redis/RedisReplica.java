@@ -68,6 +68,10 @@ final class RedisReplica implements ReplicaConnection {
         return listener;
     }
 
+    String address() {
+        return node.address();
+    }
+
     CallPool calls() {
         return calls;
     }

@@ -14,6 +14,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes Redis or Valkey servers members of a ring. Clients never do that by themselves: a server without a ring may be one that lost its data.
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable; methods block.
  */
 public final class RedisRing {
+    private static final Logger LOG = LoggerFactory.getLogger(RedisRing.class);
+
     private final RingState state;
     private final boolean linearizablePuts;
     private final int replicationFactor;
@@ -89,8 +93,8 @@ public final class RedisRing {
      * Gives this ring to servers. One that has a ring of a lower epoch keeps its data; one without a ring begins with an empty store. Does nothing to
      * servers that have this ring, so that it can be repeated after an error. Looks at all servers before it changes the first.
      *
-     * <p>If no member has a store, this founds a cluster: the servers record a new history ID, the key prefix of the options, and the smallest write
-     * quorum.
+     * <p>If no member has a store, this founds a cluster: the servers record a new history ID, the smallest write quorum, and the key prefix of the
+     * options unless it is the default.
      *
      * @param servers members to write to, normally all
      * @param durability what to expect from the servers
@@ -190,8 +194,8 @@ public final class RedisRing {
         final StoreId store = marker.store();
         return store != null
                 && store.epoch() != 0
-                && (marker.sightingOf(member) != null
-                        || (store.epoch() < state.epoch() && marker.addressOf(member) != null));
+                && marker.addressOf(member) != null
+                && (marker.sightingOf(member) != null || store.epoch() < state.epoch());
     }
 
     /** The facts for new stores: those of the cluster, which may have none, or new ones if it is being founded. */
@@ -217,7 +221,7 @@ public final class RedisRing {
         return new Facts(
                 new UUID(env.random(), env.random()),
                 recorded == null ? wanted : before,
-                Facts.keyPrefix(recorded, options));
+                Facts.prefixToRecord(recorded, options));
     }
 
     /**
@@ -234,7 +238,7 @@ public final class RedisRing {
                                 && state.fingerprintText()
                                         .equals(marker.requireRing().fingerprintText()));
         for (final Server server : areAllRestored ? List.<Server>of() : fresh) {
-            final long records = Census.of(List.of(server), prefix, env).inside();
+            final long records = countRecords(server, prefix, env);
             if (records > 0) {
                 server.refuseIf("it has " + records + " records of a cluster, so it cannot begin with an empty store."
                         + (server.marker().ring() == null
@@ -242,6 +246,20 @@ public final class RedisRing {
                                 : " To keep them: quorate redis rebuild --accept-loss. Otherwise start it on an"
                                         + " empty folder"));
             }
+        }
+    }
+
+    /** A user with the rights of a client may found a cluster on servers that hold other programs' keys. */
+    private static long countRecords(final Server server, final String prefix, final Env env)
+            throws IOException, InterruptedException {
+        try {
+            return Census.of(List.of(server), prefix, env).inside();
+        } catch (final IOException e) {
+            if (server.marker().ring() != null || !Census.isDenied(e)) {
+                throw e;
+            }
+            LOG.warn("{}: cannot check that it has no records yet: grant +scan", server.address());
+            return 0;
         }
     }
 

@@ -36,7 +36,7 @@ public final class RedisSettings {
      * Writes the settings to all members, which must have their votes. Can be repeated after an error.
      *
      * @param seeds some members, which know the others
-     * @param keyPrefix the prefix that the records have; null for the recorded one, or that of the options if there is none
+     * @param keyPrefix the prefix that the records have; null for the recorded one, or else that of the options unless it is the default
      * @param writeQuorum the smallest W that any client uses or has used; null to leave it as it is
      * @return the settings that the cluster has now, a line for each
      * @throws IOException if a member has no vote, the records have another prefix, or the write quorum would grow; the message names the fix
@@ -67,7 +67,7 @@ public final class RedisSettings {
             }
             return List.of(
                     "history: " + facts.history(),
-                    "key prefix: " + facts.keyPrefix(),
+                    "key prefix: " + Objects.requireNonNullElse(facts.keyPrefix(), "not recorded"),
                     "smallest write quorum: "
                             + (facts.writeQuorum() == Facts.UNKNOWN_QUORUM ? "not recorded" : facts.writeQuorum()));
         }
@@ -112,14 +112,15 @@ public final class RedisSettings {
         return wanted;
     }
 
-    private String keyPrefix(final List<Server> servers, final List<Facts> recorded, final @Nullable String wanted)
+    private @Nullable String keyPrefix(
+            final List<Server> servers, final List<Facts> recorded, final @Nullable String wanted)
             throws IOException, InterruptedException {
         final String prefix = wanted == null
-                ? Facts.keyPrefix(recorded.isEmpty() ? null : recorded.get(0), options)
+                ? Facts.prefixToRecord(recorded.isEmpty() ? null : recorded.get(0), options)
                 : options.withKeyPrefix(wanted).keyPrefix();
-        if (recorded.isEmpty()
-                || recorded.stream().anyMatch(facts -> !facts.keyPrefix().equals(prefix))) {
-            final String objection = Census.of(servers, prefix, env).objection();
+        if (recorded.isEmpty() || recorded.stream().anyMatch(facts -> !Objects.equals(facts.keyPrefix(), prefix))) {
+            final String objection = Census.of(servers, prefix == null ? options.keyPrefix() : prefix, env)
+                    .objection();
             if (objection != null) {
                 throw new IOException(objection);
             }

@@ -7,6 +7,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,11 @@ public final class RedisTransport implements Transport {
 
     RedisTransportOptions options() {
         return options;
+    }
+
+    /** Where its connections lead, connected or not. */
+    List<String> addresses() {
+        return replicas.stream().map(RedisReplica::address).toList();
     }
 
     Witnesses witnesses() {

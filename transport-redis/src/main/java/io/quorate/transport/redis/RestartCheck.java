@@ -2,10 +2,12 @@ package io.quorate.transport.redis;
 
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.redis.Inquiry.Answer;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +42,15 @@ final class RestartCheck {
                 others.stream().filter(answers::containsKey).map(answers::get).toList();
     }
 
-    /** The other members; and the server's own address in its ring, if it was reached at another. */
-    static List<String> whomToAsk(final String dialled, final Marker marker) {
-        final List<String> addresses = new ArrayList<>(otherMembers(marker));
+    /** The other members; the server's own address in its ring; and what else the client dials, which may be tunnels to members. */
+    static Set<String> whomToAsk(final String dialled, final Marker marker, final Collection<String> alsoDialled) {
+        final Set<String> addresses = new LinkedHashSet<>(otherMembers(marker));
+        addresses.addAll(alsoDialled);
         final String home = marker.addressOf(marker.name());
-        if (home != null && !home.equals(dialled)) {
+        if (home != null) {
             addresses.add(home);
         }
+        addresses.remove(dialled);
         return addresses;
     }
 
@@ -72,8 +76,8 @@ final class RestartCheck {
             return NoVote.because("it has the data of another cluster (" + marker.cluster() + ") than " + rival.name()
                     + " (" + rival.cluster() + "): " + NoVote.OWN_FOLDER);
         }
-        final NoVote remembered = NoVote.by(markers(), marker, process);
-        if (remembered != null || !isRestarted() || isComplete() || hasWitness()) {
+        final NoVote remembered = NoVote.by(witnesses(), marker, process);
+        if (remembered != null || !isRestarted() || isComplete() || !witnesses().isEmpty()) {
             return remembered;
         }
         return NoVote.because("it was restarted, and none of the other members " + others
@@ -92,7 +96,9 @@ final class RestartCheck {
         return marker.facts() != null
                 ? marker.facts()
                 : markers().stream()
-                        .filter(marker::believes)
+                        .filter(other -> marker.believes(other)
+                                && other.requireRing().epoch()
+                                        >= marker.requireStore().epoch())
                         .map(Marker::facts)
                         .filter(Objects::nonNull)
                         .findFirst()
@@ -107,8 +113,14 @@ final class RestartCheck {
         return marker.countAtStartOf(process) > 0;
     }
 
-    private boolean hasWitness() {
-        return markers().stream().anyMatch(other -> other.ring() != null && !marker.isForeignTo(other));
+    /** The other members of its cluster, wherever they have answered. */
+    private List<Marker> witnesses() {
+        return answers.values().stream()
+                .map(Answer::marker)
+                .filter(other -> other.ring() != null
+                        && !marker.isForeignTo(other)
+                        && !Objects.equals(other.name(), marker.name()))
+                .toList();
     }
 
     /** Another spelling of the address leads to the same process. Through a tunnel, no address of the ring leads anywhere. */

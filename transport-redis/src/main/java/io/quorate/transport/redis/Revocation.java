@@ -19,7 +19,11 @@ enum Revocation {
             3,
             "it was started without its append-only file, and may lack writes that it has acknowledged: if that file"
                     + " is intact, restart it with appendonly yes and appendfsync always in its configuration;"
-                    + " otherwise " + ServerChecks.REBUILD);
+                    + " otherwise " + ServerChecks.REBUILD),
+    /** Replaced while it had its vote, so that its successor needs no other source. */
+    HANDED_OVER(
+            4,
+            "another store has taken its place in the ring: stop it once quorate redis rebuild has given that one its vote");
 
     private final long code;
     private final String text;

@@ -85,7 +85,7 @@ final class Server {
         return own == null ? NoVote.by(others, marker, ServerChecks.process(info)) : own;
     }
 
-    /** Gives the server a new store without a vote, unless somebody else has done so since its marker was read. Its records stay. */
+    /** Gives the server an identity without a vote, unless somebody else has done so since its marker was read. Its records stay. */
     void claim(final StoreId drawn, final RingState ring, final @Nullable Facts facts)
             throws IOException, InterruptedException {
         changeIdentity(MarkerCommands.claim(marker.store(), drawn, ring.reportedBy(node().name()), facts), drawn);

@@ -92,7 +92,7 @@ final class Session {
     /** Gives the connection up if the cluster has recorded another prefix meanwhile: the next one uses that, or says why not. */
     void checkKeyPrefix() {
         final Facts facts = witness.marker().facts();
-        if (facts != null && !facts.keyPrefix().equals(keyPrefix)) {
+        if (facts != null && facts.keyPrefix() != null && !keyPrefix.equals(facts.keyPrefix())) {
             connection.abandon("the cluster's key prefix is now " + facts.keyPrefix());
         }
     }

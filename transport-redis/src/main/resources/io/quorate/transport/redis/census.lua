@@ -1,7 +1,8 @@
 -- Counts the records on a page of keys. Returns the next cursor, the number of records with the prefix, the number of others, and the key of one
 -- of those. Keys without the prefix may be anybody's: they count only if they also begin with a timestamp of the given years.
 -- KEYS: those of the marker. ARGV: cursor, prefix, least and greatest upper half of a timestamp.
-local page = redis.call('SCAN', ARGV[1], 'COUNT', 1000, 'TYPE', 'string')
+local page = redis.pcall('SCAN', ARGV[1], 'COUNT', 1000, 'TYPE', 'string')
+if page.err then return redis.error_reply('NOPERM the user may not list keys: grant +scan') end
 local inside, outside, example = 0, 0, ''
 for _, key in ipairs(page[2]) do
   -- The user may have no right to other programs' keys.

@@ -96,6 +96,62 @@ class ClusterHistoryTest {
     }
 
     @Test
+    void shouldAdoptNothingFromASecondClusterWhenAFolderWithoutFactsReturns() throws Exception {
+        final List<Path> own = foundAndWrite();
+        cluster.run(C, "FLUSHALL");
+        cluster.rebuild();
+        cluster.dropFactsAndMarks(A, B, C);
+        emptyAll();
+        cluster.init(USUAL.withKeyPrefix("app:"), A, B, C);
+        cluster.restartOn(A, own.get(A));
+
+        assertSays("start every member on its own folder", cluster.whyNoVote(A));
+        assertRefused("start every member on its own folder", cluster::rebuild);
+
+        cluster.restartOn(B, own.get(B));
+        cluster.restartOn(C, own.get(C));
+        cluster.assertEveryKeyWithout(B);
+    }
+
+    @Test
+    void shouldTakeAnEmptyServerWhenItsMemberWasRemovedBefore() throws Exception {
+        foundAndWrite();
+        cluster.init(new RedisRing(cluster.nodes(A, B), RingConfig.DEFAULT, false, 2, cluster.env), USUAL, A, B);
+        cluster.run(C, "FLUSHALL");
+
+        cluster.init(new RedisRing(cluster.nodes(A, B, C), RingConfig.DEFAULT, false, 3, cluster.env), USUAL, A, B, C);
+
+        cluster.assertEveryKeyWithout(B);
+    }
+
+    @Test
+    void shouldFoundAClusterOnSharedServersWhenTheUserMayNotListKeys() throws Exception {
+        cluster.run(A, "SET", "other program", "its value");
+        cluster.run(A, "ACL", "SETUSER", "default", "-scan");
+
+        cluster.init(USUAL, A, B, C);
+
+        cluster.put("k");
+        cluster.assertEveryKeyWithout(B);
+    }
+
+    /** The servers are reached at other addresses than those in the ring, where nobody answers. */
+    @Test
+    void shouldVoteAfterARestartWhenItsWitnessIsReachedThroughATunnel() throws Exception {
+        cluster.init(USUAL, A, B, C);
+        ALL.forEach(cluster::stop);
+        try (Deployment tunnels = new Deployment(2)) {
+            tunnels.restartOn(A, cluster.folder(A));
+            tunnels.restartOn(B, cluster.folder(B));
+            tunnels.target(A, B);
+
+            try (var client = tunnels.client(USUAL).connect()) {
+                assertEquals(1, client.ringHealth().epoch());
+            }
+        }
+    }
+
+    @Test
     void shouldHaveNoVoteWhenItHasTheFolderOfAnotherMember() throws Exception {
         final List<Path> own = foundAndWrite();
         cluster.restartOn(A, cluster.copyOf(own.get(C)));
@@ -162,9 +218,9 @@ class ClusterHistoryTest {
     void shouldKeepRingAndRecordsWhenARebuildOfAllServersEndsEarly() throws Exception {
         foundAndWrite();
         ALL.forEach(server -> cluster.run(server, "DEL", Script.ID_KEY));
-        cluster.run(B, "ACL", "SETUSER", "default", "-scan");
+        cluster.run(B, "ACL", "SETUSER", "default", "-strlen");
         assertRefused(cluster.address(B), cluster::rebuildAcceptingLoss);
-        cluster.run(B, "ACL", "SETUSER", "default", "+scan");
+        cluster.run(B, "ACL", "SETUSER", "default", "+strlen");
         final RedisRing same = new RedisRing(cluster.nodes(A, B, C), RingConfig.DEFAULT, false, 2, cluster.env);
 
         assertSays("if nobody is rebuilding it", cluster.whyNoVote(C));

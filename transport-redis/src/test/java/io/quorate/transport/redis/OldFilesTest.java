@@ -191,7 +191,7 @@ class OldFilesTest {
     @Test
     void shouldUseTheNewServerAndNeverTheOldOneWhenClientsHaveTheOldList() throws Exception {
         cluster.stop(C);
-        cluster.replace(C, D);
+        assertSays("not read: " + cluster.address(C), cluster.replace(C, D));
         cluster.putWithout(B, "k");
 
         cluster.restart(C);
@@ -219,6 +219,47 @@ class OldFilesTest {
         assertSays("another store has taken its place", cluster.whyNoVote(C));
         cluster.stop(C);
         cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldFinishAHandoverWhenAPlainRebuildFollowsOneThatEndedEarly() throws Exception {
+        cluster.putWithout(A, "k");
+        cluster.stop(B);
+        cluster.run(C, "ACL", "SETUSER", "default", "-strlen");
+        assertRefused(cluster.address(C), () -> cluster.replace(C, D));
+        cluster.run(C, "ACL", "SETUSER", "default", "+strlen");
+        assertSays("stop it once quorate redis rebuild", cluster.whyNoVote(C));
+
+        cluster.rebuild();
+
+        cluster.stop(C);
+        cluster.assertEveryKey();
+    }
+
+    @Test
+    void shouldHandOverOnlyWhenAMajorityLearnsOfIt() throws Exception {
+        cluster.stop(A);
+        cluster.stop(B);
+        assertRefused("too few servers", () -> cluster.replace(C, D));
+        cluster.rebuild(USUAL, Map.of(cluster.address(C), cluster.address(D)), true);
+        cluster.restart(A);
+        cluster.restart(B);
+        cluster.target(A);
+
+        assertSays("nothing to do", cluster.rebuild());
+
+        assertSays("another store has taken its place", cluster.whyNoVote(C));
+    }
+
+    @Test
+    void shouldKeepTheRecordsOfAReplacedServerWhenItsIdentityWasDeleted() throws Exception {
+        cluster.putWithout(A, "k");
+        cluster.run(B, "FLUSHALL");
+        cluster.run(C, "DEL", Script.ID_KEY);
+
+        cluster.rebuild(USUAL, Map.of(cluster.address(C), cluster.address(D)), true);
+
+        cluster.assertEveryKey();
     }
 
     @Test

@@ -59,8 +59,35 @@ class RedisSettingsTest {
     }
 
     @Test
-    void shouldTakeThePrefixOfItsClientsWhenTheClusterWasFoundedWithoutIt() throws Exception {
+    void shouldLetClientsNameThePrefixWhenTheClusterWasFoundedWithoutIt() throws Exception {
         cluster.init(USUAL, A, B, C);
+        cluster.put(APP, "k");
+        cluster.run(A, "FLUSHALL");
+
+        assertRefused("give the clients' prefix", cluster::rebuild);
+
+        cluster.rebuild(APP, Map.of(), false);
+        assertEquals("1", cluster.run(A, "EXISTS", "app:k"));
+    }
+
+    /** Clients that do not read the facts may have written under any prefix. */
+    @Test
+    void shouldGoByTheRecordsWhenTheRecordedPrefixIsWrong() throws Exception {
+        cluster.init(USUAL, A, B, C);
+        cluster.put(APP, "k");
+        List.of(A, B, C).forEach(server -> cluster.run(server, "APPEND", Script.FACTS_KEY, " prefix=q:"));
+        cluster.run(A, "FLUSHALL");
+
+        assertRefused("give the clients' prefix", cluster::rebuild);
+
+        cluster.rebuild(APP, Map.of(), false);
+        cluster.configure("app:", null);
+        cluster.assertEveryKeyWithout(B);
+    }
+
+    @Test
+    void shouldTakeThePrefixOfItsClientsWhenTheClusterWasFoundedWithAnother() throws Exception {
+        cluster.init(USUAL.withKeyPrefix("other:"), A, B, C);
         assertSays("quorate redis configure --redis-prefix app:", Deployment.whyRefused(cluster.client(APP)));
 
         cluster.configure("app:", null);
