@@ -98,7 +98,7 @@ final class ClusterChoice {
         if (ring.nodeCount() == 1 && state.nodes().size() > 1 && !isOfSameHistory(state)) {
             return isOther || state.epoch() >= ring.epoch();
         }
-        return isOther && !isStray(state, ring) && 2 * countVoters(current, historyOf(state)) > ring.nodeCount();
+        return isOther && !isStray(state, ring) && countVoters(current, historyOf(state)) == ring.nodeCount();
     }
 
     /** Whether all keys are, by this ring, with members that have them by the ring in use. */

@@ -352,7 +352,7 @@ final class RingManager {
                 final String objection = choice.objection(node, state, current);
                 if (objection != null) {
                     if (isNews && node.trust().votesIn(history) && choice.isOfOtherHistory(state)) {
-                        // If most members say the same, the cluster has been founded anew.
+                        // If all members say the same, the cluster has been founded anew.
                         askOthers(node, afterwards);
                     }
                     node.trust().roster(state.roster());

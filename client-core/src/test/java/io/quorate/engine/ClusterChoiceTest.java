@@ -50,7 +50,7 @@ class ClusterChoiceTest {
     }
 
     @Test
-    void shouldChangeItsHistoryOnlyWhenMostMembersVoteInAnotherOne() {
+    void shouldChangeItsHistoryOnlyWhenAllMembersVoteInAnotherOne() {
         tellAll(state(5, OURS, Standing.VOTES, ALL));
         start();
         restart("a:1", state(9, OTHER, Standing.VOTES, ALL));
@@ -59,7 +59,9 @@ class ClusterChoiceTest {
 
         restart("b:1", state(1, new UUID(3, 3), Standing.VOTES, ALL));
         restart("c:1", state(1, new UUID(3, 3), Standing.VOTES, ALL));
-        assertEquals(List.of("b:1", "c:1"), used());
+        assertEquals(List.of(), used());
+        restart("a:1", state(1, new UUID(3, 3), Standing.VOTES, ALL));
+        assertEquals(List.of(ALL), used());
         assertEquals(1, rig.engine().ringHealth().epoch());
     }
 

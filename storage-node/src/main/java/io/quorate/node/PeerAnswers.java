@@ -108,8 +108,9 @@ final class PeerAnswers {
         return List.copyOf(latest.values());
     }
 
-    List<PeerAnswer> strangers() {
-        return List.copyOf(strangers.values());
+    /** Whether every other member has answered, or failed to. */
+    boolean haveAllBeenTried() {
+        return latest.size() + problems.size() == ring.others().size();
     }
 
     /** Whether every other member has answered. */
@@ -118,6 +119,15 @@ final class PeerAnswers {
     }
 
     // ---- which cluster
+
+    /** A member that votes in this very ring with a store of another history, or null. */
+    @Nullable
+    PeerAnswer rival() {
+        return strangers.values().stream()
+                .filter(answer -> answer.votes() && ring.isSameAs(answer))
+                .findFirst()
+                .orElse(null);
+    }
 
     /** The cluster that a blank store should join instead of the one that it has chosen so far; null if there is no better one. */
     @Nullable

@@ -377,6 +377,10 @@ public final class StoreSync {
         if (source != null && answers.laterRing() != null) {
             return State.ASKING;
         }
+        if (source == null && !isLossAccepted() && (!answers.haveAllBeenTried() || answers.rival() != null)) {
+            // Nothing else says which history is the cluster's, so the one that serves it now keeps it.
+            return State.ASKING;
+        }
         if (isMisplaced()) {
             // If the ring is wrong, nobody votes in it, and the store stays as it is.
             return join.hasEnoughSources() || isLossAccepted()
@@ -782,10 +786,9 @@ public final class StoreSync {
         if (roster.phase() == Phase.VOTED && served != null && isRingRefused && isMisplaced()) {
             return Advice.otherPlacement(served, node.ringState());
         }
-        for (final PeerAnswer stranger : answers.strangers()) {
-            if (stranger.votes() && ring.isSameAs(stranger) && !lineage.isBlank()) {
-                return Advice.otherHistoryAtPeer(history.get(), stranger);
-            }
+        final PeerAnswer rival = answers.rival();
+        if (rival != null && !lineage.isBlank()) {
+            return Advice.otherHistoryAtPeer(history.get(), rival);
         }
         final String damage = join.damage();
         if (damage != null) {

@@ -88,6 +88,22 @@ class OperatorSlipTest extends SyncedNodes {
     }
 
     @Test
+    void shouldGiveNoVoteToFoldersOfAnotherClusterWhenTheyOutnumberTheRealOnes() {
+        final Disk[] foreign = found();
+        final Disk[] real = found();
+        putBack(foreign, 0);
+        putBack(foreign, 1);
+        settle();
+        assertEquals(List.of(Standing.ASKING, Standing.ASKING, Standing.VOTES), standings());
+        assertAdvice("start this node on its own one");
+
+        putBack(real, 0);
+        putBack(real, 1);
+        settle();
+        assertAllVoteWithAllKeys();
+    }
+
+    @Test
     void shouldJoinWhenTheFolderOfAnotherClusterIsReplacedByAnEmptyOne() {
         final Disk[] foreign = found();
         found();

@@ -54,7 +54,8 @@ class OperatorIT {
         System.out.println("seed " + seed);
         final Map<Slip, Integer> counts = new EnumMap<>(Slip.class);
         for (int first = 0; first < SEQUENCES; first += SEQUENCES_PER_CLUSTER) {
-            final Members members = first / SEQUENCES_PER_CLUSTER % 4 == 1 ? Members.PEERS : Members.RING;
+            final Members members =
+                    Math.floorMod(seed + first / SEQUENCES_PER_CLUSTER, 4) == 0 ? Members.PEERS : Members.RING;
             try (SlippingCluster cluster =
                             new SlippingCluster(Files.createDirectory(temp.resolve("from-" + first)), members);
                     QuorateClient client = found(cluster)) {
