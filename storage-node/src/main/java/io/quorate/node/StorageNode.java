@@ -111,6 +111,8 @@ public final class StorageNode implements AutoCloseable {
     /** The store belongs to the ring of this epoch, and remembers it and those that follow. False if the node has a later one by now. */
     synchronized boolean acceptRing(final long epoch) {
         if (ring.epoch == epoch) {
+            // First: what a backup says of its keys holds only for its own ring.
+            StoreOrigin.endBackup(engine.facts());
             ServedEpoch.remember(engine.facts(), ring.state);
             remembersRings = true;
         }

@@ -72,6 +72,21 @@ final class StoreHistory {
                 Long.parseLong(words[LOSS]));
     }
 
+    /** Whether the store has been started since the fact was written, as by an older release, which forgets tombstones without a note. */
+    static boolean isStale(final String text, final long bootCount) {
+        return Long.parseLong(text.split(SEPARATOR, -1)[BOOT]) < bootCount;
+    }
+
+    /** The fact for a backup. That counts its starts from 0, so a stale fact gets a start before that. */
+    static String ofBackup(final String text, final long bootCount) {
+        if (!isStale(text, bootCount)) {
+            return text;
+        }
+        final String[] words = text.split(SEPARATOR, -1);
+        words[BOOT] = "-1";
+        return String.join(SEPARATOR, words);
+    }
+
     synchronized ClusterHistory get() {
         return history;
     }

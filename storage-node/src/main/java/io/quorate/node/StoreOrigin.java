@@ -4,6 +4,7 @@ import io.quorate.node.StoreRoster.Phase;
 import io.quorate.ring.RingState;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable.
  */
 public final class StoreOrigin {
-    /** Only in backups: whether the store was complete. */
+    /** Only in backups, until a node begins to change them: whether the store was complete. */
     private static final String BACKUP = "backup";
 
     private static final String COMPLETE = "complete";
@@ -22,7 +23,11 @@ public final class StoreOrigin {
 
     private final @Nullable ClusterHistory history;
     private final @Nullable RingState ring;
+    private final @Nullable String servedRing;
     private final boolean lacksData;
+    private final boolean awaitsVote;
+    private final boolean isUnchangedBackup;
+    private final boolean mayHavePurgedUnnoted;
     private final boolean isComplete;
 
     private StoreOrigin(final StoreFacts facts) {
@@ -30,8 +35,16 @@ public final class StoreOrigin {
         final StoreRoster.Summary store = StoreRoster.summaryOf(facts);
         this.history = text == null ? null : StoreHistory.parse(text);
         this.ring = ServedEpoch.ringOf(facts);
+        this.servedRing = facts.recall(ServedEpoch.FACT);
         this.lacksData = store != null && store.phase() != Phase.VOTED;
-        if (store == null) {
+        this.awaitsVote = lacksData || (store != null && store.startCount() != facts.bootCount());
+        // An older release goes on to other rings, and leaves the facts that it does not know as they are.
+        final boolean hasOwnRing = ring != null || facts.recall(ServedEpoch.MEMBERS_FACT) == null;
+        this.isUnchangedBackup = lacksData && hasOwnRing && isBackup(facts);
+        // The backup of an older release gets a history when a node starts on it, which knows nothing of its past.
+        this.mayHavePurgedUnnoted =
+                (text != null && StoreHistory.isStale(text, facts.bootCount())) || (isUnchangedBackup && ring == null);
+        if (store == null || isUnchangedBackup) {
             this.isComplete = !INCOMPLETE.equals(facts.recall(BACKUP));
         } else {
             this.isComplete =
@@ -63,13 +76,21 @@ public final class StoreOrigin {
                 kept.put(name, value);
             }
         }
+        kept.computeIfPresent(StoreHistory.FACT, (name, text) -> StoreHistory.ofBackup(text, facts.bootCount()));
         kept.put(BACKUP, of(facts).isComplete ? COMPLETE : INCOMPLETE);
         return kept;
     }
 
-    /** Whether the facts are those of a backup, whether or not a node has started on it. */
+    /** Whether the facts are those of a backup, also if a node has started on it and has not accepted a ring yet. */
     static boolean isBackup(final StoreFacts facts) {
         return facts.recall(BACKUP) != null;
+    }
+
+    /** The records may change from now on, so the store is no backup any more. Waits for the disk if it was one. */
+    static void endBackup(final StoreFacts facts) {
+        if (isBackup(facts)) {
+            facts.remember(BACKUP, null);
+        }
     }
 
     /** {@return the ID of the cluster's history; null if the store does not know it, as in those of older releases} */
@@ -92,9 +113,31 @@ public final class StoreOrigin {
         return lacksData;
     }
 
+    /** {@return whether the store has not voted since it was last opened, so that it may be of any age} */
+    public boolean awaitsVote() {
+        return awaitsVote;
+    }
+
+    /** {@return whether it is a backup on which a node has started, but has only waited} */
+    public boolean isUnchangedBackup() {
+        return isUnchangedBackup;
+    }
+
+    /**
+     * Compares what a store has said at two times. Forgotten tombstones make no difference.
+     *
+     * @param other what it has said at the other time
+     * @return whether cluster, ring and completeness are the same
+     */
+    public boolean hasSameKeysAs(final StoreOrigin other) {
+        return Objects.equals(servedRing, other.servedRing)
+                && Objects.equals(history(), other.history())
+                && isComplete == other.isComplete;
+    }
+
     /** {@return whether the cluster may have forgotten tombstones by then; true if the store cannot tell} */
     public boolean mayHavePurged() {
-        return history == null || history.purgedUpTo() != 0;
+        return history == null || history.purgedUpTo() != 0 || mayHavePurgedUnnoted;
     }
 
     /** {@return the smallest W that an operator has declared for the cluster; 0 if none has} */

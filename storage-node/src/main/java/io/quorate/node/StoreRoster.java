@@ -31,8 +31,12 @@ final class StoreRoster {
         VOTED
     }
 
-    /** What a store's facts say of its data. */
-    record Summary(Phase phase, long completeEpoch) {}
+    /**
+     * What a store's facts say of its data.
+     *
+     * @param startCount the start in which it has last voted, if it ever has
+     */
+    record Summary(Phase phase, long completeEpoch, long startCount) {}
 
     private final Consumer<Roster> publisher;
     private final StoreFacts facts;
@@ -108,7 +112,12 @@ final class StoreRoster {
     static @Nullable Summary summaryOf(final StoreFacts facts) {
         final String known = facts.recall(FACT);
         final String[] words = known == null ? null : known.split(SEPARATOR, -1);
-        return words == null ? null : new Summary(Phase.valueOf(words[1]), completeEpochOf(words));
+        if (words == null) {
+            return null;
+        }
+        // The store's own record is the last one, and ends with the count and the random number of a start.
+        final int recordsEnd = words.length - (words.length - 2) % RECORD_FIELDS;
+        return new Summary(Phase.valueOf(words[1]), completeEpochOf(words), Long.parseLong(words[recordsEnd - 2]));
     }
 
     private void write() {
