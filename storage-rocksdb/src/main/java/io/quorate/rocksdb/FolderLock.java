@@ -20,6 +20,8 @@ final class FolderLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FolderLock.class);
     static final String FILE = "lock";
 
+    private static final String HELD_BY_READER =
+            " is in use by a backup, check or restore that reads it: wait until that has ended";
     private static final int TRIES = 20;
     private static final long PAUSE_NS = 50_000_000;
 
@@ -32,8 +34,10 @@ final class FolderLock implements AutoCloseable {
 
     private final Path folder;
     private final FileChannel file;
+    private final boolean isShared;
 
-    private FolderLock(final Path folder, final FileChannel file) {
+    private FolderLock(final Path folder, final FileChannel file, final boolean isShared) {
+        this.isShared = isShared;
         this.folder = folder;
         this.file = file;
     }
@@ -72,13 +76,19 @@ final class FolderLock implements AutoCloseable {
     private static synchronized @Nullable FolderLock take(
             final Path folder, final boolean isShared, final boolean isLast) throws IOException {
         final Path real = folder.toRealPath();
-        if (LOCKED_HERE.containsKey(real)) {
-            throw new StoreRefusedException(folder + " is in use by another node of this process");
+        final FolderLock here = LOCKED_HERE.get(real);
+        if (here != null) {
+            throw new StoreRefusedException(
+                    folder + (here.isShared ? HELD_BY_READER : " is in use by another node of this process"));
         }
         final FileChannel file = open(real, isShared);
         boolean ok = false;
         try {
             if (file.tryLock(0, Long.MAX_VALUE, isShared) == null) {
+                // Readers do not sign, so the file names the last node, whose process id may be another's by now.
+                if (isLast && !isShared && file.tryLock(0, Long.MAX_VALUE, true) != null) {
+                    throw new StoreRefusedException(folder + HELD_BY_READER);
+                }
                 if (isLast) {
                     throw new StoreRefusedException(
                             folder + " is in use by process " + textOf(file) + ": stop it, or name another folder");
@@ -88,7 +98,7 @@ final class FolderLock implements AutoCloseable {
             if (!isShared) {
                 OwnerOnly.restrictFile(real.resolve(FILE));
             }
-            final FolderLock taken = new FolderLock(real, file);
+            final FolderLock taken = new FolderLock(real, file, isShared);
             LOCKED_HERE.put(real, taken);
             ok = true;
             return taken;

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It watches RocksDB's lock file. Nothing writes to that, and since it stays open, no other file can get its number.
  */
 final class FolderWatch {
+    private static final String GONE = "was deleted, moved or unmounted";
+
     private final Path folder;
     private final Path database;
     private final File witness;
@@ -45,6 +47,13 @@ final class FolderWatch {
             if (!Objects.equals(witnessNumber, numberOfWitness())) {
                 return lost("was replaced");
             }
+        } catch (final NoSuchFileException e) {
+            return lost(GONE);
+        } catch (final IOException e) {
+            // That look opens no file, so it does not fail for want of descriptors. The next start would fail too.
+            return lost("was replaced, or can no longer be entered (" + e + ")");
+        }
+        try {
             if (Files.notExists(folder.resolve(StoreIdentity.FILE))) {
                 return lost("has lost " + StoreIdentity.FILE);
             }
@@ -53,7 +62,7 @@ final class FolderWatch {
                         + " node with an empty folder, and it gets its keys from the other replicas";
             }
         } catch (final NoSuchFileException e) {
-            return lost("was deleted, moved or unmounted");
+            return lost(GONE);
         } catch (final IOException e) {
             // Too many open files, for example, say nothing about the folder. A disk that fails also fails the writes.
             return null;

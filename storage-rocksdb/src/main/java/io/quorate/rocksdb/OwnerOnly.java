@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 
 /** Keeps other users of the machine from reading what is stored. On file systems without such rights, theirs decide. */
 final class OwnerOnly {
@@ -14,6 +15,24 @@ final class OwnerOnly {
     static void createFolder(final Path folder) throws IOException {
         create(folder.toAbsolutePath());
         restrict(folder, "rwx------");
+    }
+
+    /**
+     * Like {@link #createFolder}, but the folder is the caller's own: of two callers, only one succeeds.
+     *
+     * @throws java.nio.file.FileAlreadyExistsException if something has that name
+     */
+    static void createNewFolder(final Path folder) throws IOException {
+        final Path parent = Objects.requireNonNull(folder.toAbsolutePath().getParent(), "a root always exists");
+        create(parent);
+        createInExisting(parent, folder);
+    }
+
+    /** Like {@link #createNewFolder}, but fails if the parent is gone. */
+    static void createInExisting(final Path parent, final Path folder) throws IOException {
+        Files.createDirectory(folder);
+        restrict(folder, "rwx------");
+        StoreIdentity.sync(parent);
     }
 
     /** Creates a folder and those above it, and syncs their names. */

@@ -63,6 +63,7 @@ public final class RocksEngines implements DiskEngines {
         // Here too, so that the answer comes at once, and also if the node is of an earlier release.
         StoreBackup.requirePossible(folder, StoreFolder.identityOf(folder), target);
         if (FolderLock.isTaken(folder)) {
+            StoreBackup.requireVote(folder, StoreFolder.identityOf(folder));
             BackupRequests.ask(folder, target);
             return;
         }

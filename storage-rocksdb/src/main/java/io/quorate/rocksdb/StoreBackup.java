@@ -6,9 +6,11 @@ import io.quorate.node.StoreRefusedException;
 import io.quorate.time.Env;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -24,36 +26,70 @@ final class StoreBackup {
 
     private StoreBackup() {}
 
-    /** Refuses a target that exists, and a store whose backup would pass for more than it is. */
-    static void requirePossible(final Path folder, final StoreIdentity identity, final Path target)
-            throws StoreRefusedException {
+    /** Refuses a target that cannot be, and a store whose backup would pass for more than it is. */
+    static void requirePossible(final Path folder, final StoreIdentity identity, final Path target) throws IOException {
         if (Files.exists(target)) {
             throw new StoreRefusedException(target + " exists: name a new folder for the backup");
         }
-        if (StoreOrigin.of(identity).lacksData()) {
-            throw new StoreRefusedException(folder + " lacks keys, because its node has no vote yet; no backup was"
-                    + " made: repeat it when the node votes, which 'quorate ring --wait-healthy' waits for");
+        if (existingPartOf(target).startsWith(folder.toRealPath())) {
+            throw new StoreRefusedException(
+                    target + " is inside " + folder + ", and would be lost with it: name a folder outside");
         }
+        if (StoreOrigin.of(identity).lacksData()) {
+            throw noVote(folder);
+        }
+    }
+
+    /** Refuses the store of a running node that waits for its vote: it may be of any age, and its backup would be dated now. */
+    static void requireVote(final Path folder, final StoreIdentity identity) throws StoreRefusedException {
+        if (StoreOrigin.of(identity).awaitsVote()) {
+            throw noVote(folder);
+        }
+    }
+
+    private static StoreRefusedException noVote(final Path folder) {
+        return new StoreRefusedException(folder + " lacks keys, because its node has no vote yet; no backup was"
+                + " made: repeat it when the node votes, which 'quorate ring --wait-healthy' waits for");
+    }
+
+    /** The real path of the nearest folder above a target that exists. */
+    private static Path existingPartOf(final Path target) throws IOException {
+        Path part = target.toAbsolutePath();
+        while (!Files.exists(part)) {
+            final Path parent = part.getParent();
+            // Where such a path leads shows only after folders have been created.
+            if (parent == null || part.endsWith("..") || part.endsWith(".")) {
+                throw new StoreRefusedException(
+                        target + " leads through a folder that does not exist: name it without '.' and '..'");
+            }
+            part = parent;
+        }
+        return part.toRealPath();
     }
 
     /** Copies the store of a running node. */
     static void ofOpen(final StoreFolder folder, final Database database, final Path target, final Env env)
             throws IOException {
         final StoreIdentity identity = folder.identity();
-        for (int tries = 0; tries < TRIES; tries++) {
-            final Map<String, String> facts = StoreOrigin.factsOfBackup(identity);
-            requirePossible(folder.path(), identity, target);
-            final long timeMs = env.wallMs();
-            fill(target, () -> copy(database, target));
-            // Otherwise nobody knows whether the data is that of the facts before or after.
-            if (facts.equals(StoreOrigin.factsOfBackup(identity))) {
-                fill(target, () -> identity.writeCopy(target, facts, OptionalLong.of(timeMs)));
-                return;
+        requirePossible(folder.path(), identity, target);
+        fill(target, () -> {
+            for (int tries = 0; tries < TRIES; tries++) {
+                final StoreOrigin before = StoreOrigin.of(identity);
+                requireVote(folder.path(), identity);
+                final long timeMs = env.wallMs();
+                copy(database, target);
+                // The later facts, since the copy may lack tombstones that were forgotten meanwhile.
+                final Map<String, String> facts = StoreOrigin.factsOfBackup(identity);
+                // Otherwise nobody knows whether the data is that of the facts before or after.
+                if (before.hasSameKeysAs(StoreOrigin.of(identity))) {
+                    identity.writeCopy(target, facts, OptionalLong.of(timeMs));
+                    return;
+                }
+                StoreFolder.deleteAll(target.resolve(StoreFolder.DATABASE));
             }
-            StoreFolder.deleteAll(target);
-        }
-        throw new StoreRefusedException("the ring of " + folder.path() + " has changed during each of " + TRIES
-                + " copies: repeat the backup when the members no longer change");
+            throw new StoreRefusedException("the ring of " + folder.path() + " has changed during each of " + TRIES
+                    + " copies: repeat the backup when the members no longer change");
+        });
     }
 
     /** Copies a store file by file. Opened for writing, it would get files of whoever makes the backup, which its node may be unable to read. */
@@ -61,25 +97,27 @@ final class StoreBackup {
         final StoreIdentity identity = folder.identity();
         requirePossible(folder.path(), identity, target);
         folder.requireUsable(DiskOptions.DEFAULT_MEMORY_BYTES);
-        final OptionalLong timeMs = identity.isBackup()
-                ? identity.backupTimeMs()
-                : OptionalLong.of(StoreLabels.lastChangeMs(folder.path()));
         fill(target, () -> {
-            copyFiles(folder.database(), target.resolve(StoreFolder.DATABASE));
-            identity.writeCopy(target, StoreOrigin.factsOfBackup(identity), timeMs);
+            copyFiles(folder.database(), target);
+            // Only a backup knows its time. Files are younger than their data if they were copied, or opened since.
+            identity.writeCopy(target, StoreOrigin.factsOfBackup(identity), identity.backupTimeMs());
         });
     }
 
-    private interface Step {
+    interface Step {
         void run() throws IOException;
     }
 
-    /** Leaves no target behind if the step fails, so that the backup can be repeated. */
-    private static void fill(final Path target, final Step step) throws IOException {
-        OwnerOnly.createFolder(target);
+    /** Creates the target, and leaves none behind if the step fails, so that the backup can be repeated. One that another has made stays. */
+    static void fill(final Path target, final Step step) throws IOException {
+        try {
+            OwnerOnly.createNewFolder(target);
+        } catch (final FileAlreadyExistsException e) {
+            throw new StoreRefusedException(e.getFile() + " exists: name a new folder for the backup", e);
+        }
         try {
             step.run();
-        } catch (final IOException e) {
+        } catch (final IOException | RuntimeException e) {
             try {
                 StoreFolder.deleteAll(target);
             } catch (final IOException also) {
@@ -97,24 +135,29 @@ final class StoreBackup {
         }
     }
 
-    private static void copyFiles(final Path database, final Path copy) throws IOException {
-        OwnerOnly.createFolder(copy);
+    private static void copyFiles(final Path database, final Path target) throws IOException {
+        final Path copy = target.resolve(StoreFolder.DATABASE);
+        OwnerOnly.createInExisting(target, copy);
+        final UserPrincipal owner = Files.getOwner(copy);
         try (Stream<Path> files = Files.list(database)) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 final String name = file.getFileName().toString();
                 // RocksDB's lock and its messages are no data.
                 if (!name.equals("LOCK") && !name.startsWith("LOG")) {
-                    copyFile(file, copy.resolve(name));
+                    copyFile(file, copy.resolve(name), owner);
                 }
             }
         }
         StoreIdentity.sync(copy);
     }
 
-    private static void copyFile(final Path file, final Path copy) throws IOException {
-        // Only sorted files never change again.
-        if (!file.toString().endsWith(".sst") || !link(file, copy)) {
+    private static void copyFile(final Path file, final Path copy, final UserPrincipal owner) throws IOException {
+        // Only sorted files never change again. Whoever gave a backup with links to its owner would take the node's
+        // files away.
+        if (!file.toString().endsWith(".sst") || !owner.equals(Files.getOwner(file)) || !link(file, copy)) {
             Files.copy(file, copy);
+            // All that tells the age of a backup without a time.
+            Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
             try (FileChannel written = FileChannel.open(copy)) {
                 written.force(true);
             }

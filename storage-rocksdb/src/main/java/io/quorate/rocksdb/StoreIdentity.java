@@ -2,6 +2,7 @@ package io.quorate.rocksdb;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StoreFacts;
+import io.quorate.node.StoreOrigin;
 import io.quorate.node.StoreRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -95,7 +96,8 @@ final class StoreIdentity implements StoreFacts {
     synchronized StoreIdentity withStore(final UUID drawn) {
         final Map<String, String> named = new TreeMap<>(lines);
         named.put(STORE, drawn.toString());
-        named.remove(BACKUP_TIME);
+        // The backup of an earlier release does not say that it is one.
+        StoreOrigin.factsOfBackup(this).forEach((name, value) -> named.putIfAbsent(FACT + name, value));
         return new StoreIdentity(folder, named);
     }
 
@@ -140,9 +142,9 @@ final class StoreIdentity implements StoreFacts {
         return store == null;
     }
 
-    /** {@return when the store of a backup had its data, in milliseconds since 1970; empty if it does not say} */
+    /** {@return when the store of a backup had its data, in milliseconds since 1970; empty if it does not say, or a node has changed it} */
     OptionalLong backupTimeMs() {
-        return isBackup() ? number(BACKUP_TIME) : OptionalLong.empty();
+        return isBackup() || StoreOrigin.of(this).isUnchangedBackup() ? number(BACKUP_TIME) : OptionalLong.empty();
     }
 
     /** {@return the shortest time for which a node has kept the tombstones of this store, in milliseconds; empty if none has said} */

@@ -28,7 +28,7 @@ final class StoreLabels {
     }
 
     /** {@return when the database last wrote a file, in milliseconds since 1970} */
-    static long lastChangeMs(final Path folder) {
+    private static long lastChangeMs(final Path folder) {
         long lastMs = 0;
         final File[] files = folder.resolve(StoreFolder.DATABASE).toFile().listFiles();
         for (final File file : files == null ? new File[0] : files) {

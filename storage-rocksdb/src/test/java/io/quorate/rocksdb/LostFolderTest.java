@@ -125,4 +125,15 @@ class LostFolderTest {
             assertFalse(store.failure.isDone());
         }
     }
+
+    @Test
+    void shouldAcknowledgeNoWriteWhenWhatIsInPlaceOfTheFolderCannotBeEntered() throws Exception {
+        final Path data = temp.resolve("data");
+        try (Stores store = Stores.open(data)) {
+            Files.move(data, temp.resolve("away"));
+            Files.createFile(data);
+
+            assertStops(store, "its folder " + data);
+        }
+    }
 }

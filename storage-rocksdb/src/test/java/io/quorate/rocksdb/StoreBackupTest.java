@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,7 +86,133 @@ class StoreBackupTest {
         final StoreLabel label = engines.label(temp.resolve("backup"));
         assertEquals(OptionalLong.of(60_000), label.shortestGraceMs());
         assertEquals("a:1", label.member());
-        assertTrue(label.isBackup() && label.isTimeExact());
+        assertTrue(label.isBackup());
+    }
+
+    /** The fact of a store that is alone in its roster. */
+    private static String stores(final String phase, final long startCount) {
+        return "7 " + phase + " a:1 1 1 1 " + startCount + " 99 1";
+    }
+
+    private void assertRefused(final Path data, final Path target, final String reason) {
+        final StoreRefusedException refusal =
+                assertThrows(StoreRefusedException.class, () -> engines.backup(data, target));
+        assertTrue(String.valueOf(refusal.getMessage()).contains(reason), refusal::getMessage);
+    }
+
+    @Test
+    void shouldKnowNoExactTimeWhenTheNodeIsStopped() throws Exception {
+        final Path data = temp.resolve("data");
+        Stores.open(data).close();
+
+        engines.backup(data, temp.resolve("backup"));
+
+        assertFalse(engines.label(temp.resolve("backup")).isTimeExact());
+    }
+
+    @Test
+    void shouldRefuseWhenTheRunningNodeHasNotVotedInThisStart() throws Exception {
+        final Path data = temp.resolve("data");
+        final Path backup = temp.resolve("backup");
+        Stores.open(data).close();
+        try (Stores store = Stores.open(data)) {
+            store.engine.facts().remember("stores", stores("VOTED", 1));
+            assertRefused(data, backup, "has no vote yet");
+            assertThrows(StoreRefusedException.class, () -> BackupRequests.ask(data, backup));
+            assertFalse(Files.exists(backup));
+
+            store.engine.facts().remember("stores", stores("VOTED", 2));
+            engines.backup(data, backup);
+        }
+        assertTrue(engines.label(backup).isTimeExact());
+    }
+
+    @Test
+    void shouldStayCompleteAndKeepItsTimeWhenANodeHasOnlyWaitedOnABackup() throws Exception {
+        final Path backup = temp.resolve("backup");
+        try (Stores store = Stores.open(temp.resolve("data"))) {
+            store.store("k", "v", 1);
+            engines.backup(temp.resolve("data"), backup);
+        }
+        final StoreLabel before = engines.label(backup);
+
+        try (Stores store = Stores.open(backup)) {
+            store.engine.facts().remember("stores", stores("JOINING", 1));
+        }
+
+        final StoreLabel after = engines.label(backup);
+        assertTrue(after.origin().isComplete() && after.isTimeExact());
+        assertEquals(before.time(), after.time());
+        assertRefused(backup, temp.resolve("second"), "has no vote yet");
+    }
+
+    @Test
+    void shouldStayCompleteWhenANodeHasOnlyWaitedOnTheBackupOfAnEarlierRelease() throws Exception {
+        final Path data = temp.resolve("data");
+        final Path backup = temp.resolve("backup");
+        Stores.open(data).close();
+        engines.backup(data, backup);
+        StoreFolder.identityOf(backup).remember("backup", null);
+        StoreFolder.identityOf(backup).remember("members", null);
+
+        try (Stores store = Stores.open(backup)) {
+            store.engine.facts().remember("stores", stores("JOINING", 1));
+        }
+
+        assertTrue(engines.label(backup).origin().isComplete());
+    }
+
+    @Test
+    void shouldLeaveAnotherBackupAloneWhenItHasTakenTheTarget() throws Exception {
+        final Path data = temp.resolve("data");
+        final Path backup = temp.resolve("backup");
+        Stores.open(data).close();
+        engines.backup(data, backup);
+        final Map<String, String> before = Stores.contentOf(backup);
+
+        assertRefused(data, temp.resolve("missing/../backup"), "a folder that does not exist");
+        assertThrows(StoreRefusedException.class, () -> StoreBackup.fill(backup, () -> fail("it is another's")));
+
+        assertEquals(before, Stores.contentOf(backup));
+        assertFalse(Files.exists(temp.resolve("missing")));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege")
+    void shouldRefuseWhenTheTargetIsInsideTheFolder() throws Exception {
+        final Path data = temp.resolve("data");
+        Stores.open(data).close();
+        final Path link = Files.createSymbolicLink(temp.resolve("link"), data.resolve("db"));
+
+        assertRefused(data, data.resolve("backups/1"), " is inside ");
+        assertRefused(data, link.resolve("1"), " is inside ");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "only root gives files away")
+    void shouldShareNoFileWhenTheStoreIsOfAnotherAccount() throws Exception {
+        final Path data = temp.resolve("data");
+        try (Stores store = Stores.open(data)) {
+            store.store("k", "v", 1);
+        }
+        final Path sorted = Stores.newest(data, ".sst");
+        Files.setAttribute(sorted, "unix:uid", 12_345);
+
+        engines.backup(data, temp.resolve("backup"));
+
+        assertFalse(Files.isSameFile(sorted, Stores.newest(temp.resolve("backup"), ".sst")));
+    }
+
+    @Test
+    void shouldNameNoProcessWhenAReaderHoldsTheFolder() throws Exception {
+        final Path data = temp.resolve("data");
+        Stores.open(data).close();
+        try (StoreFolder read = StoreFolder.openUnused(data)) {
+            final StoreRefusedException refusal =
+                    assertThrows(StoreRefusedException.class, () -> Stores.open(read.path()));
+
+            assertTrue(String.valueOf(refusal.getMessage()).contains("a backup, check or restore"));
+        }
     }
 
     @Test
