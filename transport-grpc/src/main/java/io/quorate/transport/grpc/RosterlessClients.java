@@ -1,13 +1,14 @@
 package io.quorate.transport.grpc;
 
 import io.quorate.node.NodeReply;
-import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.StoreRecord;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
+import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Such clients also place keys without zones and without former members, so they would ask the wrong replicas.
  */
 final class RosterlessClients implements NodeHandler {
+
+    private static final ThreadLocal<Numbered> NUMBERED = ThreadLocal.withInitial(Numbered::new);
 
     private final NodeHandler node;
     private final Supplier<RingState> ring;
@@ -42,8 +45,11 @@ final class RosterlessClients implements NodeHandler {
             return;
         }
         final String refusal = refusalIn(state, roster);
-        if (refusal == null) {
-            node.handle(new NodeRequest().copyOf(request).roster(roster.number()), reply, sink);
+        if (refusal == null && request.ringEpoch() == state.epoch()) {
+            NUMBERED.get().handle(node, request, roster.number(), reply, sink);
+        } else if (refusal == null) {
+            // This node knows nothing of the stores of another ring. Without a number, it refuses the request.
+            node.handle(request, reply, sink);
         } else {
             reply.setNode(0, 0, state.epoch());
             // With this code, a newer client that merely has not heard the number yet asks for it and goes on.
@@ -77,5 +83,104 @@ final class RosterlessClients implements NodeHandler {
             }
         }
         return null;
+    }
+
+    /** Shows a request with another roster number, and copies nothing. */
+    private static final class Numbered implements ReplicaRequest {
+        private @Nullable ReplicaRequest request;
+        private int number;
+
+        void handle(
+                final NodeHandler node,
+                final ReplicaRequest next,
+                final int nextNumber,
+                final NodeReply reply,
+                final ReplySink sink) {
+            // A sink may hand in another request before the node has returned.
+            final ReplicaRequest outer = request;
+            final int outerNumber = number;
+            request = next;
+            number = nextNumber;
+            try {
+                node.handle(this, reply, sink);
+            } finally {
+                request = outer;
+                number = outerNumber;
+            }
+        }
+
+        private ReplicaRequest shown() {
+            return Objects.requireNonNull(request, "a request is valid only while it is handled");
+        }
+
+        @Override
+        public int roster() {
+            return number;
+        }
+
+        @Override
+        public byte kind() {
+            return shown().kind();
+        }
+
+        @Override
+        public int flags() {
+            return shown().flags();
+        }
+
+        @Override
+        public long ringEpoch() {
+            return shown().ringEpoch();
+        }
+
+        @Override
+        public long timestamp() {
+            return shown().timestamp();
+        }
+
+        @Override
+        public long writerId() {
+            return shown().writerId();
+        }
+
+        @Override
+        public long requestId() {
+            return shown().requestId();
+        }
+
+        @Override
+        public ByteBuffer bytes() {
+            return shown().bytes();
+        }
+
+        @Override
+        public int keyOffset() {
+            return shown().keyOffset();
+        }
+
+        @Override
+        public int keyLength() {
+            return shown().keyLength();
+        }
+
+        @Override
+        public int valueOffset() {
+            return shown().valueOffset();
+        }
+
+        @Override
+        public int valueLength() {
+            return shown().valueLength();
+        }
+
+        @Override
+        public long silenceNs() {
+            return shown().silenceNs();
+        }
+
+        @Override
+        public long finalDeadlineNs() {
+            return shown().finalDeadlineNs();
+        }
     }
 }

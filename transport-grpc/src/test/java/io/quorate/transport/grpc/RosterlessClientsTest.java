@@ -2,11 +2,13 @@ package io.quorate.transport.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Metadata;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
+import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
@@ -45,7 +47,13 @@ class RosterlessClientsTest {
     }
 
     private String answerTo(final TestRequest request) {
-        clients.handle(request, new NodeReply(), new ReplySink() {
+        clients.handle(request, new NodeReply(), sink());
+        assertEquals(1, answers.size(), answers::toString);
+        return answers.remove(0);
+    }
+
+    private ReplySink sink() {
+        return new ReplySink() {
             @Override
             public void onReply(final NodeReply reply) {
                 answers.add("answered without the node");
@@ -58,9 +66,7 @@ class RosterlessClientsTest {
                         List.of(ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_ROSTER), List.of(fate, code));
                 answers.add(String.valueOf(detail));
             }
-        });
-        assertEquals(1, answers.size(), answers::toString);
-        return answers.remove(0);
+        };
     }
 
     @Test
@@ -74,6 +80,22 @@ class RosterlessClientsTest {
 
         ring.set(ring(List.of(A), 2));
         assertEquals(SERVED + NUMBER, answerTo(OLD));
+    }
+
+    @Test
+    void shouldFillInNoNumberWhenTheClientHasAnotherEpoch() {
+        assertEquals(SERVED + 0, answerTo(OLD.withRingEpoch(5)));
+    }
+
+    @Test
+    void shouldCopyNoBytesWhenItFillsInTheNumber() {
+        final List<ByteBuffer> seen = new ArrayList<>();
+        final NodeRequest request = new NodeRequest().copyOf(OLD);
+
+        new RosterlessClients((shown, reply, sink) -> seen.add(shown.bytes()), ring::get)
+                .handle(request, new NodeReply(), sink());
+
+        assertSame(request.bytes(), seen.get(0));
     }
 
     @Test
