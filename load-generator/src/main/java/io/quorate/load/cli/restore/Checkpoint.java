@@ -117,6 +117,11 @@ final class Checkpoint {
         }
     }
 
+    /** Neither reads nor writes the file, and says nothing of it. */
+    void ignore() {
+        isUsable = false;
+    }
+
     /** Goes on without the file. */
     void giveUp(final String why) {
         isUsable = false;

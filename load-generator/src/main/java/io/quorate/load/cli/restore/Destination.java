@@ -69,6 +69,10 @@ final class Destination implements AutoCloseable {
         return members.stream().map(member -> member.description).toList();
     }
 
+    List<String> names() {
+        return members.stream().map(member -> member.name).toList();
+    }
+
     /** {@return a text that differs for another ring, and when a member has lost what was written to it} */
     String identity() {
         return state.epoch() + " " + state.fingerprintText() + " "

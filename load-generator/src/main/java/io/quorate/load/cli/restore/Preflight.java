@@ -6,8 +6,10 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.transport.grpc.RestoreCalls.Description;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Says what a restore would bring, before anything is written, and refuses one that would lose keys or bring deleted ones back. */
 final class Preflight {
@@ -45,25 +47,46 @@ final class Preflight {
         }
     }
 
-    /** Refuses to put backups into their own cluster when that has had the time to forget the deletes since. */
-    void checkAge(final Source source, final List<Description> destination, final long nowMs) {
+    /**
+     * Refuses to put backups into their own cluster when that may have had the time to forget the deletes since.
+     *
+     * @param members the names of the destination's members
+     */
+    void checkAge(
+            final Source source, final List<String> members, final List<Description> destination, final long nowMs) {
+        if (doubtful == DoubtfulKeys.KEEP) {
+            return;
+        }
         for (final Copy copy : source.copies()) {
-            final UUID history = copy.origin().history();
-            final long ageMs = nowMs - copy.age().timeMs();
-            if (doubtful != DoubtfulKeys.KEEP
-                    && history != null
-                    && destination.stream()
-                            .anyMatch(node -> history.equals(node.history())
-                                    && node.tombstoneGraceMs() > 0
-                                    && ageMs
-                                            > Math.min(
-                                                    node.tombstoneGraceMs(),
-                                                    copy.age().graceMs()))) {
-                throw refusal(copy.name() + " is a backup of this very cluster, and older than its --tombstone-grace,"
-                        + " so keys that were deleted since would come back: restore into a new cluster, or add "
-                        + DoubtfulKeys.OPTION + "=keep");
+            for (final Description node : destination) {
+                final String risk = node.tombstoneGraceMs() > 0 ? riskOf(copy, members, node, nowMs) : null;
+                if (risk != null) {
+                    throw refusal(copy.name() + risk + " come back: restore into a new cluster, or add "
+                            + DoubtfulKeys.OPTION + "=keep");
+                }
             }
         }
+    }
+
+    /** Why a backup is not safe for a node that has forgotten tombstones; null if it is. */
+    private static @Nullable String riskOf(
+            final Copy copy, final List<String> members, final Description node, final long nowMs) {
+        final UUID history = copy.origin().history();
+        final boolean areIdsKnown = history != null && node.history() != null;
+        // Without IDs only the names are left. They may be those of a new cluster, but that has seldom purged.
+        final boolean isOwn = areIdsKnown
+                ? Objects.equals(history, node.history())
+                : members.stream().anyMatch(name -> copy.origin().ring().indexOf(name) >= 0);
+        if (!isOwn) {
+            return null;
+        }
+        final String whose =
+                areIdsKnown ? " is a backup of this very cluster" : " may be a backup of this very cluster";
+        final Copy.Age age = copy.age();
+        if (nowMs - age.timeMs() > Math.min(node.tombstoneGraceMs(), age.graceMs())) {
+            return whose + ", and older than its --tombstone-grace, so keys that were deleted since would";
+        }
+        return age.isExact() ? null : whose + ", and does not tell its age, so keys that were deleted since may";
     }
 
     /** Reads backups to their end, and returns how many keys they will bring. */

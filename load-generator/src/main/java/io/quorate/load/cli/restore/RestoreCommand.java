@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -139,8 +138,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         ringSource == null && target == null ? null : new Nodes(tls.toNodes(DIAL_TIMEOUT), timeout)) {
             final List<Source> sources = oldNodes == null
                     ? sourcesOf(backups, placements)
-                    : List.of(RunningCluster.read(
-                            oldNodes, from.servers(), placements, from.writeQuorum(OptionalInt.empty()), this::say));
+                    : List.of(RunningCluster.read(oldNodes, from.servers(), placements, from::writeQuorum, this::say));
             try (Destination destination =
                     newNodes == null ? null : new Destination(newNodes, ringToRestoreInto(newNodes), placements)) {
                 return restore(sources, destination);
@@ -238,7 +236,7 @@ public final class RestoreCommand implements Callable<Integer> {
         long totalCount = 0;
         for (final Source source : sources) {
             if (destination != null) {
-                preflight.checkAge(source, destination.descriptions(), System.currentTimeMillis());
+                preflight.checkAge(source, destination.names(), destination.descriptions(), System.currentTimeMillis());
             }
             if (sources.size() > 1) {
                 say("the cluster of " + source.names() + ":");
@@ -256,6 +254,10 @@ public final class RestoreCommand implements Callable<Integer> {
                 .toList();
         final Checkpoint checkpoint = new Checkpoint(
                 checkpointFile, copies + " " + doubtful + " " + totalCount + " " + destination.identity(), this::tell);
+        if (from.folders().isEmpty()) {
+            // A running cluster may have changed the keys that an earlier run has passed.
+            checkpoint.ignore();
+        }
         final Path place = checkpointFile.toAbsolutePath().getParent();
         for (final Path folder : from.folders()) {
             if (place != null && Files.isDirectory(place) && place.toRealPath().startsWith(folder.toRealPath())) {

@@ -5,6 +5,7 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StoreReader.DamageListener;
+import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingFingerprint;
@@ -19,9 +20,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the nodes of a running cluster, of any release, for copies. */
@@ -33,21 +36,28 @@ final class RunningCluster {
 
     private RunningCluster() {}
 
-    /** Asks all members, and says what each is. Those that cannot be read are left out, which the coverage shows. */
+    /**
+     * Asks all members, and says what each is. Those that cannot be read are left out, which the coverage shows.
+     *
+     * @param writeQuorum gives the W to count on, from what the cluster tells
+     */
     static Source read(
             final Nodes nodes,
             final List<NodeDescriptor> servers,
             final Placements placements,
-            final int writeQuorum,
+            final ToIntFunction<OptionalInt> writeQuorum,
             final Consumer<String> say) {
         final RingState state = asPlaced(nodes.ringOfAny(servers, OPTION));
         final RingSnapshot ring = placements.of(state, "the cluster of " + OPTION);
         final List<Copy> copies = new ArrayList<>();
+        final List<RingState> told = new ArrayList<>(List.of(state));
         final Set<Order> orders = EnumSet.noneOf(Order.class);
         for (final NodeDescriptor member : ring.nodes()) {
             try {
                 final RestoreCalls calls = nodes.callsTo(member);
-                requireVote(Nodes.ringOf(member, calls), state);
+                final RingState own = Nodes.ringOf(member, calls);
+                told.add(own);
+                requireVote(own, state);
                 final RestoreCalls.Page first = calls.scan(FIRST, 1);
                 final byte[] next = first.next();
                 if (next != null) {
@@ -73,7 +83,21 @@ final class RunningCluster {
                     "the nodes of " + OPTION + " are of releases that list keys in different orders: stop those of"
                             + " the later one");
         }
-        return new Source(copies, orders.contains(Order.KEYS) ? Order.KEYS : Order.RING, writeQuorum);
+        return new Source(
+                copies,
+                orders.contains(Order.KEYS) ? Order.KEYS : Order.RING,
+                writeQuorum.applyAsInt(lowWriteQuorumOf(told)));
+    }
+
+    /** The lowest W that any node tells, if it is below the usual one. A higher one may only be what N suggests, and no client's. */
+    static OptionalInt lowWriteQuorumOf(final List<RingState> states) {
+        return states.stream()
+                .mapToInt(state -> {
+                    final ClusterFacts cluster = state.cluster();
+                    return cluster == null ? 0 : cluster.safeWriteQuorum();
+                })
+                .filter(quorum -> quorum > 0 && quorum < SourceOptions.USUAL_WRITE_QUORUM)
+                .min();
     }
 
     /** The first release reports zones, but neither places keys by them nor has them in its fingerprint. */

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 final class SourceOptions {
 
     /** That of clients that were not told otherwise. */
-    private static final int USUAL_WRITE_QUORUM = 2;
+    static final int USUAL_WRITE_QUORUM = 2;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -46,7 +46,7 @@ final class SourceOptions {
             paramLabel = "W",
             description =
                     "The smallest W that clients of the old cluster have used. Each key needs the data of N - W + 1"
-                            + " replicas (default: what the backups say, or else " + USUAL_WRITE_QUORUM + ").")
+                            + " replicas (default: what was declared, or else " + USUAL_WRITE_QUORUM + ").")
     private @Nullable Integer writeQuorum;
 
     @Option(

@@ -53,10 +53,7 @@ final class Transfer {
         added = start;
         written = start;
         if (start.restoredCount() > 0) {
-            pulse.tell("goes on behind the " + Numbers.counted(start.restoredCount(), "key") + " of an earlier run"
-                    + (totalCount.isPresent()
-                            ? ""
-                            : "; if the old cluster has taken writes since, run it once more after this"));
+            pulse.tell("goes on behind the " + Numbers.counted(start.restoredCount(), "key") + " of an earlier run");
         }
         batchBeganNs = System.nanoTime();
         try {

@@ -11,6 +11,7 @@ import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StoreReader.DamageListener;
+import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingFingerprint;
@@ -238,9 +239,44 @@ class CopiesTest {
         checkAge(fresh, HISTORY, GRACE_MS, DoubtfulKeys.REFUSE);
     }
 
+    @Test
+    void shouldRefuseABackupOfUnknownAgeWhenItMayBeOfTheClusterThatHasForgottenDeletes() {
+        final Source ofSameMembers = ofUnknownAge(THREE, null);
+
+        assertThrows(CommandFailure.class, () -> checkAge(ofSameMembers, HISTORY, GRACE_MS, DoubtfulKeys.REFUSE));
+        assertThrows(
+                CommandFailure.class,
+                () -> checkAge(ofUnknownAge(THREE, HISTORY), HISTORY, GRACE_MS, DoubtfulKeys.REFUSE));
+
+        checkAge(ofSameMembers, HISTORY, GRACE_MS, DoubtfulKeys.KEEP);
+        checkAge(ofSameMembers, HISTORY, 0, DoubtfulKeys.REFUSE);
+        final RingSnapshot others = RingSnapshot.build(members(1, 4), RingConfig.DEFAULT, 1);
+        checkAge(ofUnknownAge(others, null), HISTORY, GRACE_MS, DoubtfulKeys.REFUSE);
+    }
+
+    private static Source ofUnknownAge(final RingSnapshot ring, final @Nullable UUID history) {
+        final Copy.Origin origin = new Copy.Origin("m1:1", history, RingFingerprint.of(ring, false), ring, true);
+        final Copy.Age age = new Copy.Age(TestRecords.NOW_MS, false, GRACE_MS);
+        final Records none = copy(ring, "m1:1", age, List.of()).records();
+        return new Source(List.of(new Copy("b", "b", origin, age, none)), Order.RING, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "1, 1", "2, 2", "3, 2"})
+    void shouldTakeTheLowestWriteQuorumWhenARunningNodeTellsOne(final int told, final int expected) {
+        final RingState silent = NodeConfig.of("m0:1", members(0, 3)).ringState(0);
+        final List<RingState> states = List.of(silent, silent.withCluster(new ClusterFacts(HISTORY, told)));
+
+        assertEquals(expected, new SourceOptions().writeQuorum(RunningCluster.lowWriteQuorumOf(states)));
+    }
+
     private static void checkAge(
             final Source source, final UUID history, final long graceMs, final DoubtfulKeys doubtful) {
         new Preflight(false, doubtful, false, line -> {}, new Pulse(line -> {}))
-                .checkAge(source, List.of(new Description(new UUID(5, 6), history, graceMs, 1, 1)), TestRecords.NOW_MS);
+                .checkAge(
+                        source,
+                        List.of("m0:1"),
+                        List.of(new Description(new UUID(5, 6), history, graceMs, 1, 1)),
+                        TestRecords.NOW_MS);
     }
 }

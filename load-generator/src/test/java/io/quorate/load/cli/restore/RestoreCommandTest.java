@@ -30,7 +30,6 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +101,7 @@ class RestoreCommandTest {
         return Stream.concat(records.stream(), Stream.of(more)).toList();
     }
 
-    /** The backup of a member that has stopped some days ago with these records. */
+    /** The backup that a member has made some days ago of these records. */
     private String backup(final NodeConfig config, final List<PeerEntry> records, final int daysAgo) throws Exception {
         final Path data = temp.resolve("data-" + folderCount);
         final Path backup = temp.resolve("backup-" + folderCount++);
@@ -111,11 +110,8 @@ class RestoreCommandTest {
         try (StorageNode node = new StorageNode(config, DiskEngines.find().open(data, config, options, env), env)) {
             TestRecords.plant(node, records);
         }
-        for (final Path file : filesIn(data)) {
-            Files.setLastModifiedTime(file, FileTime.fromMillis(TestRecords.msOf(daysAgo)));
-        }
         DiskEngines.find().backup(data, backup);
-        return backup.toString();
+        return rewritten(backup.toString(), lines -> lines.add("fact.backup-time-ms=" + TestRecords.msOf(daysAgo)));
     }
 
     private String backup(final NodeConfig config, final List<PeerEntry> records) throws Exception {
@@ -426,6 +422,31 @@ class RestoreCommandTest {
             restore("--from=" + old.name(1));
 
             cluster.assertHolds(RECORDS);
+        }
+    }
+
+    @Test
+    void shouldCopyWhatHasChangedSinceWhenARestoreFromARunningClusterIsRepeated() throws Exception {
+        try (MemoryCluster old = new MemoryCluster(1)) {
+            old.fill(RECORDS);
+            final String from = "--from=" + old.name(0);
+            final AtomicBoolean isStopped = new AtomicBoolean();
+            final Consumer<String> stopsANode = line -> {
+                if (line.startsWith("restored ") && !isStopped.getAndSet(true)) {
+                    cluster.stop(1);
+                }
+            };
+            final Cli.Result ended = run(stopsANode, cluster, "--rate=100", "--timeout=1s", from);
+            assertEquals(ExitCode.FAILED, ended.exitCode(), ended::toString);
+            final List<PeerEntry> changed = IntStream.range(0, RECORDS.size())
+                    .mapToObj(i -> value("k" + i, 1))
+                    .toList();
+            old.fill(changed);
+            cluster.start(1);
+
+            restore(from);
+
+            cluster.assertHolds(changed);
         }
     }
 
