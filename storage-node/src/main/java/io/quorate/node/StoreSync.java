@@ -690,7 +690,12 @@ public final class StoreSync {
 
         @Override
         public boolean awaitsNewsOf(final String member) {
-            return state == State.VOTING ? !history.isSettled() : state != State.LEFT && !join.hasFenced(member);
+            if (state == State.VOTING) {
+                return !history.isSettled();
+            }
+            // A member may have restarted since its fence, and say so in an answer that was still under way.
+            return state != State.LEFT
+                    && !(join.hasFenced(member) && answers.sources().contains(member));
         }
 
         @Override

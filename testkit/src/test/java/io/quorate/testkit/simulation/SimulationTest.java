@@ -166,6 +166,15 @@ class SimulationTest {
         assertTrue(report.passed(), report::describe);
     }
 
+    @Test
+    void shouldEndAJoinWhenASourceRestartsRightAfterItsFence() {
+        final SimulationReport report = run(SimulationOptions.builder(8097)
+                .consistency(Consistency.LINEARIZABLE)
+                .load(5, 3, 3, 50)
+                .build());
+        assertTrue(report.passed(), report::describe);
+    }
+
     /** Members change under all other faults. */
     @ParameterizedTest
     @ValueSource(longs = {24, 30})
