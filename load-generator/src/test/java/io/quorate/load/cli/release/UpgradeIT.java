@@ -101,6 +101,7 @@ class UpgradeIT {
 
                 one.run("FLUSHALL");
                 commands.succeed(today, "redis rebuild --target=" + target);
+                commands.succeed(today, "redis configure --redis-prefix=q: --target=" + target);
                 load.awaitProgress();
 
                 two.run("FLUSHALL");
