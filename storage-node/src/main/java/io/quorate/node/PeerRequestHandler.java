@@ -83,7 +83,10 @@ final class PeerRequestHandler {
     /** Remembers the asking store, and what it knows of the cluster. */
     private void hear(final PeerRequest request, final PeerCall call, final @Nullable StoreRecord remembered) {
         final ClusterHistory told = call.history();
-        if (told != null) {
+        // A node that was started without its peers must not take over their proposal, and found a cluster with their
+        // ID.
+        if (told != null
+                && (told.isSettled() || node.served().hasMember(call.from().member()))) {
             if (told.isSettled() && !history.isSettled() && remembered != null && remembered.isSameStore(call.from())) {
                 history.adopt(told);
             }

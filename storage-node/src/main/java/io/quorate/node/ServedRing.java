@@ -10,6 +10,7 @@ import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** A ring with everything that replies need from it, precomputed. */
 final class ServedRing {
@@ -44,6 +45,12 @@ final class ServedRing {
         final boolean was = state.former().isEmpty() ? is : isAmong(state.former());
         this.isNewMember = is && !was;
         this.hasLeft = roster != null && standing == Standing.VOTES && !was && (!is || roster.completeEpoch() < epoch);
+    }
+
+    /** Whether a name is that of a member, before or after a change that is under way. */
+    boolean hasMember(final String name) {
+        return Stream.concat(state.nodes().stream(), state.former().stream())
+                .anyMatch(member -> member.name().equals(name));
     }
 
     private boolean isAmong(final List<NodeDescriptor> members) {

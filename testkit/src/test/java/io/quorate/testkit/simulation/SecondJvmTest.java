@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Orders that differ from JVM to JVM (identity hashes, {@code Set.of}) would not show within one. */
 @ExtendWith(QuietLogs.class)
-@Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
 @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
 class SecondJvmTest {
 
@@ -45,7 +45,7 @@ class SecondJvmTest {
         for (final Consistency consistency : all) {
             own.append(hashes(0, SEEDS, 1, consistency));
         }
-        assertEquals(own.toString(), hashesOfAnotherJvm(directory, 1, 0, SEEDS, 1, all));
+        assertEquals(own.toString(), hashesOfAnotherJvm(directory, 4, 0, SEEDS, 1, all));
     }
 
     /** A line for each of some seeds, with its hash. */
@@ -76,6 +76,8 @@ class SecondJvmTest {
         final Path output = directory.resolve("hashes");
         final Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        // It ends before the better compiler would pay off.
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         SecondJvmTest.class.getName(),

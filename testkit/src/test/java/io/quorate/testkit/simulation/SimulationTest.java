@@ -175,6 +175,15 @@ class SimulationTest {
         assertTrue(report.passed(), report::describe);
     }
 
+    @Test
+    void shouldGiveAStrayNodeItsOwnHistoryWhenAProposalOfTheFoundersReachesIt() {
+        final SimulationReport report = run(SimulationOptions.builder(8980)
+                .consistency(Consistency.LINEARIZABLE)
+                .load(2, 1, 4, 50)
+                .build());
+        assertTrue(report.passed(), report::describe);
+    }
+
     /** Members change under all other faults. */
     @ParameterizedTest
     @ValueSource(longs = {24, 30})
