@@ -47,8 +47,8 @@ final class RingClaims {
         }
         return "writeQuorum=" + config.writeQuorum() + " is below " + cluster.safeWriteQuorum()
                 + ", which this cluster counts on when it rebuilds a lost replica, so acknowledged writes may then be"
-                + " lost without an error: raise writeQuorum, or restart any one node with --write-quorum="
-                + config.writeQuorum();
+                + " lost without an error: raise writeQuorum, or give the cluster a write quorum of "
+                + config.writeQuorum() + " with the --write-quorum of any one node, or of 'quorate redis configure'";
     }
 
     /** Whether this state replaces the current ring. */
