@@ -80,15 +80,20 @@ final class ClusterChoice {
     /** Whether this node's ring replaces the one in use in such a way that every node has to prove again that it is a member. */
     boolean startsOver(final RingState state, final Topology current) {
         final RingSnapshot ring = current.ring();
-        if (!votes(state) || state.roster() == null) {
+        if (state.roster() == null) {
             return false;
         }
         final boolean isOther = isOfOtherHistory(state);
+        final boolean sharesAMember = state.nodes().stream().anyMatch(member -> ring.indexOf(member.name()) >= 0);
+        if (!votes(state)) {
+            // The others may have got their votes since they were asked, and would serve any higher epoch.
+            return !isConfirmed && !isOther && sharesAMember && state.epoch() > ring.epoch();
+        }
         if (!vouches(state)) {
             // It may be the only node that this client can still reach. Members that refuse its ring get the last word.
             return isOfSameHistory(state) && state.epoch() > ring.epoch() && !follows(state);
         }
-        if (state.nodes().stream().allMatch(member -> ring.indexOf(member.name()) < 0) && !isOfSameHistory(state)) {
+        if (!sharesAMember && !isOfSameHistory(state)) {
             return false;
         }
         if (!isConfirmed && !isStray(state, ring)) {

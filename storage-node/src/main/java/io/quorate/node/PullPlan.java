@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import java.util.Collections;
 import io.quorate.ring.RingSnapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -103,7 +104,7 @@ final class PullPlan {
 
     /** Whether these members, together with what the store has kept, include enough replicas of each key that it lacks. */
     boolean isCoveredBy(final Set<String> members) {
-        return coverage(members, Map.of()).isWhole();
+        return coverage(members, Collections.emptyMap()).isWhole();
     }
 
     /**
@@ -134,7 +135,7 @@ final class PullPlan {
         // If it joined before members began to change, it needed help only for the keys that it had then. A member that
         // is new has not had a store before.
         final IntPredicate slots = hasKeysFromBefore() ? this::hadBefore : this::lacks;
-        return new Coverage(silent, Map.of(), quorums.fewestSources(replicaCount)).includesAll(slots);
+        return new Coverage(silent, Collections.emptyMap(), quorums.fewestSources(replicaCount)).includesAll(slots);
     }
 
     private boolean hasKeysFromBefore() {

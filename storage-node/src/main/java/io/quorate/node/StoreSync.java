@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import java.util.Collections;
 import io.quorate.node.ClusterHistory.Origin;
 import io.quorate.node.StoreRoster.Phase;
 import io.quorate.ring.ClusterFacts;
@@ -674,7 +675,7 @@ public final class StoreSync {
         // New members have to know this store, so that they can recognise a replacement.
         greetings.greetAll();
         if (state == State.VOTING && node.hasAcceptedRing() && !hasBeenAway()) {
-            move.begin(Set.of());
+            move.begin(Collections.emptySet());
         } else {
             enter(State.ASKING);
             beginToWait();

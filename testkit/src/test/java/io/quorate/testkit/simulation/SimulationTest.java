@@ -184,6 +184,15 @@ class SimulationTest {
         assertTrue(report.passed(), report::describe);
     }
 
+    @Test
+    void shouldLoseNoWriteWhenAClientFromBeforeTheFoundingHearsOfAWrongRing() {
+        final SimulationReport report = run(SimulationOptions.builder(5432)
+                .consistency(Consistency.LINEARIZABLE)
+                .load(4, 2, 2, 50)
+                .build());
+        assertTrue(report.passed(), report::describe);
+    }
+
     /** Members change under all other faults. */
     @ParameterizedTest
     @ValueSource(longs = {24, 30})

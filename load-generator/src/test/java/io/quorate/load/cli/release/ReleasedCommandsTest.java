@@ -37,6 +37,9 @@ class ReleasedCommandsTest {
     /** The default is 1 still, but the option has to know whether it was given. */
     private static final String EPOCH_DEFAULT = "quorate node sets --epoch to 1";
 
+    /** For three replicas that is 2 still. Other clusters get what their write quorum needs, since 2 could lose writes there. */
+    private static final String REBUILD_DEFAULT = "quorate redis rebuild sets --read-quorum to 2";
+
     private record Call(String line, int exitCode, String kept, Cli.Result result) {}
 
     private static final List<Call> CALLS = new ArrayList<>();
@@ -77,7 +80,7 @@ class ReleasedCommandsTest {
         final List<String> lost = then.stream()
                 .filter(fact ->
                         !now.contains(fact) && !fact.contains(OptionList.REQUIRES) && !fact.equals(EPOCH_DEFAULT))
-                .filter(fact -> !isFurtherParameter(fact))
+                .filter(fact -> !fact.equals(REBUILD_DEFAULT) && !isFurtherParameter(fact))
                 .toList();
         final List<String> newlyRequired = now.stream()
                 .filter(fact -> fact.contains(OptionList.REQUIRES) && !then.contains(fact))
