@@ -1,9 +1,9 @@
 package io.quorate.node;
 
-import java.util.Collections;
 import io.quorate.ring.RingSnapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import java.util.Collections;
 import io.quorate.node.ClusterHistory.Origin;
 import io.quorate.node.StoreRoster.Phase;
 import io.quorate.ring.ClusterFacts;
@@ -9,6 +8,7 @@ import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
