@@ -28,6 +28,7 @@ final class MixedLoad implements AutoCloseable {
 
     private static final long PATIENCE_S = 120;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int CONNECT_ATTEMPTS = 3;
     private static final int LOADED_KEYS = 300;
     private static final int DELETED_ONE_IN = 10;
     private static final int SUCCESSES_PER_STEP = 50;
@@ -51,7 +52,22 @@ final class MixedLoad implements AutoCloseable {
         System.out.println("-Dseed=" + seed);
         this.successes = new AtomicIntegerArray(jars.size());
         for (final Path jar : jars) {
-            clients.add(ReleasedClient.connect(jar, target, onRedis, TIMEOUT));
+            clients.add(connect(jar, target, onRedis));
+        }
+    }
+
+    /** A release has its own deadline for connecting, and on a busy machine it can spend all of it on loading classes. */
+    private static ReleasedClient connect(final Path jar, final String target, final boolean onRedis)
+            throws IOException, ReflectiveOperationException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return ReleasedClient.connect(jar, target, onRedis, TIMEOUT);
+            } catch (final IOException e) {
+                if (attempt == CONNECT_ATTEMPTS) {
+                    throw e;
+                }
+                System.out.println(e.getMessage());
+            }
         }
     }
 

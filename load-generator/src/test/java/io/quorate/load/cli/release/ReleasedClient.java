@@ -10,6 +10,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -19,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** The client library in the jar of a program, loaded beside today's, so that the operations of both go into one history with one clock. */
 final class ReleasedClient implements AutoCloseable {
 
+    /**
+     * No loader is ever closed or collected. Threads of the library still load classes while they end. And when the JVM unloads one copy of
+     * Netty's native library, that copy unregisters the native methods of today's classes, which later tests in this JVM need.
+     */
+    private static final Map<Path, ClassLoader> LOADERS = new HashMap<>();
+
     private final Object client;
     private volatile String lastError = "";
 
@@ -26,13 +33,9 @@ final class ReleasedClient implements AutoCloseable {
         this.client = client;
     }
 
-    /** The loader stays open: threads of the library still load classes while they end. */
     static ReleasedClient connect(final Path jar, final String target, final boolean onRedis, final Duration timeout)
             throws IOException, ReflectiveOperationException {
-        final URL tests =
-                ReleasedClient.class.getProtectionDomain().getCodeSource().getLocation();
-        final ClassLoader loader =
-                new URLClassLoader(new URL[] {jar.toUri().toURL(), tests}, ClassLoader.getPlatformClassLoader());
+        final ClassLoader loader = loaderOf(jar);
         final Thread thread = Thread.currentThread();
         final ClassLoader before = thread.getContextClassLoader();
         // The library's threads inherit it, and look for services with it.
@@ -46,6 +49,14 @@ final class ReleasedClient implements AutoCloseable {
         } finally {
             thread.setContextClassLoader(before);
         }
+    }
+
+    private static synchronized ClassLoader loaderOf(final Path jar) throws IOException {
+        final URL[] path = {
+            jar.toUri().toURL(),
+            ReleasedClient.class.getProtectionDomain().getCodeSource().getLocation()
+        };
+        return LOADERS.computeIfAbsent(jar, key -> new URLClassLoader(path, ClassLoader.getPlatformClassLoader()));
     }
 
     @SuppressWarnings("unchecked") // that is what ClientOfAnyRelease implements
