@@ -34,6 +34,7 @@
   <modules>
     <module>bom</module>
     <module>proto</module>
+    <module>user-files</module>
     <module>client-core</module>
     <module>load-target-api</module>
     <module>redis-client</module>
@@ -176,6 +177,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-load-target-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-user-files</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

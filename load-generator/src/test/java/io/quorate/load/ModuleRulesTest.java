@@ -59,6 +59,7 @@ class ModuleRulesTest {
 
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
     private static final String[] CORE = corePackages();
+    private static final String FILES = "io.quorate.internal.files";
     private static final String[] JDK = {"java..", "javax.crypto..", "javax.net.."};
     private static final String[] NODE_VIEW_OF_CORE = {
         "io.quorate.version..", "io.quorate.time..", "io.quorate.ring..", "io.quorate.transport"
@@ -114,7 +115,11 @@ class ModuleRulesTest {
     @ArchTest
     static final ArchRule RING_SOURCE_KNOWS_NODE = onlyKnow(
             new String[] {"io.quorate.ringsource"},
-            join(NODE_VIEW_OF_CORE, "io.quorate.node..", "com.google.gson..", "org.jspecify..", "org.slf4j.."));
+            join(NODE_VIEW_OF_CORE, "io.quorate.node..", FILES, "com.google.gson..", "org.jspecify..", "org.slf4j.."));
+
+    @ArchTest
+    static final ArchRule USER_FILES_KNOWS_ONLY_THE_JDK =
+            onlyKnow(new String[] {FILES}, new String[] {"javax.security.auth.x500", "org.jspecify.."});
 
     @ArchTest
     static final ArchRule TARGET_API_KNOWS_ONLY_THE_JDK =
@@ -151,6 +156,7 @@ class ModuleRulesTest {
             join(
                     CORE,
                     "io.quorate.node..",
+                    FILES,
                     "io.quorate.proto..",
                     "com.google.protobuf..",
                     "com.google.common..",
@@ -160,12 +166,19 @@ class ModuleRulesTest {
 
     @ArchTest
     static final ArchRule REDIS_CLIENT_KNOWS_ONLY_NETTY =
-            onlyKnow(new String[] {"io.quorate.redis.."}, new String[] {"io.netty..", "org.jspecify.."});
+            onlyKnow(new String[] {"io.quorate.redis.."}, new String[] {FILES, "io.netty..", "org.jspecify.."});
 
     @ArchTest
     static final ArchRule TRANSPORT_REDIS_KNOWS_CORE_NODE_AND_REDIS_CLIENT = onlyKnow(
             new String[] {"io.quorate.transport.redis.."},
-            join(CORE, "io.quorate.node..", "io.quorate.redis..", "io.netty..", "org.jspecify..", "org.slf4j.."));
+            join(
+                    CORE,
+                    "io.quorate.node..",
+                    FILES,
+                    "io.quorate.redis..",
+                    "io.netty..",
+                    "org.jspecify..",
+                    "org.slf4j.."));
 
     @ArchTest
     static final ArchRule NO_CYCLES = slices().assignedFrom(packages()).should().beFreeOfCycles();
