@@ -129,7 +129,7 @@ final class Dial {
         }
         connected = true;
         final Login login = new Login(server, this::accept, this::refuse);
-        made.send(login, login.encode(), clock.getAsLong() + limits.dialNs());
+        made.send(login, login.encode(listener.questions()), clock.getAsLong() + limits.dialNs());
     }
 
     private void accept(final RedisInfo info) {

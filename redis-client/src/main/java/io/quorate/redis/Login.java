@@ -9,16 +9,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The first commands on a connection, sent together: user and password, database, and questions about the server. */
 final class Login extends RedisCall {
+    static final String INFO = "INFO";
+    static final String CONFIG = "CONFIG";
+    static final String PING = "PING";
+    static final String GET = "GET";
+
     private static final String AUTH = "AUTH";
     private static final String SELECT = "SELECT";
-    private static final String INFO = "INFO";
-    private static final String CONFIG = "CONFIG";
+
+    /** Errors that are about the server's state and not about the command. A later dial may get the answer, so they do not pass for a refusal. */
+    private static final List<String> UNAVAILABLE =
+            List.of("BUSY", "LOADING", "DENIED", "MASTERDOWN", "TRYAGAIN", "CLUSTERDOWN", "ERR max number of clients");
 
     private final RedisServer server;
     private final Consumer<RedisInfo> accepted;
     private final BiConsumer<RedisFailure, String> refused;
     private final List<String> unanswered = new ArrayList<>();
     private String info = "";
+    private @Nullable String appendFsync;
 
     Login(
             final RedisServer server,
@@ -30,7 +38,7 @@ final class Login extends RedisCall {
     }
 
     /** Encodes the commands; returns their number. */
-    int encode() {
+    int encode(final RedisQuestions questions) {
         final RespWriter writer = newCommand();
         final String password = server.password();
         if (password != null) {
@@ -48,10 +56,14 @@ final class Login extends RedisCall {
             writer.command(2).text(SELECT).text(Integer.toString(server.database()));
             unanswered.add(SELECT);
         }
-        writer.command(1).text(INFO);
-        unanswered.add(INFO);
-        writer.command(3).text(CONFIG).text("GET").text("*appendfsync*");
-        unanswered.add(CONFIG);
+        for (final String question : questions.commands()) {
+            switch (question) {
+                case CONFIG -> writer.command(3).text(CONFIG).text(GET).text("*appendfsync*");
+                case GET -> writer.command(2).text(GET).text("load-probe");
+                default -> writer.command(1).text(question);
+            }
+            unanswered.add(question);
+        }
         return unanswered.size();
     }
 
@@ -64,11 +76,13 @@ final class Login extends RedisCall {
             refused.accept(RedisFailure.UNUSABLE, problem);
             return;
         }
-        if (command.equals(INFO) && !reply.isError()) {
+        if (command.equals(INFO) && !reply.isError() && !reply.isArray()) {
             info = reply.text(0);
+        } else if (command.equals(CONFIG)) {
+            appendFsync = appendFsync(reply);
         }
         if (unanswered.isEmpty()) {
-            accepted.accept(new RedisInfo(info, appendFsync(reply)));
+            accepted.accept(new RedisInfo(info, appendFsync));
         }
     }
 
@@ -99,8 +113,8 @@ final class Login extends RedisCall {
         if (command.equals(SELECT)) {
             return "database " + server.database() + " cannot be selected: " + error.shown();
         }
-        // A user who may not ask is told nothing, and can still work.
-        return error.isError("NOPERM") || error.isError("ERR unknown command") ? null : error.shown();
+        // Servers and proxies word a refusal in many ways. A user who may not ask is told nothing, and can still work.
+        return !command.equals(PING) && UNAVAILABLE.stream().anyMatch(error::isError) ? error.shown() : null;
     }
 
     @Override

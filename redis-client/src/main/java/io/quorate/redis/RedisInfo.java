@@ -65,7 +65,7 @@ public final class RedisInfo {
 
     /** {@return what survives a crash of the server, for people} */
     public String persistence() {
-        if (!isKnown()) {
+        if (field("aof_enabled") == null) {
             return "unknown";
         }
         if (is("aof_enabled", "1")) {
@@ -75,7 +75,12 @@ public final class RedisInfo {
         return "no append-only file: a crash loses what no snapshot holds";
     }
 
-    /** {@return how the server makes room when its memory is full, or null if it refuses writes then} */
+    /** {@return whether the server told enough for {@link #eviction}; a proxy may answer {@code INFO} with a few fields of its own} */
+    public boolean tellsEviction() {
+        return field("maxmemory_policy") != null || is("maxmemory", "0");
+    }
+
+    /** {@return how the server makes room when its memory is full; null if it refuses writes then, or {@link #tellsEviction does not tell}} */
     public @Nullable String eviction() {
         final String policy = fields.get("maxmemory_policy");
         return policy == null || policy.equals("noeviction") || is("maxmemory", "0") ? null : policy;
@@ -83,10 +88,11 @@ public final class RedisInfo {
 
     /** {@return why no client of this project can write to this server, with the fix; null if one can} */
     public @Nullable String problem() {
-        if (is("cluster_enabled", "1")) {
+        if (is("cluster_enabled", "1") || is("redis_mode", "cluster") || is("server_mode", "cluster")) {
             return "it runs in cluster mode, and would move keys to other servers itself: set cluster-enabled no";
         }
-        if (is("redis_mode", "sentinel")) {
+        // Valkey has its own name for the field.
+        if (is("redis_mode", "sentinel") || is("server_mode", "sentinel")) {
             return "it is a Sentinel, which stores no keys: give the address of the primary";
         }
         if (is("role", "slave")) {

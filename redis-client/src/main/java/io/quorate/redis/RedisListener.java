@@ -6,6 +6,10 @@ package io.quorate.redis;
  * <p><b>Threads.</b> Called on the connection's event loop; must not block or throw.
  */
 public interface RedisListener {
+    /** {@return what the dial asks the server about itself} */
+    default RedisQuestions questions() {
+        return RedisQuestions.ALL;
+    }
 
     /**
      * Called when the server has accepted user and password and has described itself. Not called if the dial fails.

@@ -82,10 +82,16 @@ final class ServerChecks {
 
     /** Why nobody can tell whether a server keeps its data; null if somebody can. */
     static @Nullable String secret(final RedisInfo info) {
-        return info.isKnown() && (info.appendFsync() != null || !info.is("aof_enabled", "1"))
+        if (!info.isKnown() || (info.appendFsync() == null && info.is("aof_enabled", "1"))) {
+            return "the user may not run INFO and CONFIG GET, so Quorate cannot tell whether the server keeps its data:"
+                    + " grant +info and +config|get";
+        }
+        // Without run_id, no restart would be noticed.
+        return info.field("run_id") != null && info.field("aof_enabled") != null && info.tellsEviction()
                 ? null
-                : "the user may not run INFO and CONFIG GET, so Quorate cannot tell whether the server keeps its data:"
-                        + " grant +info and +config|get";
+                : "its INFO lacks run_id, aof_enabled or maxmemory_policy, so Quorate cannot tell whether the server keeps"
+                        + " its data: connect to the server itself and not to a proxy, or vouch for it with durability="
+                        + RedisDurability.ASSUMED;
     }
 
     /** Why a server cannot be a member of a ring with LINEARIZABLE puts; null if it can. */

@@ -15,7 +15,7 @@ import java.util.List;
 final class ScriptedServer implements AutoCloseable {
     private static final StoreId STORE = new StoreId(1, 4, 5);
     private static final String INFO =
-            "redis_version:7.0.0\r\nrole:master\r\naof_enabled:1\r\nrun_id:" + "a".repeat(40) + "\r\n";
+            "redis_version:7.0.0\r\nrole:master\r\naof_enabled:1\r\nmaxmemory:0\r\nrun_id:" + "a".repeat(40) + "\r\n";
 
     private final ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     private final String error;

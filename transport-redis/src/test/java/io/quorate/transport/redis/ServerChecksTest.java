@@ -1,0 +1,68 @@
+package io.quorate.transport.redis;
+
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.quorate.redis.RedisConnection;
+import io.quorate.redis.RedisFailure;
+import io.quorate.redis.RedisInfo;
+import io.quorate.redis.RedisLimits;
+import io.quorate.redis.RedisListener;
+import io.quorate.redis.RedisServer;
+import io.quorate.redis.RedisThreads;
+import io.quorate.redis.TestProxy;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A server gets a vote only by what it has told. */
+class ServerChecksTest {
+    private static final String INFO = "run_id:1\r\naof_enabled:0\r\nmaxmemory_policy:noeviction\r\n";
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+
+    @Test
+    void shouldAcceptAServerWhenItTellsAllThatMatters() throws Exception {
+        assertNull(RedisRing.unfit(info(TestProxy.bulk(INFO)), false, RedisDurability.FORGETFUL));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run_id", "aof_enabled", "maxmemory_policy"})
+    void shouldGiveNoVoteWhenInfoLacksAField(final String field) throws Exception {
+        assertOnlyIfVouchedFor(info(TestProxy.bulk(INFO.replace(field, "other"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-ERR not forwarded\r\n", "-unsupported command\r\n", "+OK\r\n", "$-1\r\n", "*0\r\n"})
+    void shouldGiveNoVoteWhenInfoIsRefused(final String reply) throws Exception {
+        assertOnlyIfVouchedFor(info(reply));
+    }
+
+    private static void assertOnlyIfVouchedFor(final RedisInfo info) {
+        assertNotNull(RedisRing.unfit(info, false, RedisDurability.FORGETFUL));
+        final long boundToProcess = 1;
+        assertNotNull(ServerChecks.lostVote(new StoreId(1, boundToProcess, ServerChecks.process(info)), info));
+        assertNull(RedisRing.unfit(info, false, RedisDurability.ASSUMED));
+    }
+
+    private static RedisInfo info(final String reply) throws Exception {
+        final CompletableFuture<RedisInfo> told = new CompletableFuture<>();
+        try (TestProxy proxy = new TestProxy(command -> reply);
+                RedisThreads threads = new RedisThreads("test", 1)) {
+            final RedisLimits limits = new RedisLimits(PATIENCE_NS, PATIENCE_NS, 1, 1 << 20);
+            threads.dial(RedisServer.parse(proxy.address()), limits, new RedisListener() {
+                @Override
+                public void onConnected(final RedisConnection connection, final RedisInfo info) {
+                    told.complete(info);
+                }
+
+                @Override
+                public void onClosed(final RedisFailure failure, final String detail) {
+                    told.completeExceptionally(new AssertionError(detail));
+                }
+            });
+            return told.get(PATIENCE_NS, TimeUnit.NANOSECONDS);
+        }
+    }
+}
