@@ -2,6 +2,7 @@ package io.quorate.target.redis;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
+import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
@@ -10,6 +11,7 @@ import io.lettuce.core.SslOptions;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.Delay;
 import io.quorate.redis.RedisServer;
@@ -56,6 +58,7 @@ final class LettuceTarget implements Target {
     private final ClientResources resources =
             ClientResources.builder().reconnectDelay(Delay.constant(REDIAL)).build();
     private final RedisClient client = RedisClient.create(resources);
+    private boolean greets = true;
 
     LettuceTarget(final TargetConfig config, final List<RedisServer> servers, final int connections) {
         this.config = config;
@@ -96,13 +99,39 @@ final class LettuceTarget implements Target {
             opened.add(own);
             for (int i = 0; i < connections; i++) {
                 try {
-                    own.add(client.connect(ByteArrayCodec.INSTANCE, uri(server)));
+                    own.add(connect(server));
                 } catch (final RedisException e) {
                     throw new TargetException(
                             "Lettuce cannot connect to " + server.address() + ": " + LettuceCall.text(e), e);
                 }
             }
         }
+    }
+
+    /** Lettuce greets with HELLO and CLIENT, which many proxies refuse. Once one has, all further connections do without. */
+    private StatefulRedisConnection<byte[], byte[]> connect(final RedisServer server) {
+        if (greets) {
+            try {
+                return client.connect(ByteArrayCodec.INSTANCE, uri(server));
+            } catch (final RedisException e) {
+                config.events()
+                        .event(
+                                "client-warning",
+                                server.address(),
+                                "Lettuce's greeting failed, so it uses RESP2 without one: " + LettuceCall.text(e));
+                greets = false;
+                client.setOptions(client.getOptions()
+                        .mutate()
+                        .protocolVersion(ProtocolVersion.RESP2)
+                        .pingBeforeActivateConnection(false)
+                        .maintNotificationsConfig(MaintNotificationsConfig.disabled())
+                        .build());
+            }
+        }
+        final RedisURI nameless = uri(server);
+        nameless.setLibraryName("");
+        nameless.setLibraryVersion("");
+        return client.connect(ByteArrayCodec.INSTANCE, nameless);
     }
 
     private RedisURI uri(final RedisServer server) {

@@ -6,10 +6,12 @@ import io.quorate.redis.RedisFailure;
 import io.quorate.redis.RedisInfo;
 import io.quorate.redis.RedisLimits;
 import io.quorate.redis.RedisListener;
+import io.quorate.redis.RedisQuestions;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,10 @@ final class RedisLink implements RedisListener {
     private static final long REDIAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SLACK_NS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A load needs no answer but those to its operations. The first connection tries these in turn, for proxies that hang up on a question. */
+    private static final List<RedisQuestions> QUESTIONS =
+            List.of(RedisQuestions.ALL_AND_PING, RedisQuestions.INFO_AND_PING, RedisQuestions.NONE);
+
     private final RedisThreads threads;
     private final RedisServer server;
     private final boolean writable;
@@ -34,6 +40,13 @@ final class RedisLink implements RedisListener {
     private volatile @Nullable RedisConnection connection;
     private volatile String cause = "not connected yet";
     private volatile boolean closed;
+    private final long firstDeadlineNs;
+
+    /** Whether the server has told why it cannot be used. Asking it less would only hide that. */
+    private volatile boolean isUnfit;
+
+    /** Index in {@link #QUESTIONS}. Dials follow each other. */
+    private volatile int asked;
 
     /** The server's process, by which a restart is seen. Event loops only; dials follow each other. */
     private volatile @Nullable String process;
@@ -49,6 +62,7 @@ final class RedisLink implements RedisListener {
         this.writable = writable;
         this.limits = limits;
         this.events = events;
+        this.firstDeadlineNs = System.nanoTime() + limits.dialNs();
     }
 
     RedisLink open() {
@@ -78,9 +92,15 @@ final class RedisLink implements RedisListener {
     }
 
     @Override
+    public RedisQuestions questions() {
+        return QUESTIONS.get(asked);
+    }
+
+    @Override
     public void onConnected(final RedisConnection made, final RedisInfo info) {
         final String problem = writable || info.is("cluster_enabled", "1") ? info.problem() : null;
         if (problem != null || closed) {
+            isUnfit = problem != null;
             made.abandon(problem == null ? "the target was closed" : problem);
             return;
         }
@@ -97,13 +117,32 @@ final class RedisLink implements RedisListener {
         final boolean wasConnected = connection != null;
         connection = null;
         cause = detail;
-        if (closed || first.completeExceptionally(new IllegalStateException(cause))) {
+        if (closed
+                || dialWithFewerQuestions(failure)
+                || first.completeExceptionally(new IllegalStateException(cause))) {
             return;
         }
         if (wasConnected) {
             events.event("disconnected", server.address(), cause);
         }
         threads.schedule(this::open, REDIAL_NS);
+    }
+
+    /** Returns false if the first dial is over: it has succeeded, was refused for a reason, or has used up its time or its questions. */
+    private boolean dialWithFewerQuestions(final RedisFailure failure) {
+        final long leftNs = firstDeadlineNs - System.nanoTime();
+        final int next = asked + 1;
+        if (first.isDone()
+                || isUnfit
+                || failure != RedisFailure.DISCONNECTED
+                || leftNs <= 0
+                || next == QUESTIONS.size()) {
+            return false;
+        }
+        asked = next;
+        threads.dial(
+                server, new RedisLimits(leftNs, limits.silenceNs(), limits.maxOrphans(), limits.maxReplyBytes()), this);
+        return true;
     }
 
     void close() {

@@ -33,6 +33,7 @@ final class RedisTarget implements Target {
     private final RedisServer server;
     private final int connections;
     private final boolean replicaReads;
+    private final boolean isVouchedFor;
     private final RedisLimits limits;
     private final long timeoutNs;
     private final RedisThreads threads = new RedisThreads("redis-target", LOOPS);
@@ -47,6 +48,7 @@ final class RedisTarget implements Target {
         this.server = server;
         this.connections = connections;
         this.replicaReads = replicaReads;
+        this.isVouchedFor = config.flag(RedisTargetProvider.ASSUME_LINEARIZABLE);
         this.timeoutNs = config.timeout().toNanos();
         this.limits = new RedisLimits(
                 config.connectTimeout().toNanos(),
@@ -66,14 +68,21 @@ final class RedisTarget implements Target {
                 connect(replica, false, readers);
             }
         }
-        final String eviction = found.eviction();
-        if (eviction != null) {
-            config.events()
-                    .event(
-                            "client-warning",
-                            server.address(),
-                            "the server deletes keys when its memory is full (maxmemory-policy " + eviction + ")");
+        final String doubt = doubt(found);
+        if (doubt != null) {
+            config.events().event("client-warning", server.address(), doubt);
         }
+    }
+
+    /** Why a key may be missing without a fault of the server; null if none may. */
+    private @Nullable String doubt(final RedisInfo told) {
+        if (told.eviction() != null) {
+            return "the server deletes keys when its memory is full (maxmemory-policy " + told.eviction() + ")";
+        }
+        return told.tellsEviction() || isVouchedFor
+                ? null
+                : "INFO does not tell whether the server deletes keys when its memory is full, so lost and stale values"
+                        + " count as no violations: grant +info, or add assume-linearizable=true to the URL";
     }
 
     private RedisInfo connect(final RedisServer to, final boolean writable, final List<RedisLink> links)
@@ -96,6 +105,11 @@ final class RedisTarget implements Target {
 
     /** The replicas that the server knows, as it reaches them. */
     private List<RedisServer> replicas(final RedisInfo primary) throws TargetException {
+        if (primary.field("connected_slaves") == null) {
+            throw new TargetException(
+                    server.address() + " does not name its replicas in INFO: grant +info, or leave out replica-reads",
+                    null);
+        }
         final List<RedisServer> found = new ArrayList<>();
         for (int i = 0; primary.field("slave" + i) != null; i++) {
             String ip = "";
@@ -120,10 +134,10 @@ final class RedisTarget implements Target {
         return CAPABILITIES;
     }
 
-    /** {@inheritDoc} A single server runs one command after another. One that evicts keys forgets values, which no promise allows. */
+    /** {@inheritDoc} A single server runs one command after another. One that may evict keys forgets values, which no promise allows. */
     @Override
     public Promise promise() {
-        return replicaReads || (info != null && info.eviction() != null) ? Promise.EVENTUAL : Promise.LINEARIZABLE;
+        return replicaReads || info == null || doubt(info) != null ? Promise.EVENTUAL : Promise.LINEARIZABLE;
     }
 
     @Override
@@ -136,7 +150,7 @@ final class RedisTarget implements Target {
         facts.put("persistence", info.persistence());
         add(facts, "replicas", info.field("connected_slaves"));
         add(facts, "maxmemory", info.field("maxmemory"));
-        add(facts, "maxmemory-policy", info.field("maxmemory_policy"));
+        add(facts, "maxmemory-policy", info.tellsEviction() ? info.field("maxmemory_policy") : "unknown");
         facts.put("gets", replicaReads ? "from replicas" : "from the primary");
         facts.put("connections", Integer.toString(connections));
         return facts;

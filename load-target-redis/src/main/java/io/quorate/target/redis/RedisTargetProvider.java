@@ -25,6 +25,11 @@ public final class RedisTargetProvider implements TargetProvider {
             "false",
             "true sends gets to the server's replicas. These may lag: the run then measures how often and how far.");
 
+    static final TargetOption ASSUME_LINEARIZABLE = new TargetOption(
+            "assume-linearizable",
+            "false",
+            "true checks reads as linearizable even if the server or its proxy refuses INFO. Use it if you know that the"
+                    + " server deletes no keys, and that gets go to the primary.");
     static final TargetOption CLIENT = new TargetOption(
             "client",
             "own",
@@ -51,12 +56,12 @@ public final class RedisTargetProvider implements TargetProvider {
     @Override
     public String promises() {
         return "linearizable; eventual with replica-reads=true, with several servers, or if the server deletes keys"
-                + " when its memory is full";
+                + " when its memory is full, or does not tell";
     }
 
     @Override
     public List<TargetOption> options() {
-        return List.of(DB, CONNECTIONS, REPLICA_READS, CLIENT);
+        return List.of(DB, CONNECTIONS, REPLICA_READS, ASSUME_LINEARIZABLE, CLIENT);
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.redis.TestProxy;
 import io.quorate.redis.TestRedis;
 import io.quorate.target.Outcome;
 import io.quorate.target.Promise;
@@ -29,11 +30,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The target against real servers. */
 class RedisTargetTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
+    private static final byte[] PLAIN = {'k'};
     private static final byte[] KEY = {'k', 0, -1, '\r', '\n'};
 
     private final List<String> events = new CopyOnWriteArrayList<>();
@@ -122,6 +126,95 @@ class RedisTargetTest {
             assertEquals(Promise.EVENTUAL, connect(server, Map.of()).promise());
             assertTrue(events.toString().contains("allkeys-lru"), events.toString());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-NOPERM this user has no permissions\r\n",
+                "-ERR unknown command\r\n",
+                "-ERR not forwarded\r\n",
+                "-unsupported command\r\n",
+                "+OK\r\n",
+                "$-1\r\n",
+                "*0\r\n",
+                "$19\r\nredis_version:7.2.0\r\n",
+                TestProxy.HANG_UP,
+                "-ERR not allowed\r\n" + TestProxy.HANG_UP
+            })
+    void shouldWorkAndAssumeNothingWhenAProxyAnswersNoQuestion(final String reply) throws Exception {
+        try (TestProxy proxy = new TestProxy(command -> reply)) {
+            final Target target = connect(proxy, Map.of());
+
+            assertEquals(Outcome.OK, new Operation(target).put(PLAIN, PLAIN).outcome());
+            assertEquals(Promise.EVENTUAL, target.promise());
+            assertEquals("unknown", target.facts().get("persistence"));
+            assertTrue(events.toString().contains("assume-linearizable=true"), events.toString());
+            assertEquals(
+                    Promise.LINEARIZABLE,
+                    connect(proxy, Map.of("assume-linearizable", "true")).promise());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-ERR not forwarded\r\n", TestProxy.HANG_UP})
+    void shouldWorkWhenAProxyRefusesTheGreetingOfLettuce(final String reply) throws Exception {
+        try (TestProxy proxy = new TestProxy(command -> reply)) {
+            final Target target = connect(proxy, Map.of("client", "lettuce"));
+
+            assertEquals(Outcome.OK, new Operation(target).put(PLAIN, PLAIN).outcome());
+            assertEquals(Promise.EVENTUAL, target.promise());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TestProxy.HANG_UP, "-ERR not allowed\r\n" + TestProxy.HANG_UP})
+    void shouldUseInfoWhenAProxyHangsUpOnlyOnConfig(final String reply) throws Exception {
+        try (TestProxy proxy = new TestProxy(
+                command -> command.equals("CONFIG") ? reply : TestProxy.bulk("maxmemory_policy:noeviction"))) {
+            final Target target = connect(proxy, Map.of());
+
+            assertEquals(Outcome.OK, new Operation(target).put(PLAIN, PLAIN).outcome());
+            assertEquals(Promise.LINEARIZABLE, target.promise());
+        }
+    }
+
+    @Test
+    void shouldBelieveTheServerWhenItEvictsAndTheUserAssumesOtherwise() throws Exception {
+        try (TestProxy proxy = new TestProxy(command -> TestProxy.bulk("maxmemory_policy:allkeys-lru"))) {
+            assertEquals(
+                    Promise.EVENTUAL,
+                    connect(proxy, Map.of("assume-linearizable", "true")).promise());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis_mode:sentinel", "server_mode:sentinel"})
+    void shouldSaySoWhenTheServerIsASentinel(final String info) throws Exception {
+        try (TestProxy sentinel = new TestProxy(command -> TestProxy.bulk(info))) {
+            assertRefused("it is a Sentinel", sentinel, Map.of());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BUSY running a script", "DENIED protected mode", "ERR max number of clients reached"})
+    void shouldNotTakeItForARefusalWhenTheServerIsUnavailable(final String error) throws Exception {
+        try (TestProxy server = new TestProxy(command -> "-" + error + "\r\n")) {
+            assertRefused(error, server, Map.of());
+        }
+    }
+
+    @Test
+    void shouldAskForInfoWhenReplicasCannotBeFoundWithoutIt() throws Exception {
+        try (TestProxy proxy = new TestProxy(command -> "-NOPERM\r\n")) {
+            assertRefused("grant +info", proxy, Map.of("replica-reads", "true"));
+        }
+    }
+
+    private void assertRefused(final String part, final TestProxy proxy, final Map<String, String> options) {
+        final String message = assertThrows(TargetException.class, () -> connect(proxy, options))
+                .getMessage();
+        assertTrue(message.contains(part), message);
     }
 
     @Test
@@ -285,6 +378,12 @@ class RedisTargetTest {
 
     private Target connect(final TestRedis server, final Map<String, String> options) throws Exception {
         final Target target = target(config("redis", server.address(), "", options, null));
+        target.connect();
+        return target;
+    }
+
+    private Target connect(final TestProxy proxy, final Map<String, String> options) throws Exception {
+        final Target target = target(config("redis", proxy.address(), "", options, null));
         target.connect();
         return target;
     }
