@@ -90,6 +90,17 @@
 
   <profiles>
     <profile>
+      <id>alpine</id>
+      <activation>
+        <file>
+          <exists>/etc/alpine-release</exists>
+        </file>
+      </activation>
+      <properties>
+        <rocksdb.platform>linux64-musl</rocksdb.platform>
+      </properties>
+    </profile>
+    <profile>
       <id>mac</id>
       <activation>
         <os>

@@ -1,8 +1,6 @@
 package io.quorate.rocksdb;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,7 +14,6 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Logger;
 import org.rocksdb.MutableColumnFamilyOptions;
-import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -34,8 +31,6 @@ final class Database implements AutoCloseable {
     private static final long LOG_FILE_BYTES = 1 << 20;
     private static final long LARGEST_WRITE_BUFFER_BYTES = 64L << 20;
     private static final long BYTES_PER_SYNC = 1 << 20;
-
-    private static boolean isLoaded;
 
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
     private final RocksDB db;
@@ -83,33 +78,8 @@ final class Database implements AutoCloseable {
     /** Opens or creates a database. */
     static Database open(final Path folder, final Access access, final long memoryBytes)
             throws IOException, RocksDBException {
-        loadLibrary();
+        NativeLibrary.load(folder);
         return new Database(folder, access, memoryBytes);
-    }
-
-    /** Loads the native library by a copy that is deleted at once. RocksDB itself would leave 15 MB behind whenever the process is killed. */
-    static synchronized void loadLibrary() throws IOException {
-        if (isLoaded) {
-            return;
-        }
-        final Path copy = Files.createTempDirectory("quorate-rocksdb");
-        try {
-            NativeLibraryLoader.getInstance().loadLibrary(copy.toString());
-            isLoaded = true;
-        } finally {
-            final File[] files = copy.toFile().listFiles();
-            if (files != null) {
-                for (final File file : files) {
-                    // Some systems keep a loaded library from being deleted: it goes when the JVM ends.
-                    if (!file.delete()) {
-                        file.deleteOnExit();
-                    }
-                }
-            }
-            if (!copy.toFile().delete()) {
-                copy.toFile().deleteOnExit();
-            }
-        }
     }
 
     private Options options(final Access access, final long memoryBytes) {
