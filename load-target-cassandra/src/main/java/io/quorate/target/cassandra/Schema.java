@@ -2,15 +2,16 @@ package io.quorate.target.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.schema.KeyspaceMetadata;
 import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
-import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -65,22 +66,15 @@ final class Schema {
     /** Sees to the table, and finds out how many replicas there are. */
     void prepare(final CqlSession session) {
         final String dc = localDc(session);
-        if (mayCreate) {
-            final long nodes = session.getMetadata().getNodes().values().stream()
-                    .filter(node -> dc.equals(node.getDatacenter()))
-                    .count();
-            final long replicas = askedReplicas > 0 ? askedReplicas : Math.min(USUAL_REPLICAS, nodes);
-            create(
-                    session,
-                    "CREATE KEYSPACE IF NOT EXISTS " + keyspace
-                            + " WITH replication = {'class': 'NetworkTopologyStrategy', '" + dc.replace("'", "''")
-                            + "': " + replicas + "}");
+        // Even with IF NOT EXISTS, a role needs the right to create what exists already.
+        if (mayCreate && keyspaceWithTable(session).isEmpty()) {
+            if (keyspace(session).isEmpty()) {
+                createKeyspace(session, dc);
+            }
             create(session, "CREATE TABLE IF NOT EXISTS " + table() + " (k blob PRIMARY KEY, v blob)");
             session.refreshSchema();
         }
-        final KeyspaceMetadata found = session.getMetadata()
-                .getKeyspace(CqlIdentifier.fromCql(keyspace))
-                .filter(known -> known.getTable(CqlIdentifier.fromCql(name)).isPresent())
+        final KeyspaceMetadata found = keyspaceWithTable(session)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "there is no table " + table() + ": add create=true to create it, or name another"));
         for (final Map.Entry<String, String> entry : found.getReplication().entrySet()) {
@@ -92,6 +86,27 @@ final class Schema {
                         entry.getKey().equals(dc) || entry.getKey().equals("replication_factor") ? replicas : 0;
             }
         }
+    }
+
+    private Optional<KeyspaceMetadata> keyspace(final CqlSession session) {
+        return session.getMetadata().getKeyspace(CqlIdentifier.fromCql(keyspace));
+    }
+
+    private Optional<KeyspaceMetadata> keyspaceWithTable(final CqlSession session) {
+        return keyspace(session)
+                .filter(known -> known.getTable(CqlIdentifier.fromCql(name)).isPresent());
+    }
+
+    private void createKeyspace(final CqlSession session, final String dc) {
+        final long nodes = session.getMetadata().getNodes().values().stream()
+                .filter(node -> dc.equals(node.getDatacenter()))
+                .count();
+        final long replicas = askedReplicas > 0 ? askedReplicas : Math.min(USUAL_REPLICAS, nodes);
+        create(
+                session,
+                "CREATE KEYSPACE IF NOT EXISTS " + keyspace
+                        + " WITH replication = {'class': 'NetworkTopologyStrategy', '" + dc.replace("'", "''")
+                        + "': " + replicas + "}");
     }
 
     private void create(final CqlSession session, final String statement) {
@@ -123,7 +138,7 @@ final class Schema {
         facts.put("table", table());
         facts.put("reads", reads);
         facts.put("writes", writes);
-        session.getMetadata().getKeyspace(CqlIdentifier.fromCql(keyspace)).ifPresent(found -> {
+        keyspace(session).ifPresent(found -> {
             facts.put(
                     "replication",
                     new TreeMap<>(found.getReplication()).toString().replace("org.apache.cassandra.locator.", ""));
@@ -146,8 +161,8 @@ final class Schema {
         try {
             session.execute("SELECT name, value FROM system_views.settings")
                     .forEach(row -> settings.put(String.valueOf(row.getString(0)), String.valueOf(row.getString(1))));
-        } catch (final InvalidQueryException e) {
-            // Before Cassandra 4 there is no such table.
+        } catch (final DriverException e) {
+            // The role may not read the table, or the server has none. The load does not depend on it.
             return "unknown";
         }
         final String sync = settings.getOrDefault("commitlog_sync", "unknown");

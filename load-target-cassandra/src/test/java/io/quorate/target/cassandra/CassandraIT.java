@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.datastax.oss.driver.api.core.CqlSession;
 import io.quorate.target.Outcome;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
@@ -49,6 +50,7 @@ class CassandraIT extends TargetContract {
                 Files.readString(Path.of("server", "target", "class-path")).strip(),
                 folder,
                 "authenticator: PasswordAuthenticator",
+                "authorizer: CassandraAuthorizer",
                 "client_encryption_options:",
                 "  enabled: true",
                 "  optional: true",
@@ -108,6 +110,28 @@ class CassandraIT extends TargetContract {
         try (Target target = create(Map.of("table", "none"), null)) {
             final TargetException e = assertThrows(TargetException.class, target::connect);
             assertTrue(e.getMessage().contains("create=true"), e.getMessage());
+        }
+    }
+
+    @Test
+    void shouldWorkWhenTheRoleMayOnlyUseItsTable() throws Exception {
+        final Map<String, String> options = Map.of("create", "true");
+        try (Target target = create(options, null)) {
+            target.connect();
+        }
+        try (CqlSession admin = Sessions.open(TargetConfigs.of("cassandra", addresses, options, USER, null))) {
+            admin.execute("CREATE ROLE loader WITH LOGIN = true AND PASSWORD = 'loader'");
+            admin.execute("GRANT SELECT ON quorate.load TO loader");
+            admin.execute("GRANT MODIFY ON quorate.load TO loader");
+        }
+
+        try (Target target = provider().create(TargetConfigs.of("cassandra", addresses, options, "loader", null))) {
+            target.connect();
+
+            assertEquals("unknown", target.facts().get("persistence"));
+            new TargetCaller(target, TargetConfigs.TIMEOUT)
+                    .put(new byte[] {9}, new byte[] {9})
+                    .assertOutcome(Outcome.OK);
         }
     }
 
