@@ -6,6 +6,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -41,16 +43,23 @@ final class MeetingHost implements Meeting {
     }
 
     static MeetingHost open(final HostPort address, final Greeting own, final long seed, final Duration patience)
-            throws IOException {
+            throws IOException, InterruptedException {
+        final InetSocketAddress place =
+                OwnAddress.await(address, InetAddress::getAllByName, System.nanoTime() + patience.toNanos());
         final ServerSocket server = new ServerSocket();
         final MeetingHost host = new MeetingHost(server, seed, (int) Math.min(Integer.MAX_VALUE, patience.toMillis()));
         boolean ok = false;
         try {
             server.setReuseAddress(true);
-            server.bind(new InetSocketAddress(address.host(), address.port()));
+            server.bind(place);
             host.admit(own);
             ok = true;
             return host;
+        } catch (final BindException e) {
+            throw new IOException(
+                    "shard 1 cannot listen at " + address + " (" + e.getMessage()
+                            + "): name a free port of its machine in --meet",
+                    e);
         } catch (final SocketTimeoutException e) {
             throw new IOException(host.missing(own) + " did not connect to " + address + " in time", e);
         } finally {
