@@ -1,26 +1,19 @@
 package io.quorate.load.config;
 
-import io.quorate.load.file.ByteOrderMark;
+import io.quorate.internal.files.UserFile;
+import io.quorate.load.file.Excerpt;
 import io.quorate.load.file.FileNames;
+import io.quorate.load.file.JsonFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** The text of a configuration file, and messages about it. */
 record ConfigSource(String name, String text) {
 
-    private static final int MEBIBYTE = 1 << 20;
-
-    /** Results of runs are longer than what people write. */
-    private static final int MAX_JSON_MEBIBYTES = 64;
-
+    private static final int LONGEST_PROBLEM = 300;
     private static final String JSON = ".json";
 
     static ConfigSource read(final String name) {
@@ -30,41 +23,34 @@ record ConfigSource(String name, String text) {
                 throw new ConfigException(
                         name + " is a folder: use a file in it, for example " + file.resolve("run.json"));
             }
-            final int mebibytes = name.endsWith(JSON) ? MAX_JSON_MEBIBYTES : 1;
-            final byte[] bytes;
-            try (InputStream in = Files.newInputStream(file)) {
-                bytes = in.readNBytes(mebibytes * MEBIBYTE + 1);
+            if (isJson(name)) {
+                return new ConfigSource(name, JsonFile.text(file));
             }
-            if (bytes.length > mebibytes * MEBIBYTE) {
-                throw new ConfigException(
-                        name + " has more than " + mebibytes + " MiB, more than any configuration needs");
-            }
+            // YAML refuses some blanks that nobody sees, such as a tab in an empty line.
             return new ConfigSource(
                     name,
-                    ByteOrderMark.strip(StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(bytes))
-                            .toString()));
-        } catch (final CharacterCodingException e) {
-            throw new ConfigException(name + " is not text in UTF-8", e);
+                    UserFile.CONFIGURATION
+                            .text(file)
+                            .lines()
+                            .map(String::stripTrailing)
+                            .collect(Collectors.joining("\n")));
         } catch (final IllegalArgumentException e) {
             throw new ConfigException(name + " cannot be read: " + e.getMessage(), e);
-        } catch (final NoSuchFileException e) {
-            throw new ConfigException(name + " cannot be read: there is no such file", e);
-        } catch (final AccessDeniedException e) {
-            throw new ConfigException(name + " cannot be read: no permission", e);
         } catch (final IOException e) {
-            final String reason = e instanceof FileSystemException problem ? problem.getReason() : e.getMessage();
-            throw new ConfigException(name + " cannot be read: " + reason, e);
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
         }
     }
 
     boolean isJson() {
-        return name.endsWith(JSON);
+        return isJson(name);
+    }
+
+    private static boolean isJson(final String name) {
+        return name.toLowerCase(Locale.ROOT).endsWith(JSON);
     }
 
     ConfigException bad(final int line, final String problem) {
-        return new ConfigException(at(line) + ": " + problem);
+        return new ConfigException(at(line) + ": " + Excerpt.of(problem, LONGEST_PROBLEM));
     }
 
     /** For example {@code x.yaml:3}. */

@@ -2,9 +2,9 @@ package io.quorate.load.html;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.quorate.load.file.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,10 +29,9 @@ final class RunFiles {
         if (!Files.isRegularFile(file)) {
             return List.of();
         }
-        // A line that was cut off may end within a character, which this replaces.
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                .lines()
-                .toList();
+        try (Lines in = Lines.ofRun(file)) {
+            return in.rest();
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorate.load.merge;
 
 import io.quorate.load.engine.LoadProgress;
+import io.quorate.load.file.Lines;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.load.report.TimelineLog;
 import java.io.IOException;
@@ -51,9 +52,11 @@ final class TimelineReader {
                             + "\", which is not a time such as 2026-01-02T03:04:05Z: it is damaged",
                     e);
         }
-        final String text = Files.readString(file);
-        // A line without its end was cut off.
-        reader.read(text.substring(0, text.lastIndexOf('\n') + 1).lines().toList());
+        try (Lines in = Lines.ofRun(file)) {
+            final List<String> lines = in.rest();
+            // A line without its end was cut off.
+            reader.read(in.isEnded() || lines.isEmpty() ? lines : lines.subList(0, lines.size() - 1));
+        }
         return reader;
     }
 

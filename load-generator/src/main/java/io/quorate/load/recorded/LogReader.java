@@ -1,11 +1,7 @@
 package io.quorate.load.recorded;
 
-import java.io.BufferedReader;
+import io.quorate.load.file.Lines;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,36 +39,19 @@ final class LogReader {
 
     static List<Line> read(final Path file) throws IOException {
         final LogReader reader = new LogReader();
-        final boolean isWhole = endsWithNewLine(file);
-        int number = 0;
-        try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
-            String line = in.readLine();
-            while (line != null) {
-                number++;
-                final String next = in.readLine();
-                if (next != null || isWhole) {
+        try (Lines in = Lines.ofRun(file)) {
+            for (String line = in.next(); line != null && in.isEnded(); line = in.next()) {
+                try {
                     reader.add(line);
+                } catch (final DataFormatException | NumberFormatException e) {
+                    throw new IOException(
+                            file + ", line " + in.number() + ": " + e.getMessage()
+                                    + "; the file is damaged, or another program wrote it",
+                            e);
                 }
-                line = next;
             }
-        } catch (final DataFormatException | NumberFormatException e) {
-            throw new IOException(
-                    file + ", line " + number + ": " + e.getMessage()
-                            + "; the file is damaged, or another program wrote it",
-                    e);
         }
         return List.copyOf(reader.lines);
-    }
-
-    private static boolean endsWithNewLine(final Path file) throws IOException {
-        try (SeekableByteChannel channel = Files.newByteChannel(file)) {
-            if (channel.size() == 0) {
-                return false;
-            }
-            final ByteBuffer last = ByteBuffer.allocate(1);
-            channel.position(channel.size() - 1).read(last);
-            return last.get(0) == '\n';
-        }
     }
 
     private void add(final String line) throws DataFormatException {

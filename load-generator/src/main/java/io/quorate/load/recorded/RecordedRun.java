@@ -3,7 +3,7 @@ package io.quorate.load.recorded;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import io.quorate.load.file.JsonFile;
 import io.quorate.load.record.Histograms;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,7 +72,7 @@ public final class RecordedRun {
     private static JsonObject json(final Path file) throws IOException {
         final JsonElement json;
         try {
-            json = JsonParser.parseString(Files.readString(file));
+            json = JsonFile.read(file);
         } catch (final JsonParseException e) {
             throw new IOException(file + " is not JSON: it is damaged, or another program wrote it", e);
         }

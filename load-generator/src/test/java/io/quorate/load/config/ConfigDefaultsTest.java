@@ -119,7 +119,7 @@ class ConfigDefaultsTest {
                 "load",
                 "--config",
                 file);
-        assertUsage("there is no such file", "load", "--config=" + temp.resolve("absent"));
+        assertUsage("does not exist", "load", "--config=" + temp.resolve("absent"));
         assertUsage("is a folder", "load", "--config=" + temp);
         assertUsage("--config", "load", "--rate=1", "--config");
         for (final String never : new String[] {"config", "print-config", "help", "version", "verbose"}) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -157,7 +159,7 @@ class ConfigFileTest {
         assertMessage("anchors and aliases", write("x.yaml", laughs.toString()));
         assertMessage("nested deeper than 8 levels", write("x.yaml", "a: " + "[".repeat(500_000)));
         assertMessage("nested deeper than 8 levels", write("x.json", nested()));
-        assertMessage("has more than 1 MiB", write("x.yaml", "a: " + "b".repeat(1 << 20)));
+        assertMessage("is larger than 1 MiB", write("x.yaml", "a: " + "b".repeat(1 << 20)));
     }
 
     private static String nested() {
@@ -166,8 +168,37 @@ class ConfigFileTest {
     }
 
     @Test
+    void shouldReadTheSameWhenAFileIsSavedInAnotherWay() throws IOException {
+        final Map<String, String> texts = Map.of(
+                "x.yaml", "rate: 5\nkeys:\n  count: 7\n", "x.JSON", "{\n\"rate\": 5,\n\"keys\": {\"count\": 7}\n}\n");
+        for (final Map.Entry<String, String> text : texts.entrySet()) {
+            for (final String end : List.of("\n", "\r\n", "\r", " \t\n", "\n\n\t\n")) {
+                for (final Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+                    final Path file = Files.writeString(
+                            temp.resolve(text.getKey()),
+                            "\ufeff" + text.getValue().replace("\n", end),
+                            charset);
+                    assertEquals(
+                            Map.of("rate", List.of("5"), "keys", List.of("7")),
+                            ConfigFile.read(file.toString(), Set.of("rate", "keys"), Set.of())
+                                    .values());
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldKeepTheMessageShortWhenAKeyIsHuge() throws IOException {
+        final String file =
+                write("x.json", "{\"" + "k".repeat(100_000) + "\": 1}").toString();
+        final ConfigException refusal =
+                assertThrows(ConfigException.class, () -> ConfigFile.read(file, Set.of("rate"), Set.of()));
+        assertTrue(refusal.getMessage().length() < file.length() + 400);
+    }
+
+    @Test
     void shouldSayWhyAFileCannotBeRead() throws IOException {
-        assertMessage("there is no such file", temp.resolve("absent.yaml"));
+        assertMessage("does not exist", temp.resolve("absent.yaml"));
         assertMessage("is a folder: use a file in it, for example " + temp.resolve("run.json"), temp);
         assertMessage("is not text in UTF-8", Files.write(temp.resolve("latin"), new byte[] {'a', (byte) 0xe9}));
         assertMessage("broken.json:1: this is not JSON", write("broken.json", "{\"schema\": "));

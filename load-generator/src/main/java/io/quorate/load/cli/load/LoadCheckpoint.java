@@ -3,9 +3,9 @@ package io.quorate.load.cli.load;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import io.quorate.load.cli.program.Version;
 import io.quorate.load.config.LaterOptions;
+import io.quorate.load.file.JsonFile;
 import io.quorate.load.report.JsonText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -73,7 +73,7 @@ final class LoadCheckpoint {
     private void read() throws IOException {
         final JsonObject json;
         try {
-            final JsonElement root = JsonParser.parseString(Files.readString(file));
+            final JsonElement root = JsonFile.read(file);
             json = root.isJsonObject() ? root.getAsJsonObject() : new JsonObject();
         } catch (final NoSuchFileException e) {
             return;

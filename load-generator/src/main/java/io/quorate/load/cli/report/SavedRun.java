@@ -3,12 +3,11 @@ package io.quorate.load.cli.report;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.file.JsonFile;
 import io.quorate.load.recorded.FileDigest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ final class SavedRun {
     static SavedRun read(final CommandSpec spec, final Path folder) {
         final Path file = folder.resolve(JSON);
         try {
-            final JsonElement root = JsonParser.parseString(Files.readString(file));
+            final JsonElement root = JsonFile.read(file);
             final JsonElement config =
                     root.isJsonObject() ? root.getAsJsonObject().get("config") : null;
             if (config == null || !config.isJsonObject()) {
