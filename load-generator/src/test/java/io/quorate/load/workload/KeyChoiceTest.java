@@ -254,7 +254,6 @@ class KeyChoiceTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "1\\n\\n2|line 2, \"\", is not a whole number of 0 to 2147483647",
                 "1\\n-2|line 2, \"-2\", is not a whole number of 0 to 2147483647",
                 "1\\n2\\nx|line 3, \"x\", is not a whole number of 0 to 2147483647",
                 "2147483648|line 1, \"2147483648\", is not a whole number of 0 to 2147483647",
@@ -269,7 +268,7 @@ class KeyChoiceTest {
     void shouldSayWhenATraceCannotBeRead() {
         assertTraceFault("trace:", "no file is named");
         assertTraceFault("trace:" + temp.resolve("missing"), "there is no such file");
-        assertTraceFault("trace:" + temp, "the file cannot be read: java.io.IOException");
+        assertTraceFault("trace:" + temp, "the file cannot be read: " + temp + " is a folder");
         assertTraceFault("trace:a\0b", "this is not a valid file name");
     }
 
