@@ -14,8 +14,10 @@ import io.quorate.load.record.RunRecorder;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
 import io.quorate.load.target.QuorateTarget;
+import io.quorate.load.workload.KeyChoice;
 import io.quorate.load.workload.Preset;
 import io.quorate.load.workload.Schedule;
+import io.quorate.load.workload.ValueSizes;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
@@ -41,6 +43,11 @@ final class PeerLoad {
 
     static final List<String> WORKLOADS = List.of("ycsb-a", "ycsb-b", "ycsb-c");
     static final List<Integer> IN_FLIGHT = List.of(1, 16, 128);
+
+    /** Only the mixes are YCSB's. These two keep results comparable with the published ones. */
+    static final String KEY_DIST = "zipf:0.99";
+
+    static final int VALUE_BYTES = 128;
 
     private static final int KEYS = 10_000;
     private static final int MOST_IN_FLIGHT = 128;
@@ -117,6 +124,8 @@ final class PeerLoad {
         return Workload.builder()
                 .seed(1)
                 .preset(Preset.parse(name))
+                .keyChoice(KeyChoice.parse(KEY_DIST))
+                .valueSizes(ValueSizes.fixed(VALUE_BYTES))
                 .keyCount(KEYS)
                 .build();
     }

@@ -138,6 +138,8 @@ public final class Peers implements Callable<Integer> {
                 "search",
                 "--target=" + peer.target(),
                 "--workload=ycsb-b",
+                "--key-dist=" + PeerLoad.KEY_DIST,
+                "--value-size=" + PeerLoad.VALUE_BYTES,
                 "--slo=p99<5ms",
                 "--from=1k",
                 "--warmup=2s",

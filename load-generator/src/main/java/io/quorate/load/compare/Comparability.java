@@ -3,6 +3,7 @@ package io.quorate.load.compare;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import io.quorate.load.config.LaterOptions;
 import io.quorate.load.recorded.RecordedRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class Comparability {
     }
 
     /**
-     * In what the servers differ, by what they say of themselves. That may be what is compared, and does not keep runs from being compared.
+     * In what the servers differ, by what they say of themselves, and what cannot be checked. Neither keeps runs from being compared.
      *
      * @param runs all runs of both sides
      * @return a line for people per difference
@@ -90,6 +91,13 @@ public final class Comparability {
                             shown(otherFacts.get(name)),
                             changes);
                 }
+            }
+        }
+        for (final RecordedRun run : runs) {
+            final JsonObject config = object(run.json(), "config");
+            if (OptionsInForce.isTrace(config) && !config.has(LaterOptions.TRACE_DIGEST)) {
+                changes.add(
+                        run.folder() + " did not record what its trace file held, so a change of it goes unnoticed");
             }
         }
         return changes;
@@ -118,7 +126,9 @@ public final class Comparability {
         final JsonObject config = OptionsInForce.of(one.json());
         final JsonObject otherConfig = OptionsInForce.of(other.json());
         for (final String name : differingOptions(config, otherConfig)) {
-            difference(one, other, "--" + name, shown(one, config, name), shown(other, otherConfig, name), objections);
+            final String label =
+                    name.equals(LaterOptions.TRACE_DIGEST) ? "keys in the trace file (SHA-256)" : "--" + name;
+            difference(one, other, label, shown(one, config, name), shown(other, otherConfig, name), objections);
         }
         difference(one, other, "servers", servers(one.json()), servers(other.json()), objections);
         final JsonObject machine = object(one.json(), "environment");
@@ -144,6 +154,9 @@ public final class Comparability {
         final SortedSet<String> names = new TreeSet<>(config.keySet());
         names.addAll(otherConfig.keySet());
         names.removeAll(FREE);
+        // Two traces are the same if their keys are, wherever the files were.
+        final boolean areKnown = config.has(LaterOptions.TRACE_DIGEST) && otherConfig.has(LaterOptions.TRACE_DIGEST);
+        names.remove(areKnown ? "key-dist" : LaterOptions.TRACE_DIGEST);
         names.removeIf(name -> shown(config.get(name)).equals(shown(otherConfig.get(name))));
         return names;
     }

@@ -7,6 +7,7 @@ import io.quorate.load.workload.KeyChoice;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.Preset;
 import java.util.List;
+import java.util.Objects;
 
 /** The options of a run, in one form for all releases. Some releases record what was typed, others what was in force. */
 final class OptionsInForce {
@@ -55,13 +56,21 @@ final class OptionsInForce {
         try {
             final Preset preset = Preset.parse(text(config, WORKLOAD, UNRECORDED_WORKLOAD));
             final Mix mix = config.has(MIX) ? Mix.parse(text(config, MIX, "")) : preset.mix();
-            final KeyChoice keys =
-                    config.has(KEY_DIST) ? KeyChoice.parse(text(config, KEY_DIST, "")) : preset.keyChoice();
+            final String ofPreset = Objects.requireNonNullElse(
+                    LaterOptions.unrecordedKeyDist(preset.name()),
+                    preset.keyChoice().toString());
+            final String keys = text(config, KEY_DIST, ofPreset);
             config.addProperty(MIX, mix.toString());
-            config.addProperty(KEY_DIST, keys.toString());
+            // What a trace file holds by now says nothing about the run.
+            config.addProperty(
+                    KEY_DIST, isTrace(config) ? keys : KeyChoice.parse(keys).toString());
         } catch (final IllegalArgumentException e) {
             // A later release may know other workloads. They are compared as they were recorded.
         }
+    }
+
+    static boolean isTrace(final JsonObject config) {
+        return text(config, KEY_DIST, "").startsWith("trace:");
     }
 
     private static String text(final JsonObject config, final String name, final String otherwise) {

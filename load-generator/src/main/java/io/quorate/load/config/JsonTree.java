@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 final class JsonTree {
 
     private static final String RESULTS = "quorate-";
+    private static final String KEY_DIST = "key-dist";
 
     private static final Pattern LINE = Pattern.compile("at line ([0-9]{1,9}) ");
 
@@ -36,11 +37,20 @@ final class JsonTree {
                 && object.get("schema") instanceof JsonPrimitive schema
                 && schema.getAsString().startsWith(RESULTS)) {
             if (object.get("config") instanceof JsonObject config) {
+                addUnrecorded(config);
                 return tree(source, config, 0);
             }
             throw source.bad(0, "it has no member config, so the run cannot be repeated");
         }
         return tree(source, root, 0);
+    }
+
+    /** A run is repeated with the keys that it had, whatever its workload's name stands for in this release. */
+    private static void addUnrecorded(final JsonObject config) {
+        if (config.get("workload") instanceof JsonPrimitive workload
+                && !(config.get(KEY_DIST) instanceof JsonPrimitive)) {
+            config.addProperty(KEY_DIST, LaterOptions.unrecordedKeyDist(workload.getAsString()));
+        }
     }
 
     /** All else in the messages of the parser is for programmers. */

@@ -2,6 +2,8 @@ package io.quorate.load.config;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options that some release did not record, each with the value that describes what that release did. Runs and loads are compared with these values
@@ -10,6 +12,10 @@ import java.util.Map;
  * <p><b>Threads.</b> Any.
  */
 public final class LaterOptions {
+    /** Member of a run's configuration that identifies the keys in its trace file. It is no option, and some releases did not record it. */
+    public static final String TRACE_DIGEST = "trace-sha256";
+
+    private static final Set<String> ZIPF_WORKLOADS = Set.of("ycsb-a", "ycsb-b", "ycsb-c", "ycsb-f");
 
     /** A new option of run or load that has a default belongs here. ReleasedCommandsTest fails without it. */
     private static final Map<String, String> IMPLIED =
@@ -26,6 +32,16 @@ public final class LaterOptions {
      */
     public static boolean isImplied(final String name, final String value) {
         return value.equals(IMPLIED.get(name));
+    }
+
+    /**
+     * The key distribution of a run that recorded only its workload, where that name stands for another distribution in this release.
+     *
+     * @param workload the recorded name
+     * @return a value of {@code --key-dist}, or null if the name means the same in every release
+     */
+    public static @Nullable String unrecordedKeyDist(final String workload) {
+        return ZIPF_WORKLOADS.contains(workload) ? "zipf:0.99" : null;
     }
 
     /**

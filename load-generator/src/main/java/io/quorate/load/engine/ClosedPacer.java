@@ -30,7 +30,7 @@ final class ClosedPacer extends Sender {
         this.measureNs = startNs + plan.warmupNs();
         this.windowEndNs = startNs + plan.totalNs();
         this.lastSendNs = startNs;
-        pool.windowEndNs(windowEndNs);
+        pool.window(measureNs, windowEndNs);
     }
 
     @Override
@@ -67,8 +67,8 @@ final class ClosedPacer extends Sender {
         // Nothing is due that has not been sent.
     }
 
-    @Override
-    long lastDueNs() {
+    /** When the last operation was sent. */
+    long lastSendNs() {
         return lastSendNs;
     }
 

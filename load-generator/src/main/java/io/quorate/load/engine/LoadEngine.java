@@ -242,8 +242,9 @@ public final class LoadEngine {
                 }
                 final long next = sender.run();
                 if (next == Sender.EXHAUSTED) {
-                    if (plan.operations() != Long.MAX_VALUE) {
-                        endAt(sender.lastDueNs());
+                    // The plan of an open loop knows when its last operation is due.
+                    if (sender instanceof ClosedPacer closed && plan.operations() != Long.MAX_VALUE) {
+                        endAt(closed.lastSendNs());
                     }
                     return;
                 }
@@ -271,6 +272,7 @@ public final class LoadEngine {
         /** The load ends before its time, unless that is over. */
         private void endAt(final long ns) {
             lastDueNs = Math.min(lastDueNs - startNs, ns - startNs) + startNs;
+            pool.windowEndNs(lastDueNs);
         }
 
         private void waitUntil(final long dueNs) {

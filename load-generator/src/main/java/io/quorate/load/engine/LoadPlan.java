@@ -1,5 +1,6 @@
 package io.quorate.load.engine;
 
+import io.quorate.load.workload.Arrivals;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
 
@@ -19,6 +20,7 @@ public final class LoadPlan {
     private final int maxInFlight;
     private final boolean closed;
     private final long operations;
+    private final boolean isCutShort;
     private final Overload overload;
     private final int pacers;
     private final WaitStrategy waiting;
@@ -30,7 +32,10 @@ public final class LoadPlan {
         workload = builder.workload;
         schedule = builder.schedule;
         warmupNs = builder.warmupNs;
-        durationNs = builder.durationNs;
+        final boolean isCounted = !builder.closed && builder.operations != Long.MAX_VALUE;
+        final long neededNs = isCounted ? neededNs(builder) : builder.durationNs;
+        isCutShort = neededNs == Long.MAX_VALUE;
+        durationNs = Math.min(builder.durationNs, neededNs);
         drainNs = builder.drainNs;
         maxInFlight = builder.maxInFlight;
         closed = builder.closed;
@@ -40,6 +45,21 @@ public final class LoadPlan {
         waiting = builder.waiting;
         shard = builder.shard;
         shards = builder.shards;
+    }
+
+    /** The time from the warm-up to the first arrival beyond the limit; {@link Long#MAX_VALUE} if the duration ends before the limit is reached. */
+    private static long neededNs(final Builder builder) {
+        final Arrivals arrivals = builder.schedule.arrivals();
+        long lastNs = 0;
+        long measured = 0;
+        while (measured < builder.operations) {
+            lastNs = arrivals.nextNs() - builder.warmupNs;
+            if (lastNs >= builder.durationNs) {
+                return Long.MAX_VALUE;
+            }
+            measured += lastNs >= 0 ? 1 : 0;
+        }
+        return Math.min(builder.durationNs, Math.max(lastNs + 1, arrivals.nextNs() - builder.warmupNs));
     }
 
     /**
@@ -68,7 +88,7 @@ public final class LoadPlan {
         return warmupNs;
     }
 
-    /** {@return the measured duration, in nanoseconds} */
+    /** {@return the measured duration, in nanoseconds; of an open loop, no longer than its {@link #operations} take} */
     public long durationNs() {
         return durationNs;
     }
@@ -91,6 +111,11 @@ public final class LoadPlan {
     /** {@return the limit of measured operations, {@link Long#MAX_VALUE} for none} */
     public long operations() {
         return operations;
+    }
+
+    /** {@return whether the duration of an open loop ends before all {@link #operations} are due} */
+    public boolean isCutShort() {
+        return isCutShort;
     }
 
     /** {@return what happens to an operation that is due while {@link #maxInFlight} are in flight} */

@@ -46,9 +46,9 @@ final class Pacer extends Sender {
         this.startNs = startNs;
         this.unblockedNs = startNs;
         this.cursor = new TraceCursor(plan, number, plan.pacers());
-        this.scratch = plan.workload().newOperation();
+        this.scratch = plan.workload().newOutline();
         this.windowEndNs = startNs + plan.totalNs();
-        pool.windowEndNs(windowEndNs);
+        pool.window(startNs + plan.warmupNs(), windowEndNs);
     }
 
     @Override
@@ -138,11 +138,6 @@ final class Pacer extends Sender {
     private void recordNotSent(final Outcome outcome, final long soFarNs) {
         plan.workload().outline(cursor.index(), scratch);
         recorder.recordNotSent(scratch.type(), outcome, soFarNs);
-    }
-
-    @Override
-    long lastDueNs() {
-        return startNs + cursor.offsetNs();
     }
 
     /** What was due while the cap was full is late because of the target, not of this program. */

@@ -36,9 +36,6 @@ abstract class Sender {
     /** Records what was due by the given instant and will never be sent. */
     abstract void giveUp(long byNs);
 
-    /** When the last operation was due; known once {@link #run} has returned {@link #EXHAUSTED}. */
-    abstract long lastDueNs();
-
     /** How many operations of the measured load were due. */
     abstract long offered();
 

@@ -36,6 +36,7 @@ final class SlotPool {
     private final AtomicInteger head = new AtomicInteger(EMPTY);
     private final AtomicInteger inFlight = new AtomicInteger();
     private volatile @Nullable Thread waiter;
+    private volatile long windowStartNs;
     private volatile long windowEndNs;
 
     SlotPool(
@@ -66,9 +67,15 @@ final class SlotPool {
         }
     }
 
-    /** Says when the last arrival can be; before anything is sent. */
-    void windowEndNs(final long newWindowEndNs) {
-        windowEndNs = newWindowEndNs;
+    /** Says when the measurement begins and ends; before anything is sent. */
+    void window(final long startNs, final long endNs) {
+        windowStartNs = startNs;
+        windowEndNs = endNs;
+    }
+
+    /** Ends the measurement before its time. */
+    void windowEndNs(final long endNs) {
+        windowEndNs = endNs;
     }
 
     /** A free slot, which counts as in flight from now on; null if the cap is reached. */
@@ -130,12 +137,15 @@ final class SlotPool {
     }
 
     void ended(final OperationSlot slot, final Outcome outcome, final @Nullable String message, final long endNs) {
+        final OperationType type = slot.plan().type();
+        final boolean isInWindow = endNs - windowStartNs >= 0 && endNs - windowEndNs <= 0;
         if (slot.measured()) {
-            final OperationType type = slot.plan().type();
-            recorder.record(type, outcome, endNs - slot.intendedNs(), endNs - slot.sentNs(), endNs - windowEndNs <= 0);
+            recorder.record(type, outcome, endNs - slot.intendedNs(), endNs - slot.sentNs(), isInWindow);
             if (message != null) {
                 recorder.example(type, outcome, message);
             }
+        } else if (isInWindow && outcome.isSuccess()) {
+            recorder.recordCarriedOver(type);
         }
         slot.endNs(endNs);
         push(slot.number());

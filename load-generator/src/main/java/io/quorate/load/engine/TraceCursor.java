@@ -29,7 +29,7 @@ final class TraceCursor {
         this.plan = plan;
         this.workload = plan.workload();
         this.arrivals = plan.schedule().arrivals();
-        this.scratch = workload.newOperation();
+        this.scratch = workload.newOutline();
         this.pacer = pacer;
         this.pacers = pacers;
         next();

@@ -67,6 +67,16 @@ public final class RunRecorder implements Recorded {
     }
 
     /**
+     * Counts an operation of the warm-up that succeeded within the load. It belongs to the rate, because as many of the load's own end after it;
+     * its times are not recorded.
+     *
+     * @param type what it did
+     */
+    public void recordCarriedOver(final OperationType type) {
+        inWindow[type.ordinal()].increment();
+    }
+
+    /**
      * Records an operation that was due and never sent.
      *
      * @param type what it would have done
@@ -152,7 +162,7 @@ public final class RunRecorder implements Recorded {
     }
 
     /**
-     * How many operations succeeded before the load's last instant.
+     * How many operations succeeded within the load, whenever they began.
      *
      * @param type the type
      * @return count

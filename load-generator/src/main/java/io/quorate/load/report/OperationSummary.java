@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param type the type
  * @param succeeded operations that succeeded
  * @param absent those of them that found nothing
- * @param succeededInWindow those of them that ended before the last instant of the load
+ * @param succeededInWindow operations that succeeded within the load, those that began in the warm-up included
  * @param unfinished operations that were sent and did not end
  * @param unsent operations that were due and never sent
  * @param response response times of what succeeded or did not end
@@ -94,7 +94,7 @@ public record OperationSummary(
         /** {@return the number of successful operations that found nothing} */
         long absent();
 
-        /** {@return the number of successful operations that completed before the end of the load} */
+        /** {@return the number of operations that succeeded within the load} */
         long succeededInWindow();
     }
 

@@ -33,7 +33,7 @@ public interface Observed {
     long unanswered(OperationType type);
 
     /**
-     * Operations that succeeded before the load's last instant.
+     * Operations that succeeded within the load, whenever they began.
      *
      * @param type which operations
      * @return how many
@@ -58,7 +58,7 @@ public interface Observed {
      * Returns a view of recorded times.
      *
      * @param response response times of a type that ended in one way, null if there are none
-     * @param succeededInWindow operations of a type that succeeded before the load's last instant
+     * @param succeededInWindow operations of a type that succeeded within the load
      * @param seconds how long the load was measured
      * @return a view of it
      */

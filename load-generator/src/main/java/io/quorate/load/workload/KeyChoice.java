@@ -1,6 +1,7 @@
 package io.quorate.load.workload;
 
 import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which keys the operations of a load are about.
@@ -25,7 +26,7 @@ import java.math.BigDecimal;
  *
  * <p>All but {@code latest} choose among the keys that there are at the start.
  *
- * <p><b>Threads.</b> Immutable. <b>Allocation.</b> None per choice; 4 bytes per line of a trace. <b>Errors.</b>
+ * <p><b>Threads.</b> Immutable. <b>Allocation.</b> None per choice; 4 bytes per key of a trace. <b>Errors.</b>
  * {@link IllegalArgumentException} that names the value, the limit and the fix.
  *
  * <p><b>Guarantee.</b> The key of an operation is a pure function of the seed and the operation's index.
@@ -48,6 +49,7 @@ public final class KeyChoice {
 
     private final String text;
     private final Binding binding;
+    private final @Nullable String traceDigest;
 
     /** Makes a picker for a seed, which has been mixed, and a number of keys. */
     interface Binding {
@@ -55,8 +57,13 @@ public final class KeyChoice {
     }
 
     private KeyChoice(final String text, final Binding binding) {
+        this(text, binding, null);
+    }
+
+    private KeyChoice(final String text, final Binding binding, final @Nullable String traceDigest) {
         this.text = text;
         this.binding = binding;
+        this.traceDigest = traceDigest;
     }
 
     /**
@@ -81,7 +88,7 @@ public final class KeyChoice {
             case "exp" -> exponential(spec, rest);
             case "trace" -> {
                 final TraceFile trace = TraceFile.read(new SpecText(OPTION, text, TraceFile.FIX), rest);
-                yield new KeyChoice(text, (seed, keyCount) -> trace.picker(keyCount));
+                yield new KeyChoice(text, (seed, keyCount) -> trace.picker(keyCount), trace.digest());
             }
             default -> throw spec.wrong("there is no distribution \"" + name + "\"");
         };
@@ -161,6 +168,11 @@ public final class KeyChoice {
     /** Returns a picker for a load; fails with {@link IllegalArgumentException} if the choice refers to missing keys. */
     KeyPicker picker(final long mixedSeed, final int keyCount) {
         return binding.bind(mixedSeed, keyCount);
+    }
+
+    /** {@return the SHA-256 of the keys in a trace, in hexadecimal digits; null for any other choice} */
+    public @Nullable String traceDigest() {
+        return traceDigest;
     }
 
     /** The canonical form, which {@link #parse} reads. */

@@ -26,7 +26,7 @@ public record KeySkew(long operations, int distinct, double hottestKeyShare, dou
      */
     public static KeySkew of(final Workload workload, final long operations) {
         final Int2IntCounterMap uses = new Int2IntCounterMap(0);
-        final PlannedOperation operation = workload.newOperation();
+        final PlannedOperation operation = workload.newOutline();
         for (long i = 0; i < operations; i++) {
             workload.outline(i, operation);
             uses.incrementAndGet(operation.keyIndex());

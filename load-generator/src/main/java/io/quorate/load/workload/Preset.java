@@ -1,33 +1,49 @@
 package io.quorate.load.workload;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A named workload: an operation mix and a default key distribution.
+ * A named workload: an operation mix, and defaults for key distribution and value size.
  *
- * <p>The YCSB core workloads A to D and F (Cooper et al.: Benchmarking cloud serving systems with YCSB, SoCC 2010) have YCSB's proportions;
- * their zipf distribution is over the keys that there are, not over YCSB's 10 billion items ({@code ycsb-zipf} of {@link KeyChoice} is).
+ * <p>The YCSB core workloads A to D and F (Cooper et al.: Benchmarking cloud serving systems with YCSB, SoCC 2010) have YCSB's proportions,
+ * key distributions and record size. A record is one value, so an update writes all of it.
  *
  * <p><b>Threads.</b> Immutable.
  *
  * @param name in options and reports
  * @param mix proportion of the operations
  * @param keyChoice which keys they are about
+ * @param valueSizes how long the values are; null if the workload leaves that open
  */
-public record Preset(String name, Mix mix, KeyChoice keyChoice) {
+public record Preset(
+        String name, Mix mix, KeyChoice keyChoice, @Nullable ValueSizes valueSizes) {
+    /** Ten fields of 100 bytes. */
+    private static final ValueSizes YCSB_RECORD = ValueSizes.fixed(1_000);
 
     private static final String MIX = "mix:";
     private static final List<Preset> ALL = List.of(
-            preset("ycsb-a", "get=50,put=50", "zipf:0.99"),
-            preset("ycsb-b", "get=95,put=5", "zipf:0.99"),
-            preset("ycsb-c", "get=100", "zipf:0.99"),
-            preset("ycsb-d", "get=95,insert=5", "latest:0.99"),
-            preset("ycsb-f", "get=50,rmw=50", "zipf:0.99"),
-            preset("read", "get=100", "uniform"),
-            preset("write", "put=100", "uniform"));
+            ycsb("ycsb-a", "get=50,put=50", "ycsb-zipf"),
+            ycsb("ycsb-b", "get=95,put=5", "ycsb-zipf"),
+            ycsb("ycsb-c", "get=100", "ycsb-zipf"),
+            ycsb("ycsb-d", "get=95,insert=5", "latest:0.99"),
+            ycsb("ycsb-f", "get=50,rmw=50", "ycsb-zipf"),
+            new Preset("read", Mix.parse("get=100"), KeyChoice.UNIFORM),
+            new Preset("write", Mix.parse("put=100"), KeyChoice.UNIFORM));
 
-    private static Preset preset(final String name, final String mix, final String keys) {
-        return new Preset(name, Mix.parse(mix), KeyChoice.parse(keys));
+    /**
+     * Creates a workload that leaves the size of values open.
+     *
+     * @param name in options and reports
+     * @param mix proportion of the operations
+     * @param keyChoice which keys they are about
+     */
+    public Preset(final String name, final Mix mix, final KeyChoice keyChoice) {
+        this(name, mix, keyChoice, null);
+    }
+
+    private static Preset ycsb(final String name, final String mix, final String keys) {
+        return new Preset(name, Mix.parse(mix), KeyChoice.parse(keys), YCSB_RECORD);
     }
 
     /**

@@ -29,7 +29,7 @@ public final class TraceHash {
      */
     public static TraceHash of(final Workload workload, final Schedule schedule, final long totalNs) {
         final TraceHash hash = new TraceHash();
-        final PlannedOperation operation = workload.newOperation();
+        final PlannedOperation operation = workload.newOutline();
         final Arrivals arrivals = schedule.arrivals();
         long index = 0;
         for (long dueNs = arrivals.nextNs(); dueNs < totalNs; dueNs = arrivals.nextNs()) {

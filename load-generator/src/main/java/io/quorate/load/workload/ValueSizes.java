@@ -11,8 +11,8 @@ import java.util.List;
  *   <li>{@code fixed:N}, or just {@code N}: always the same.
  *   <li>{@code uniform:A-B}: each length from A to B, both inclusive, is as likely as any other.
  *   <li>{@code lognormal:MEDIAN,P99}: half of the values are longer than the median, one in a hundred is longer than P99. What would be
- *       longer than the longest permitted value has exactly its length; {@code lognormal:MEDIAN,P99,MAX} sets a lower limit, which saves
- *       memory, since there is room for the longest value in every operation in flight.
+ *       longer than 1 MiB, or than the longest permitted value, has exactly that length; {@code lognormal:MEDIAN,P99,MAX} sets another
+ *       limit. Every operation in flight has room for the longest value.
  *   <li>{@code list:SIZE*WEIGHT,...}: these lengths, in proportion to their weights.
  * </ul>
  *
@@ -30,6 +30,7 @@ public final class ValueSizes {
             "use a number, fixed:128, uniform:64-1024, lognormal:256,8192 or list:64*80,1024*15,65536*5";
     private static final int MAX_WEIGHT = 1_000_000;
     private static final int MAX_SIZES = 1_000;
+    private static final int USUAL_LOGNORMAL_LIMIT = 1 << 20;
 
     /** 99% of a standard normal distribution are below it. */
     private static final double NORMAL_P99 = 2.3263478740408408;
@@ -112,10 +113,13 @@ public final class ValueSizes {
         }
         final int median = spec.whole("the median", parts[0], 1, maxBytes);
         final int p99 = spec.whole("the 99th percentile", parts[1], 1, maxBytes);
-        final int limit = parts.length == 2 ? maxBytes : spec.whole("the limit", parts[2], 1, maxBytes);
+        final int limit = parts.length == 2
+                ? Math.min(maxBytes, USUAL_LOGNORMAL_LIMIT)
+                : spec.whole("the limit", parts[2], 1, maxBytes);
         if (median > p99 || p99 > limit) {
             throw spec.wrong("the median, " + median + ", must not be above the 99th percentile, " + p99
-                    + ", nor that above the limit, " + limit);
+                    + ", nor that above the limit, " + limit
+                    + (parts.length == 2 && p99 > limit ? ", which a third number can raise" : ""));
         }
         final double mu = StrictMath.log(median);
         final double sigma = (StrictMath.log(p99) - mu) / NORMAL_P99;

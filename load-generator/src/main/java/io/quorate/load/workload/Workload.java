@@ -61,7 +61,8 @@ public final class Workload {
         this.keyCount = builder.keyCount;
         this.keyChoice = builder.keyChoice == null ? KeyChoice.UNIFORM : builder.keyChoice;
         this.picker = keyChoice.picker(mixedSeed, keyCount);
-        this.valueSizes = builder.valueSizes;
+        this.valueSizes =
+                builder.valueSizes == null ? ValueSizes.fixed(Builder.DEFAULT_VALUE_BYTES) : builder.valueSizes;
         this.valueText = new ValueText(builder.seed, builder.compressible);
         this.keySize = builder.keySize;
     }
@@ -74,6 +75,11 @@ public final class Workload {
     /** {@return a new object for {@link #plan} to fill, with room for the longest key and value} */
     public PlannedOperation newOperation() {
         return new PlannedOperation(keySize, valueSizes.max());
+    }
+
+    /** {@return a new object that only {@link #outline} can fill, without room for key and value} */
+    public PlannedOperation newOutline() {
+        return new PlannedOperation(0, 0);
     }
 
     /**
@@ -237,7 +243,7 @@ public final class Workload {
         private Mix mix = Mix.parse("get=95,put=5");
         private @Nullable KeyChoice keyChoice;
         private int keyCount = DEFAULT_KEYS;
-        private ValueSizes valueSizes = ValueSizes.fixed(DEFAULT_VALUE_BYTES);
+        private @Nullable ValueSizes valueSizes;
         private double compressible;
         private int keySize = KEY_PREFIX.length + MOST_KEY_DIGITS;
 
@@ -277,7 +283,7 @@ public final class Workload {
         }
 
         /**
-         * Sets the proportion of the operations, and which keys they are about, unless {@link #keyChoice} has said so.
+         * Sets the proportion of the operations; also keys and value sizes, unless {@link #keyChoice} and {@link #valueSizes} have set them.
          *
          * @param preset a workload by its name
          * @return this
@@ -286,6 +292,9 @@ public final class Workload {
             mix = preset.mix();
             if (keyChoice == null) {
                 keyChoice = preset.keyChoice();
+            }
+            if (valueSizes == null) {
+                valueSizes = preset.valueSizes();
             }
             return this;
         }
@@ -315,7 +324,7 @@ public final class Workload {
         /**
          * Sets how long the values are.
          *
-         * @param newValueSizes the lengths (default {@code fixed:128})
+         * @param newValueSizes the lengths (default those of the preset, or {@code fixed:128})
          * @return this
          */
         public Builder valueSizes(final ValueSizes newValueSizes) {

@@ -22,7 +22,7 @@ class CliManualTest {
             | | |
             |---|---|
             | `count` | successful operations, including those that finished after the load had ended |
-            | `rate` | successful operations per second, counting only those that finished before the load ended |
+            | `rate` | successful operations per second, counting those that finished within the load, even if they began in the warm-up |
             | `response` | time from the intended start of an operation: how long a caller would have waited, including the queue in the load generator. Unfinished operations are included with the time they have taken so far; failed ones are left out |
             | `service` | time from the actual send, excluding the wait for a free slot under `--max-in-flight` |
             | `~` | fewer than ten operations were slower than this percentile, so it is noisy: run longer |

@@ -211,7 +211,7 @@ class RepeatedOptionsTest {
         final String printed = call("run", List.of("--workload=ycsb-a", "--value-size=3", "--print-config"))
                 .out();
         assertTrue(printed.contains("\nmix: get=50,put=50\n"), printed);
-        assertTrue(printed.contains("\nkey-dist: zipf:0.99\n"), printed);
+        assertTrue(printed.contains("\nkey-dist: ycsb-zipf\n"), printed);
         assertTrue(printed.contains("\ncheck: off\n"), printed);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.load.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.recorded.RecordedFolders;
 import io.quorate.load.recorded.RecordedRun;
@@ -25,6 +26,39 @@ class ComparabilityTest {
         assertEqualArrivals(false, run, run("seed", new RecordedFolders().config("seed", "43")));
         assertEqualArrivals(false, run, run("ramp", new RecordedFolders().config("ramp", "5s")));
         assertEqualArrivals(false, closed, closed);
+    }
+
+    @Test
+    void shouldJudgeTracesByTheirKeysWhenRunsRecordedThem() throws IOException {
+        final RecordedRun run = trace("run", "t", "aa");
+        final RecordedRun older = run("older", new RecordedFolders().config("key-dist", "trace:t"));
+
+        assertObjection("keys in the trace file (SHA-256): aa in ", run, trace("changed", "t", "bb"));
+        assertEquals(List.of(), Comparability.objections(List.of(run, trace("moved", "u", "aa"))));
+        assertEquals(List.of(), Comparability.objections(List.of(run, older)));
+        assertTrue(Comparability.changes(List.of(run, older)).get(0).contains("did not record what its trace"));
+    }
+
+    @Test
+    void shouldObjectWhenAnOlderRunRecordedOnlyTheNameOfAYcsbWorkload() throws IOException {
+        final RecordedRun older = run("older", new RecordedFolders().config("workload", "ycsb-a"));
+
+        assertObjection("--key-dist: zipf:0.99 in ", older, ycsb("true", "ycsb-zipf"));
+        assertEquals(List.of(), Comparability.objections(List.of(older, ycsb("repeated", "zipf:0.99"))));
+    }
+
+    private RecordedRun ycsb(final String name, final String keys) throws IOException {
+        return run(name, new RecordedFolders().config("workload", "ycsb-a").config("key-dist", keys));
+    }
+
+    private RecordedRun trace(final String name, final String file, final String digest) throws IOException {
+        return run(
+                name, new RecordedFolders().config("key-dist", "trace:" + file).config("trace-sha256", digest));
+    }
+
+    private static void assertObjection(final String start, final RecordedRun base, final RecordedRun candidate) {
+        final List<String> objections = Comparability.objections(List.of(base, candidate));
+        assertTrue(objections.size() == 1 && objections.get(0).startsWith(start), objections::toString);
     }
 
     private RecordedRun run(final String name, final RecordedFolders recording) throws IOException {

@@ -110,6 +110,37 @@ class PacerTest {
         assertEquals(20.0, seconds(run.response(Outcome.OK), 100) + 10, 0.5);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 500, 1_500})
+    void shouldCountTheFullRateWhenASlowServerKeepsUp(final int serviceMs) {
+        final VirtualRun run =
+                new VirtualRun(steady(1_000).durationNs(4 * SECOND_NS).build(), start -> start + serviceMs * MS_NS);
+        run.run();
+
+        assertEquals(400.0, (double) run.recorder.succeededInWindow(OperationType.GET), 1);
+        assertEquals(400, run.response(Outcome.OK).getTotalCount(), "the times are those of the load alone");
+    }
+
+    @Test
+    void shouldCountWhatTheServerManagesWhenItFallsBehindAndOperationsAreLimited() {
+        final LoadPlan plan =
+                steady(5).durationNs(60 * SECOND_NS).operations(400).build();
+        final VirtualRun run = new VirtualRun(plan, start -> start + 100 * MS_NS);
+        run.run();
+
+        assertEquals(4 * SECOND_NS, plan.durationNs());
+        assertEquals(400, run.pacer.offered());
+        assertEquals(200.0, (double) run.recorder.succeededInWindow(OperationType.GET), 5);
+    }
+
+    /** 100 operations per second, after a warm-up of two seconds. */
+    private static LoadPlan.Builder steady(final int maxInFlight) {
+        return LoadPlan.builder(new Workload(1, Mix.parse("get=1"), 10, 0), Schedule.constant(100))
+                .warmupNs(2 * SECOND_NS)
+                .drainNs(10 * SECOND_NS)
+                .maxInFlight(maxInFlight);
+    }
+
     @Test
     void shouldNotMeasureTheWarmUp() {
         final Workload workload = new Workload(1, Mix.parse("get=1"), 10, 0);

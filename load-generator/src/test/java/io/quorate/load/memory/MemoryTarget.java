@@ -25,7 +25,7 @@ final class MemoryTarget implements Target {
     MemoryTarget(final TargetConfig config) {
         this.config = config;
         this.flaw = config.text(MemoryProvider.FLAW);
-        this.largest = config.number(MemoryProvider.LARGEST, 1, 1 << 20);
+        this.largest = config.number(MemoryProvider.LARGEST, 1, Integer.MAX_VALUE);
         this.values = values("quorate-test-memory-" + config.servers());
     }
 
@@ -45,6 +45,9 @@ final class MemoryTarget implements Target {
             throw new TargetException(config + " refuses this password: name the right one", null);
         }
         config.events().event("connected", config.servers().get(0), null);
+        if (flaw.equals("stale")) {
+            config.events().event("client-warning", null, "values may be stale");
+        }
     }
 
     @Override

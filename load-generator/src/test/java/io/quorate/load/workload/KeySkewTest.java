@@ -32,7 +32,7 @@ class KeySkewTest {
     @Test
     void shouldAgreeWithTheDistribution() {
         final Workload workload = Workload.builder()
-                .preset(Preset.parse("ycsb-a"))
+                .keyChoice(KeyChoice.parse("zipf:0.99"))
                 .keyCount(10_000)
                 .build();
         final KeySkew skew = KeySkew.of(workload, 300_000);

@@ -134,7 +134,8 @@ class WorkloadTest {
     void shouldKeepItsPlansFromVersionToVersion() {
         final Workload workload = Workload.builder()
                 .seed(42)
-                .preset(Preset.parse("ycsb-a"))
+                .mix(Mix.parse("get=50,put=50"))
+                .keyChoice(KeyChoice.parse("zipf:0.99"))
                 .keyCount(1_000)
                 .valueSizes(ValueSizes.parse("lognormal:40,50", 64))
                 .keySize(9)
@@ -364,7 +365,7 @@ class WorkloadTest {
         final KeyChoice other = KeyChoice.parse("seq");
         assertEquals("uniform", Workload.builder().build().keyChoice().toString());
         assertEquals(
-                "zipf:0.99",
+                "ycsb-zipf",
                 Workload.builder().preset(preset).build().keyChoice().toString());
         assertEquals(
                 "seq",

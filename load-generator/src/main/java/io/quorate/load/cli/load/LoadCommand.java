@@ -78,7 +78,14 @@ public final class LoadCommand implements Callable<Integer> {
 
     /** Options that affect neither the keys and values nor what an acknowledgement means. */
     private static final Set<String> FREE = Set.of(
-            "attempt-timeout", "dial-timeout", "max-in-flight", "plugin-path", "read-quorum", "sample", "timeout");
+            "attempt-timeout",
+            "dial-timeout",
+            "max-in-flight",
+            "plugin-path",
+            "read-quorum",
+            "sample",
+            "timeout",
+            "workload");
 
     /** What decides which keys there are, and what they hold. */
     private static final List<String> KEY_OPTIONS =
@@ -197,7 +204,7 @@ public final class LoadCommand implements Callable<Integer> {
 
     private Map<String, Object> resolved(final TargetName name) {
         final Map<String, @Nullable Object> decided = ClientOptions.decided(name);
-        decided.put("seed", String.valueOf(keySpace.seed()));
+        decided.putAll(keySpace.decided());
         return config.resolved(decided);
     }
 

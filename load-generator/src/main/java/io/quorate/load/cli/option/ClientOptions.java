@@ -2,6 +2,7 @@ package io.quorate.load.cli.option;
 
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.workload.Workload;
 import io.quorate.ring.RingConfig;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
@@ -26,6 +27,10 @@ public final class ClientOptions {
 
     private static final Duration LEAST_DRAIN = Duration.ofSeconds(10);
     private static final long LEAST_BYTES_IN_FLIGHT = 64L << 20;
+
+    /** The most that any plugin takes. Each tells its own limit once it is open. */
+    private static final int MOST_PLUGIN_VALUE_BYTES = 512 << 20;
+
     private static final Set<String> OF_ALL_TARGETS = Set.of("--timeout", "--dial-timeout");
 
     @Spec(Spec.Target.MIXEE)
@@ -189,8 +194,10 @@ public final class ClientOptions {
 
     /** {@return which keys and values a target takes, as far as that is known before it is open} */
     public Capabilities limits(final TargetName target) {
-        final KeyValuePolicy policy =
-                target.kind() == TargetName.Kind.PLUGIN ? ConnectionOptions.BINARY : reach.policy();
+        if (target.kind() == TargetName.Kind.PLUGIN) {
+            return new Capabilities(true, reach.isBinary(), Workload.MAX_KEY_SIZE, MOST_PLUGIN_VALUE_BYTES);
+        }
+        final KeyValuePolicy policy = reach.policy();
         return new Capabilities(true, reach.isBinary(), policy.maxKeyBytes(), policy.maxValueBytes());
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.option;
 
 import io.quorate.load.config.ConfigDefaults;
+import io.quorate.load.config.LaterOptions;
 import io.quorate.load.config.ResolvedConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ public final class ConfigOptions {
     public static final String RUN_ID = "run-id";
 
     /** Members of a run's configuration that are not options. */
-    private static final Set<String> FACTS = Set.of(RUN_ID);
+    private static final Set<String> FACTS = Set.of(RUN_ID, LaterOptions.TRACE_DIGEST);
 
     /** Options that do not change the load. A start time would keep the run from being repeated. */
     private static final Set<String> OMITTED = Set.of("out", "progress", "start-at", "meet", "meet-timeout");

@@ -1,15 +1,20 @@
 package io.quorate.load.cli.option;
 
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.ResolvedConfig;
+import io.quorate.load.workload.Preset;
 import io.quorate.load.workload.ValueSizes;
 import io.quorate.load.workload.ValueStamp;
 import io.quorate.load.workload.Workload;
 import io.quorate.validation.KeyValuePolicy;
 import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Options for keys and their values. */
@@ -21,6 +26,14 @@ public final class KeySpaceOptions {
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
+
+    @Option(
+            names = "--workload",
+            paramLabel = "NAME",
+            description = "Preset workload: ycsb-a, ycsb-b, ycsb-c, ycsb-d or ycsb-f, with the operation mix, key"
+                    + " distribution and 1,000-byte records of YCSB; read; or write. --mix, --key-dist and --value-size"
+                    + " take precedence. quorate load uses only its value size.")
+    private @Nullable String preset;
 
     @Option(
             names = "--keys",
@@ -44,7 +57,7 @@ public final class KeySpaceOptions {
             defaultValue = "128",
             description =
                     "Value length in bytes: a number; uniform:A-B; lognormal:MEDIAN,P99; or sizes with weights, such"
-                            + " as list:64*80,1024*15,65536*5 (default: ${DEFAULT-VALUE}).")
+                            + " as list:64*80,1024*15,65536*5 (default: ${DEFAULT-VALUE}, or that of --workload).")
     private String valueSize;
 
     @Option(
@@ -84,6 +97,29 @@ public final class KeySpaceOptions {
         return seed != null;
     }
 
+    /** {@return what this program chose, by option name: the seed, and the value size of a preset; after {@link #workload}} */
+    public Map<String, @Nullable Object> decided() {
+        final Map<String, @Nullable Object> decided = new HashMap<>();
+        decided.put("seed", String.valueOf(seed()));
+        decided.put("value-size", valueSize());
+        return decided;
+    }
+
+    /** A preset's size replaces the default. A preset on the command line also replaces the size in a file. */
+    private String valueSize() {
+        final ValueSizes ofPreset = preset == null ? null : Preset.parse(preset).valueSizes();
+        if (ofPreset == null) {
+            return valueSize;
+        }
+        // The spec may be that of a group of options which these are a part of.
+        final CommandSpec command = spec.commandLine().getCommandSpec();
+        final ParseResult typed = command.commandLine().getParseResult();
+        final boolean isChosen = typed.hasMatchedOption("--workload")
+                ? typed.hasMatchedOption("--value-size")
+                : ResolvedConfig.isSet(command, "value-size");
+        return isChosen ? valueSize : Integer.toString(ofPreset.max());
+    }
+
     /** Returns a workload on these keys; an invalid option is a usage error. */
     public Workload workload(
             final int maxKeyBytes,
@@ -98,12 +134,15 @@ public final class KeySpaceOptions {
         }
         try {
             final Workload.Builder builder = Workload.builder();
+            if (preset != null) {
+                builder.preset(Preset.parse(preset));
+            }
             more.accept(builder);
             return builder.seed(seed())
                     .runNumber(runNumber)
                     .keyCount(keys)
                     .keySize(keySize)
-                    .valueSizes(ValueSizes.parse(valueSize, maxValueBytes))
+                    .valueSizes(ValueSizes.parse(valueSize(), maxValueBytes))
                     .compressible(ValueSizes.parseCompressible(compressible))
                     .build();
         } catch (final IllegalArgumentException e) {

@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class PacingOptions {
 
-    private static final Duration LONGEST = Duration.ofHours(24);
+    /** The longest warm-up, and the longest measurement. */
+    public static final Duration LONGEST = Duration.ofHours(24);
     /** The most operations that may be in flight. */
     public static final int MAX_IN_FLIGHT = 65_536;
 

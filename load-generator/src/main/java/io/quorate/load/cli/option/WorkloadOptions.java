@@ -2,9 +2,7 @@ package io.quorate.load.cli.option;
 
 import io.quorate.load.workload.KeyChoice;
 import io.quorate.load.workload.Mix;
-import io.quorate.load.workload.Preset;
 import io.quorate.load.workload.Workload;
-import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -16,13 +14,6 @@ public final class WorkloadOptions {
 
     @Mixin
     private KeySpaceOptions keySpace;
-
-    @Option(
-            names = "--workload",
-            paramLabel = "NAME",
-            description = "Preset workload: ycsb-a, ycsb-b, ycsb-c, ycsb-d or ycsb-f, with the operation mix and key"
-                    + " distribution of YCSB; read; or write. --mix and --key-dist take precedence.")
-    private @Nullable String preset;
 
     @Option(
             names = "--mix",
@@ -64,10 +55,9 @@ public final class WorkloadOptions {
         return !noPreload;
     }
 
-    /** Returns options that this program chose, by name: the seed, and the mix and distribution of a preset. */
+    /** Returns options that this program chose, by name: the seed, and what a preset stands for. */
     public Map<String, @Nullable Object> decided(final Workload planned) {
-        final Map<String, @Nullable Object> decided = new HashMap<>();
-        decided.put("seed", String.valueOf(seed()));
+        final Map<String, @Nullable Object> decided = keySpace.decided();
         decided.put("mix", planned.mix().toString());
         decided.put("key-dist", planned.keyChoice().toString());
         return decided;
@@ -79,9 +69,6 @@ public final class WorkloadOptions {
      */
     public Workload workload(final int maxKeyBytes, final int maxValueBytes) {
         return keySpace.workload(maxKeyBytes, maxValueBytes, KeySpaceOptions.newRunNumber(), builder -> {
-            if (preset != null) {
-                builder.preset(Preset.parse(preset));
-            }
             if (mix != null) {
                 builder.mix(Mix.parse(mix));
             }

@@ -162,7 +162,7 @@ final class Run {
                 "%s, warm-up %s, load %s, in-flight cap %,d",
                 loop,
                 config.get("warmup"),
-                config.get("duration"),
+                length(),
                 plan.maxInFlight()));
         boolean isBegun = false;
         try (ViolationLog violations = new ViolationLog(folder)) {
@@ -176,6 +176,21 @@ final class Run {
                 writeHtml(folder);
             }
         }
+    }
+
+    private String length() {
+        final String duration = String.valueOf(config.get("duration"));
+        return plan.operations() == Long.MAX_VALUE
+                ? duration
+                : String.format(Locale.ROOT, "%,d operations within %s", plan.operations(), duration);
+    }
+
+    /** Whether the duration has ended a load that was also limited by a number of operations. */
+    private boolean isCutShort(final LoadResult result) {
+        if (plan.operations() == Long.MAX_VALUE || result.interrupted() || result.aborted()) {
+            return false;
+        }
+        return plan.closed() ? result.offered() < plan.operations() : plan.isCutShort();
     }
 
     /** Waits for the start time after everything else that takes time, so that all generators start together. */
@@ -309,6 +324,10 @@ final class Run {
         final Observed observed = Observed.of(recorder, summary.seconds());
         objectives.forEach(objective -> judged.add(objective.judge(observed)));
         final List<String> more = new ArrayList<>();
+        if (isCutShort(result)) {
+            more.add("--duration=" + config.get("duration") + " ended the load before --ops=" + plan.operations()
+                    + " were reached: raise it, or leave it out");
+        }
         if (replicas != null) {
             final ReplicaSummary replicaSummary = replicas.summary();
             report.section("replicas", ReplicaJson.members(replicaSummary));

@@ -8,6 +8,8 @@ import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.PacingOptions;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.LaterOptions;
+import io.quorate.load.config.ResolvedConfig;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.meet.Meeting;
 import io.quorate.load.slo.Objective;
@@ -91,14 +93,14 @@ public final class RunCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "10s",
             converter = Durations.class,
-            description = "Length of the measurement (default: ${DEFAULT-VALUE}).")
+            description = "Length of the measurement (default: ${DEFAULT-VALUE}; with --ops, as long as they take).")
     private Duration duration;
 
     @Option(
             names = "--ops",
             paramLabel = "COUNT",
             converter = Numbers.Whole.class,
-            description = "Max. operations to measure.")
+            description = "Operations to measure. With --duration too, the first limit that is reached ends the load.")
     private @Nullable Integer operations;
 
     @Option(
@@ -167,6 +169,12 @@ public final class RunCommand implements Callable<Integer> {
         checkInserts(plan);
         final Map<String, @Nullable Object> decided = options.decided(planned);
         decided.put("check", checkInForce(planned));
+        if (isLimitedByCountOnly()) {
+            decided.put(
+                    "duration",
+                    Durations.text(
+                            Duration.ofNanos(plan.durationNs() - 1).withNanos(0).plusSeconds(1)));
+        }
         if (loop.shard().isShard()) {
             decided.put("shard", loop.shard().text());
         }
@@ -178,6 +186,10 @@ public final class RunCommand implements Callable<Integer> {
             // When it is repeated, this run may have written to the keys.
             resolved.put("loaded", "false");
             resolved.put("no-preload", "true");
+        }
+        final String digest = planned.keyChoice().traceDigest();
+        if (digest != null) {
+            resolved.put(LaterOptions.TRACE_DIGEST, digest);
         }
         if (loop.shard().isShard()) {
             resolved.put(ConfigOptions.RUN_ID, ConfigOptions.runId(resolved));
@@ -238,8 +250,20 @@ public final class RunCommand implements Callable<Integer> {
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, "--" + e.getMessage());
         }
-        final LoadPlan.Builder plan = loop.apply(options.plan(planned, schedule, duration, inFlight()));
-        return operations == null ? plan.build() : plan.operations(operations).build();
+        final Duration longest = isLimitedByCountOnly() ? PacingOptions.LONGEST : duration;
+        final LoadPlan.Builder builder = loop.apply(options.plan(planned, schedule, longest, inFlight()));
+        final LoadPlan plan = operations == null
+                ? builder.build()
+                : builder.operations(operations).build();
+        if (plan.isCutShort() && isLimitedByCountOnly()) {
+            throw new UsageError(
+                    spec, "--ops=" + operations + " takes more than 24h at this rate: lower it, or raise the rate");
+        }
+        return plan;
+    }
+
+    private boolean isLimitedByCountOnly() {
+        return operations != null && !ResolvedConfig.isSet(spec, "duration");
     }
 
     private int inFlight() {

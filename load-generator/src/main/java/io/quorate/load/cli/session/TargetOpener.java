@@ -15,6 +15,8 @@ import io.quorate.target.Target;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -48,11 +50,13 @@ public final class TargetOpener {
      */
     public Target open(final TargetName name, final Workload workload, final TargetEvents events, final Path logs)
             throws InterruptedException {
-        final Target target = create(name, events, logs);
+        final AtomicBoolean isOpening = new AtomicBoolean(name.kind() == TargetName.Kind.PLUGIN);
+        final Target target = create(name, showingWarnings(events, isOpening), logs);
         boolean isConnected = false;
         try {
             target.connect();
             requireAble(name, target.capabilities(), workload);
+            requireHeap(name, workload);
             isConnected = true;
             return target;
         } catch (final TargetException e) {
@@ -62,9 +66,40 @@ public final class TargetOpener {
             }
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, String.valueOf(e.getMessage()), e);
         } finally {
+            isOpening.set(false);
             if (!isConnected) {
                 target.close();
             }
+        }
+    }
+
+    /** While a plugin connects, no run records events yet, and its warnings say what will not be checked. */
+    private TargetEvents showingWarnings(final TargetEvents events, final AtomicBoolean isOpening) {
+        return (kind, node, detail) -> {
+            if (isOpening.get() && kind.equals("client-warning")) {
+                spec.commandLine().getErr().println("quorate: warning: " + (node == null ? "" : node + ": ") + detail);
+            }
+            events.event(kind, node, detail);
+        };
+    }
+
+    /** Every operation in flight has room for the longest value, and a plugin's client copies what it sends. */
+    private void requireHeap(final TargetName name, final Workload workload) {
+        final long copyBytes =
+                name.kind() == TargetName.Kind.PLUGIN ? workload.valueSizes().min() : 0;
+        final long neededBytes = maxInFlight * (workload.valueSizes().max() + copyBytes);
+        final long heapBytes = Runtime.getRuntime().maxMemory();
+        if (neededBytes > heapBytes) {
+            throw new UsageError(
+                    spec,
+                    String.format(
+                            Locale.ROOT,
+                            "--value-size=%s with %,d operations in flight needs more than %,d MiB, and the Java heap has %,d:"
+                                    + " lower the size or --max-in-flight, or raise -Xmx in QUORATE_JAVA_OPTS",
+                            workload.valueSizes(),
+                            maxInFlight,
+                            neededBytes >> 20,
+                            heapBytes >> 20));
         }
     }
 

@@ -169,7 +169,13 @@ class ReleasedCommandsTest {
         final Path fixture = release.unpack(temp);
 
         for (final String run : RUNS) {
-            assertEquals(List.of(), differingOptions(fixture.resolve(run), today.resolve(run)), run);
+            // This one has --workload ycsb-a, which stood for another load in the releases. compare must say so.
+            final List<String> expected =
+                    run.equals("closed") ? List.of("--key-dist: zipf:0.99", "--value-size: 128") : List.of();
+            final List<String> found = differingOptions(fixture.resolve(run), today.resolve(run)).stream()
+                    .map(difference -> difference.replaceFirst(" in .*", ""))
+                    .toList();
+            assertEquals(expected, found, run);
         }
         final String others = differingOptions(fixture.resolve("closed"), today.resolve("run"))
                 .toString();

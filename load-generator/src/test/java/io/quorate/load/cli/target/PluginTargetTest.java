@@ -61,6 +61,21 @@ class PluginTargetTest {
         return run("run", options, args.toArray(String[]::new));
     }
 
+    @Test
+    void shouldWriteLargeValuesAndShowWarningsWhenTheTargetHasThem() {
+        final Cli.Result result = Cli.run(
+                "load",
+                "--plugin-path=" + jar,
+                "--target=" + LOGIN + server + "?largest=2000000&flaw=stale",
+                "--keys=1",
+                "--value-size=1400k",
+                "--progress=off",
+                "--out=" + temp.resolve("large"));
+
+        assertEquals(ExitCode.OK, result.exitCode(), result.toString());
+        assertTrue(result.err().contains("warning: values may be stale"), result.toString());
+    }
+
     private JsonObject json() throws IOException {
         return JsonParser.parseString(Files.readString(temp.resolve("run/run.json")))
                 .getAsJsonObject();
@@ -155,6 +170,9 @@ class PluginTargetTest {
                 "?flaw=big|--rate=1|flaw=big must be none, forgets, stale or nodeletes",
                 "?flaw=nodeletes|--mix=delete=1|--mix=delete=1 has deletes, which memory://ann@",
                 "?largest=200|--value-size=201|--value-size must be at most 200 for memory://",
+                "?largest=2000000|--value-size=2000001|--value-size must be at most 2000000 for memory://",
+                "?largest=500000000|--value-size=uniform:499M-500M|lower the size or --max-in-flight",
+                "|--key-size=300|--key-size must be at most 100 for memory://",
                 "|--key-size=101|--key-size must be at most 100 for memory://",
                 "|--read-quorum=2|--read-quorum is only for clusters of Quorate nodes",
                 "?password-env=X|--rate=1|there is more than one password",
