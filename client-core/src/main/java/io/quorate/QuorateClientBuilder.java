@@ -302,7 +302,7 @@ public final class QuorateClientBuilder {
 
     /**
      * Sets the backoff before the client dials a lost node or probes a sick one again: it doubles up to a cap, with jitter, and never gives up.
-     * Default: 100 ms, up to 10 s.
+     * Default: 100 ms, up to 2 s.
      *
      * @param base first pause
      * @param cap longest pause, at least the first

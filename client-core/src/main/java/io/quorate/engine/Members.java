@@ -72,7 +72,7 @@ final class Members {
         for (final String seed : engine.config().seeds()) {
             final boolean isKnown = nodes.containsKey(seed)
                     || nodes.values().stream()
-                            .anyMatch(node -> node.descriptor().address().equals(seed));
+                            .anyMatch(node -> node.descriptor().address().equals(seed) && !node.isAtSeedAddress());
             if (!isKnown) {
                 final Node node = new Node(engine, NodeDescriptor.of(seed));
                 add(node);

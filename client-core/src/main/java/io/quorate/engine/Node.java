@@ -21,15 +21,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Listener methods run on any thread, {@link #tick} only on the timer thread.
  */
-final class Node implements ReplicaListener {
+final class Node {
 
     private final QuorumEngine engine;
     private final NodeHealth health;
-    private final ReplicaConnection connection;
     private final NodeTrust trust;
     private volatile NodeDescriptor descriptor;
     /** The address from the ring state; null until known. */
     private volatile @Nullable String toldAddress;
+    /** Replaced only by the timer thread, under this object's lock. */
+    private volatile Route route;
+    /** The address that the user gave, if the ring has another one for this member and that has not led to it yet. */
+    private volatile @Nullable String seedAddress;
     /** The same member at its former address, which is used until this connection is ready. */
     private volatile @Nullable Node former;
 
@@ -64,7 +67,7 @@ final class Node implements ReplicaListener {
         this.latency = engine.metrics().node(descriptor.name());
         this.trust = new NodeTrust(engine.config().consistency() == Consistency.LINEARIZABLE);
         this.probes = new ProbeSchedule(engine);
-        this.connection = engine.transport().open(descriptor, this);
+        this.route = new Route(descriptor);
     }
 
     /** Creates the node of a ring member. {@code former} is its node at the former address, if any. */
@@ -98,13 +101,21 @@ final class Node implements ReplicaListener {
     }
 
     /** Adopts the member's name and weight from the ring state, but keeps the dialled address. */
-    void identify(final NodeDescriptor member) {
+    synchronized void identify(final NodeDescriptor member) {
         if (!member.name().equals(descriptor.name())) {
             engine.metrics().removeNode(descriptor.name());
             latency = engine.metrics().node(member.name());
         }
         descriptor = new NodeDescriptor(member.name(), descriptor.address(), member.weight(), member.zone());
+        if (!descriptor.address().equals(member.address())) {
+            seedAddress = descriptor.address();
+        }
         toldAddress = member.address();
+    }
+
+    /** Whether it is dialled at an address of the user's that is not the member's own. That may lead to any node next time. */
+    boolean isAtSeedAddress() {
+        return descriptor.address().equals(seedAddress);
     }
 
     /** For a burst's owner: whether this node is in the burst's list. */
@@ -121,19 +132,19 @@ final class Node implements ReplicaListener {
     }
 
     ReplicaConnection connection() {
-        return connection;
+        return route.connection;
     }
 
     /** Sends a request of an operation, but only to a peer that has proved to be this member. */
     int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
         if (trust.isOpen()) {
-            return connection.send(correlationId, request, deadlineNs);
+            return connection().send(correlationId, request, deadlineNs);
         }
         final Node before = former;
         if (before != null && before.trust.isOpen() && !before.closed) {
-            final int result = before.connection.send(correlationId, request, deadlineNs);
+            final int result = before.connection().send(correlationId, request, deadlineNs);
             // Flush here, because bursts flush only the connection to the new address.
-            before.connection.flush();
+            before.connection().flush();
             return result;
         }
         return closed ? ReplicaConnection.CLOSED : ReplicaConnection.NOT_CONNECTED;
@@ -177,6 +188,9 @@ final class Node implements ReplicaListener {
     /** The peer at the present address is trusted: the former one is not needed any more. */
     void arrived() {
         former = null;
+        if (!isAtSeedAddress()) {
+            seedAddress = null;
+        }
     }
 
     boolean isConnected() {
@@ -267,7 +281,7 @@ final class Node implements ReplicaListener {
         engine.metrics().increment(Counter.DIALS);
         probes.dial(failures);
         try {
-            connection.connect();
+            connection().connect();
         } catch (final Throwable fault) {
             probes.dialEnded();
             engine.transportFault("a dial of " + name(), fault);
@@ -276,8 +290,12 @@ final class Node implements ReplicaListener {
 
     void close() {
         closed = true;
+        close(route);
+    }
+
+    private void close(final Route ended) {
         try {
-            connection.close();
+            ended.connection.close();
         } catch (final Throwable fault) {
             engine.transportFault("the close of the connection to " + name(), fault);
         }
@@ -297,6 +315,9 @@ final class Node implements ReplicaListener {
         if (closed || !probes.takeDue(nowNs, connected)) {
             return;
         }
+        if (connected ? trust.isRefuted() : !probes.isDialling()) {
+            tryOtherAddress();
+        }
         if (!connected) {
             // A dial without a reported outcome by then counts as failed too.
             dial(probes.failures() + (probes.isDialling() ? 1 : 0));
@@ -304,6 +325,33 @@ final class Node implements ReplicaListener {
             engine.metrics().increment(Counter.PROBES);
             probes.planNext();
             engine.rings().ask(this);
+        }
+    }
+
+    /**
+     * Takes turns between the member's own address and the user's. The user's may be the name of a whole service, which leads to another node by
+     * now; or a tunnel, which is the only way there.
+     */
+    private void tryOtherAddress() {
+        final String seed = seedAddress;
+        final String own = toldAddress;
+        if (seed == null || own == null) {
+            return;
+        }
+        final boolean toOwn = isAtSeedAddress();
+        final NodeDescriptor next = descriptor.withAddress(toOwn ? own : seed);
+        final Route before = route;
+        // As at the start, a certificate at the user's address has to name that address.
+        final Route opened = new Route(toOwn ? next : NodeDescriptor.of(seed));
+        synchronized (this) {
+            trust.doubt();
+            descriptor = next;
+            route = opened;
+            connected = false;
+        }
+        close(before);
+        if (closed) {
+            close(opened);
         }
     }
 
@@ -377,74 +425,102 @@ final class Node implements ReplicaListener {
                 replies);
     }
 
-    @Override
-    public void onReply(final long correlationId, final ReplicaReply reply) {
-        if (Correlation.isBackground(correlationId)) {
-            engine.rings().onReply(this, correlationId, reply);
-        } else {
-            final OperationSlot slot = engine.slots().find(Correlation.slot(correlationId));
-            if (slot == null) {
-                engine.metrics().increment(Counter.STRAY_REPLIES);
-            } else if (!slot.onReply(correlationId, reply)) {
-                answered(engine.nowNs());
+    private void onConnected(final Route by, final @Nullable String warning) {
+        synchronized (this) {
+            if (by != route) {
+                return;
             }
-        }
-    }
-
-    @Override
-    public void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
-        if (Correlation.isBackground(correlationId)) {
-            engine.rings().onFailure(this, correlationId, code, detail);
-        } else {
-            final OperationSlot slot = engine.slots().find(Correlation.slot(correlationId));
-            if (slot == null) {
-                engine.metrics().increment(Counter.STRAY_REPLIES);
-            } else if (!slot.onFailure(correlationId, fate, code, detail) && code == CODE_DEADLINE) {
-                // Its operation is gone, as is usual at high rates. The silence still counts.
-                final long nowNs = engine.nowNs();
-                unanswered(nowNs, nowNs);
-            }
-        }
-    }
-
-    @Override
-    public void onState(final NodeDescriptor node, final int state, final @Nullable String detail) {
-        if (state == CONNECTED) {
             trust.connected();
-            lastCapabilities = connection.capabilities();
+            lastCapabilities = by.connection.capabilities();
             everConnected = true;
             ringAnswered = false;
             connected = true;
-            lastProblem = null;
-            probes.dialEnded();
-            probes.forgetFailures();
-            probes.cancel();
-            engine.metrics().increment(Counter.CONNECTS);
-            engine.rings().onWarning(this, detail);
-            engine.listener().onConnected(name());
-            // A sick node has recovered once it answers; the ring request finds that out.
-            engine.rings().onConnected(this);
-        } else {
-            final boolean was = connected;
-            connected = false;
-            dialFailed = true;
-            lastProblem = detail == null ? "connection is closed" : detail;
-            if (state == CLOSED || closed) {
+        }
+        lastProblem = null;
+        probes.dialEnded();
+        probes.forgetFailures();
+        probes.cancel();
+        engine.metrics().increment(Counter.CONNECTS);
+        engine.rings().onWarning(this, warning);
+        engine.listener().onConnected(name());
+        // A sick node has recovered once it answers; the ring request finds that out.
+        engine.rings().onConnected(this);
+    }
+
+    private void onDisconnected(final Route by, final int state, final @Nullable String detail) {
+        final boolean was;
+        synchronized (this) {
+            if (by != route) {
                 return;
             }
-            // First, because the rest may run out of memory. Also before the dial counts as ended, so that no other
-            // dial precedes the scheduled one.
-            probes.planNext();
-            probes.dialEnded();
-            if (was) {
-                engine.metrics().increment(Counter.DISCONNECTS);
-                engine.listener().onDisconnected(name(), detail);
+            was = connected;
+            connected = false;
+        }
+        dialFailed = true;
+        lastProblem = detail == null ? "connection is closed" : detail;
+        if (state == ReplicaListener.CLOSED || closed) {
+            return;
+        }
+        // First, because the rest may run out of memory. Also before the dial counts as ended, so that no other
+        // dial precedes the scheduled one.
+        probes.planNext();
+        probes.dialEnded();
+        if (was) {
+            engine.metrics().increment(Counter.DISCONNECTS);
+            engine.listener().onDisconnected(name(), detail);
+        }
+        if (state == ReplicaListener.UNFIT) {
+            engine.rings().onUnfit(this, String.valueOf(detail));
+        }
+        failed(detail);
+        engine.rings().onDisconnected(this);
+    }
+
+    /** The connection to one address of the node, and its listener. Once it is replaced, its sends still end, but its state means nothing. */
+    private final class Route implements ReplicaListener {
+        private final ReplicaConnection connection;
+
+        Route(final NodeDescriptor to) {
+            this.connection = engine.transport().open(to, this);
+        }
+
+        @Override
+        public void onReply(final long correlationId, final ReplicaReply reply) {
+            if (Correlation.isBackground(correlationId)) {
+                engine.rings().onReply(Node.this, correlationId, reply);
+            } else {
+                final OperationSlot slot = engine.slots().find(Correlation.slot(correlationId));
+                if (slot == null) {
+                    engine.metrics().increment(Counter.STRAY_REPLIES);
+                } else if (!slot.onReply(correlationId, reply)) {
+                    answered(engine.nowNs());
+                }
             }
-            if (state == UNFIT) {
-                engine.rings().onUnfit(this, String.valueOf(detail));
+        }
+
+        @Override
+        public void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
+            if (Correlation.isBackground(correlationId)) {
+                engine.rings().onFailure(Node.this, correlationId, code, detail);
+            } else {
+                final OperationSlot slot = engine.slots().find(Correlation.slot(correlationId));
+                if (slot == null) {
+                    engine.metrics().increment(Counter.STRAY_REPLIES);
+                } else if (!slot.onFailure(correlationId, fate, code, detail) && code == CODE_DEADLINE) {
+                    // Its operation is gone, as is usual at high rates. The silence still counts.
+                    final long nowNs = engine.nowNs();
+                    unanswered(nowNs, nowNs);
+                }
             }
-            failed(detail);
-            engine.rings().onDisconnected(this);
+        }
+
+        @Override
+        public void onState(final NodeDescriptor node, final int state, final @Nullable String detail) {
+            if (state == CONNECTED) {
+                onConnected(this, detail);
+            } else {
+                onDisconnected(this, state, detail);
+            }
         }
     }
 }

@@ -22,6 +22,7 @@ public record HostPort(String host, int port) {
     private static final int MAX_SHOWN_CHARS = 64;
     private static final String EXAMPLE_PORT = ":7000";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]+");
+    private static final Pattern URL = Pattern.compile("://|[@?]");
     private static final Pattern ZEROS = Pattern.compile("\\b0(:0)+\\b");
 
     /** All spellings of the wildcard address. Resolvers also accept it with fewer zeros. */
@@ -87,7 +88,17 @@ public record HostPort(String host, int port) {
         return text.length() > MAX_SHOWN_CHARS ? out.append("...").toString() : out.toString();
     }
 
+    /** Refuses a URL, or a part of one, without showing it: it may have a password. */
+    static void refuseUrl(final String text) {
+        if (URL.matcher(text).find()) {
+            throw new IllegalArgumentException(
+                    "a server is given as a URL or with a login: write only host:port, for example localhost"
+                            + EXAMPLE_PORT);
+        }
+    }
+
     private static HostPort parse(final String text, final int minPort) {
+        refuseUrl(text);
         // In [::1], the last colon belongs to the address.
         final int colon = text.endsWith("]") ? -1 : text.lastIndexOf(':');
         if (colon < 0 || colon == text.length() - 1) {

@@ -20,6 +20,7 @@ public final class Seeds {
      * @throws IllegalArgumentException if one is empty
      */
     public static List<String> parse(final String target) {
+        HostPort.refuseUrl(target);
         final List<String> seeds = new ArrayList<>();
         for (final String part : target.split(",", -1)) {
             final String seed = part.strip();

@@ -203,7 +203,7 @@ class NodeHealthTest {
         assertWithin(200 * MS, 400 * MS, gapsNs.get(2));
         assertWithin(400 * MS, 800 * MS, gapsNs.get(3));
         for (int i = 7; i < gapsNs.size(); i++) {
-            assertWithin(5_000 * MS, 10_000 * MS, gapsNs.get(i));
+            assertWithin(1_000 * MS, 2_000 * MS, gapsNs.get(i));
         }
         assertEquals(12, rig.count(Counter.PROBES));
         assertTrue(rig.status(first.name()).sick());
@@ -252,7 +252,7 @@ class NodeHealthTest {
         assertWithin(100 * MS, 200 * MS, gapsNs.get(1));
         assertWithin(200 * MS, 400 * MS, gapsNs.get(2));
         for (int i = 8; i < gapsNs.size(); i++) {
-            assertWithin(5_000 * MS, 10_000 * MS, gapsNs.get(i));
+            assertWithin(1_000 * MS, 2_000 * MS, gapsNs.get(i));
         }
         assertEquals(
                 "connection refused: " + second.name(),

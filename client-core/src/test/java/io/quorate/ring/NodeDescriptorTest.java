@@ -39,7 +39,6 @@ class NodeDescriptorTest {
                 "::1:7001 | has an IPv6 address without brackets: write [address]:port, for example [::1]:7001",
                 "::1 | has an IPv6 address without brackets: write [address]:port, for example [::1]:7000",
                 "fe80::1%lo | has an IPv6 address without brackets: write [address]:port, for example [fe80::1%lo]:7000",
-                "http://localhost:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
                 "[]:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
                 "[:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
                 "[::1:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
@@ -47,7 +46,6 @@ class NodeDescriptorTest {
                 "[a]b]:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
                 "[a_b]:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
                 "a,b:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
-                "a@b:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
                 "a`b:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
                 "a{b:7000 | has a malformed host: write host:port, or [address]:port for IPv6",
                 "localhost: | has no port: write host:port, for example localhost:7000",
@@ -123,6 +121,15 @@ class NodeDescriptorTest {
     private static String refusal(final String name, final String address, final int weight, final String zone) {
         return String.valueOf(
                 assertThrows(IllegalArgumentException.class, () -> new NodeDescriptor(name, address, weight, zone))
+                        .getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://localhost:7000", "a:password@b:7000", "b:7000?password=x"})
+    void shouldNotShowAServerWhenItMayHoldAPassword(final String server) {
+        assertEquals(
+                "a server is given as a URL or with a login: write only host:port, for example localhost:7000",
+                assertThrows(IllegalArgumentException.class, () -> NodeDescriptor.of(server))
                         .getMessage());
     }
 }

@@ -447,7 +447,7 @@ public final class Simulation {
                 usual.refreshIntervalNs(),
                 usual.refreshGapNs(),
                 random.between(10 * NS_PER_MS, usual.probeBaseNs()),
-                random.between(usual.probeBaseNs(), usual.probeCapNs() / 5));
+                random.between(usual.probeBaseNs(), usual.probeCapNs()));
         // Few slots, so that some are reused at once; enough for every lane.
         final EngineConfig.Limits limits = new EngineConfig.Limits(
                 Math.max(4, options.lanesPerClient()),
