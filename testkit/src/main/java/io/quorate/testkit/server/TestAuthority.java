@@ -37,7 +37,7 @@ public final class TestAuthority {
     private static final long LIMIT_S = 60;
     private static final int PEM_LINE = 64;
     private static final DateTimeFormatter START = DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss");
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:/-]+");
+    private static final Pattern NAME = Pattern.compile("([*][.])?[A-Za-z0-9._:/-]+");
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
     private static final String SCHEME_END = "://";
 
@@ -196,7 +196,9 @@ public final class TestAuthority {
 
     private static String fileName(final String name) {
         final int scheme = name.indexOf(SCHEME_END);
-        return name.substring(scheme < 0 ? 0 : scheme + SCHEME_END.length()).replaceAll("[:/]", "-");
+        return name.substring(scheme < 0 ? 0 : scheme + SCHEME_END.length())
+                .replaceAll("[:/]", "-")
+                .replace("*", "wildcard");
     }
 
     private static KeyStore load(final Path keys) throws IOException, GeneralSecurityException {

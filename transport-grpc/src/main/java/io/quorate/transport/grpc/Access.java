@@ -12,14 +12,12 @@ import io.grpc.Status;
 import io.grpc.health.v1.HealthGrpc;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.v1.ReplicaGrpc;
-import io.quorate.ring.HostPort;
 import io.quorate.ring.RingState;
 import io.quorate.transport.ReplicaListener;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +45,7 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
             ReplicaGrpc.getGetRingMethod().getFullMethodName(),
             StreamMethod.OPERATE.getFullMethodName());
 
-    private final Principal member = new Principal("a member", new Grant(Role.ADMIN, new byte[0]));
+    private final ClientLoad loadOfMembers = new ClientLoad();
     private final AccessFile file;
     private final AccessLog log = new AccessLog();
     private final AddressLimits addresses;
@@ -110,8 +108,9 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
         final String token = headers.get(AUTHORIZATION);
         final Role needed = CHECKED_INSIDE.contains(method) ? Role.READ : Role.ADMIN;
         final Principal known = token == null ? ofCertificate(peer) : ofToken(file, token);
-        final Principal principal =
-                token == null && (known == null || !known.grant().includes(needed)) && isMember(peer) ? member : known;
+        final Principal member =
+                token == null && (known == null || !known.grant().includes(needed)) ? asMember(peer, known) : null;
+        final Principal principal = member == null ? known : member;
         if (principal == null) {
             final String why = token != null
                     ? "the token is not valid"
@@ -129,8 +128,7 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
         }
         // Members scan each other all the time, but start no repairs.
         if (needed == Role.ADMIN
-                && (principal != member
-                        || !method.equals(ReplicaGrpc.getScanMethod().getFullMethodName()))) {
+                && (member == null || !method.equals(ReplicaGrpc.getScanMethod().getFullMethodName()))) {
             log.admin(principal.name(), address.toString(), method);
         }
         final GuardedNode guarded = new GuardedNode(node, principal, address.toString(), log);
@@ -161,14 +159,12 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
                 : null;
     }
 
-    private boolean isMember(final PeerIdentity peer) {
-        if (peer.hosts().isEmpty()) {
-            return false;
-        }
-        final RingState state = ring.get();
-        // Those that leave are needed until the change has ended.
-        return Stream.concat(state.nodes().stream(), state.former().stream()).anyMatch(other -> peer.hosts()
-                .contains(HostPort.parse(other.name()).host()));
+    /** The caller as a member, or null. A wildcard that the file gives a role has only that role: applications may share it. */
+    private @Nullable Principal asMember(final PeerIdentity peer, final @Nullable Principal known) {
+        final boolean hasRole = known != null && known.grant().includes(Role.READ);
+        final MemberPrincipal member = new MemberPrincipal(
+                host -> peer.names(host) || (!hasRole && peer.hasWildcardFor(host)), ring, loadOfMembers);
+        return member.isMember() ? member : null;
     }
 
     private static <Q> ServerCall.Listener<Q> refuse(final ServerCall<Q, ?> call, final int code, final String why) {

@@ -1,11 +1,9 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.internal.files.UserFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -28,7 +26,6 @@ import org.slf4j.LoggerFactory;
 final class AccessFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessFile.class);
     private static final long LOOK_MS = 250;
-    private static final int MAX_BYTES = 4 << 20;
 
     private final Path file;
     private final ScheduledExecutorService reader;
@@ -60,7 +57,7 @@ final class AccessFile implements AutoCloseable {
     AccessFile(final Path file) {
         this.file = file;
         try {
-            this.applied = read();
+            this.applied = UserFile.ACCESS.text(file);
             apply(AccessRules.parse(applied));
         } catch (final IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException("access=" + file + " cannot be used: " + messageOf(e), e);
@@ -83,7 +80,7 @@ final class AccessFile implements AutoCloseable {
     /** The principal of a token; null if there is none. Takes as long for a wrong token as for a right one. */
     @Nullable
     Principal ofToken(final String token) {
-        final byte[] hash = sha256(token);
+        final byte[] hash = AccessRules.sha256(token);
         Principal found = null;
         for (final Token known : tokens) {
             if (MessageDigest.isEqual(known.hash, hash)) {
@@ -101,7 +98,7 @@ final class AccessFile implements AutoCloseable {
     /** Takes a changed file when two looks have found the same, since somebody may still be writing it. */
     private void look() {
         try {
-            final String now = read();
+            final String now = UserFile.ACCESS.text(file);
             final boolean settled = now.equals(lastSeen);
             lastSeen = now;
             if (settled && !now.equals(applied)) {
@@ -117,13 +114,6 @@ final class AccessFile implements AutoCloseable {
                 LOG.warn("{} cannot be used, so the old rights stay: {}", file, problem);
             }
         }
-    }
-
-    private String read() throws IOException {
-        if (Files.size(file) > MAX_BYTES) {
-            throw new IOException("it has more than " + MAX_BYTES + " bytes");
-        }
-        return Files.readString(file, StandardCharsets.UTF_8);
     }
 
     private void apply(final AccessRules rules) {
@@ -147,14 +137,8 @@ final class AccessFile implements AutoCloseable {
     }
 
     private static String messageOf(final Throwable e) {
-        return e instanceof IllegalArgumentException ? String.valueOf(e.getMessage()) : e.toString();
-    }
-
-    private static byte[] sha256(final String token) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        return e instanceof IllegalArgumentException || e instanceof IOException
+                ? String.valueOf(e.getMessage())
+                : e.toString();
     }
 }

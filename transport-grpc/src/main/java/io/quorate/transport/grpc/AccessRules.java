@@ -1,6 +1,8 @@
 package io.quorate.transport.grpc;
 
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +27,9 @@ final class AccessRules {
     private static final String PREFIX = "prefix=";
     private static final String TOKEN = "token=";
     private static final int HASH_BYTES = 32;
+    /** What a script gets that hashes an unset variable. */
+    private static final List<String> OF_NOTHING =
+            List.of(HexFormat.of().formatHex(sha256("")), HexFormat.of().formatHex(sha256("\n")));
 
     /** Rights of a certificate's principals, by name. */
     private final Map<String, Grant> certificates = new HashMap<>();
@@ -66,8 +71,16 @@ final class AccessRules {
         for (int i = 2; i < words.length; i++) {
             if (words[i].startsWith(PREFIX) && prefix.isEmpty()) {
                 prefix = words[i].substring(PREFIX.length());
+                if (prefix.isEmpty()) {
+                    throw new IllegalArgumentException("prefix= of " + words[0]
+                            + " is empty: write the start of its keys, or leave the option out to grant every key");
+                }
             } else if (words[i].startsWith(TOKEN) && hash.isEmpty()) {
                 hash = hashOf(words[i].substring(TOKEN.length()));
+                if (OF_NOTHING.contains(hash)) {
+                    throw new IllegalArgumentException("token= of " + words[0]
+                            + " is the SHA-256 of an empty token, which anybody can send: hash the token itself");
+                }
             } else {
                 throw new IllegalArgumentException("option " + (i - 1) + " of " + words[0]
                         + " is neither prefix=... nor token=..., or is given twice");
@@ -103,6 +116,14 @@ final class AccessRules {
     private static IllegalArgumentException notAHash(final @Nullable Throwable cause) {
         return new IllegalArgumentException(
                 "token= needs the SHA-256 of the token, in " + 2 * HASH_BYTES + " hexadecimal digits", cause);
+    }
+
+    static byte[] sha256(final String token) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
+        } catch (final NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
     }
 
     Map<String, Grant> certificates() {

@@ -7,17 +7,18 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.quorate.internal.files.UserFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Adds the token in a file to every call. Only for encrypted channels. Thread-safe. */
 final class ClientToken implements ClientInterceptor {
-    private static final int MAX_BYTES = 4_096;
-    private static final Pattern TOKEN = Pattern.compile("[!-~]{16,}");
+    private static final Logger LOG = LoggerFactory.getLogger(ClientToken.class);
+    private static final Pattern TOKEN = Pattern.compile("[!-~]{16,4096}");
 
     private final Path file;
     private volatile String header;
@@ -33,15 +34,20 @@ final class ClientToken implements ClientInterceptor {
         }
     }
 
-    private String read() throws IOException {
-        if (!Files.isReadable(file)) {
-            throw new IOException("it does not exist or cannot be read");
+    /** For a login: takes the file as it is now, if it is usable. */
+    void refresh() {
+        try {
+            header = read();
+        } catch (final IOException e) {
+            // The thread that follows the file warns of it.
+            LOG.debug("the old token stays", e);
         }
-        final String token = Files.size(file) > MAX_BYTES
-                ? ""
-                : Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+    }
+
+    private String read() throws IOException {
+        final String token = UserFile.SECRET.text(file).strip();
         if (!TOKEN.matcher(token).matches()) {
-            throw new IOException("it must contain one token of 16 or more printable characters, without spaces");
+            throw new IOException("it must contain one token of 16 to 4096 printable characters, without spaces");
         }
         return Access.BEARER + token;
     }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files for TLS, of a client or of a node: PEM files, with private keys in unencrypted PKCS #8, or PKCS #12 files.
+ * The files for TLS, of a client or of a node: PEM files, with unencrypted keys in PKCS #8, PKCS #1 or SEC1, or PKCS #12 files.
  *
  * <p>A client verifies that a node's certificate comes from a trusted CA and names the node: the member's name in the ring, or the address that
  * the user gave. So nobody can take over a member's address. A node with a {@code ca} accepts only clients with a certificate from that CA.
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ca certificates to trust; null means the JDK's for a client, and any client for a node
  * @param certificate own certificate, followed by intermediate ones; required for a node
- * @param key private key of {@code certificate}; null if that is a PKCS #12 file, which has the key too
+ * @param key private key of {@code certificate}; null if that file has the key too
  * @param passwordFile file with the password of all PKCS #12 files in its first line; if null, the environment variable
  *     {@code QUORATE_TLS_PASSWORD} has it, or it is empty
  */

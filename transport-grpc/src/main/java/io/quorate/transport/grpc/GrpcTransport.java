@@ -241,9 +241,11 @@ public final class GrpcTransport implements Transport {
             builder.overrideAuthority(node.name());
         }
         if (token != null) {
+            token.refresh();
             builder.intercept(token);
         }
-        final ManagedChannel channel = builder.nameResolverFactory(QuietResolver.factory(server, lookup))
+        final ManagedChannel channel = builder.nameResolverFactory(
+                        QuietResolver.factory(server, lookup, options.dialTimeoutNs()))
                 .directExecutor()
                 .disableRetry()
                 .disableServiceConfigLookUp()

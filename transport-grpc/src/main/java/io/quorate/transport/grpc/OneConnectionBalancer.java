@@ -2,8 +2,17 @@ package io.quorate.transport.grpc;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ConnectivityStateInfo;
+import io.grpc.EquivalentAddressGroup;
 import io.grpc.LoadBalancer;
 import io.grpc.Status;
+import io.grpc.SynchronizationContext;
+import java.net.SocketException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +21,22 @@ import org.jspecify.annotations.Nullable;
  * <p>gRPC's own policies reconnect by themselves. A call could then reach a different server than the one identified at connect, and a store for
  * a Quorate node could end up in a server that stamps puts with its own clock. Here every new connection is a new channel, with a new name
  * resolution and handshake.
+ *
+ * <p>If the name has several addresses, a silent one must not use up the dial's time. So each gets a head start, then the next is dialled beside
+ * it, and the first that is ready wins.
  */
 final class OneConnectionBalancer extends LoadBalancer {
     private static final Status LOST = Status.UNAVAILABLE.withDescription("connection closed by the peer");
 
     private final Helper helper;
-    private @Nullable Subchannel subchannel;
-    private boolean ended;
+    private final Queue<EquivalentAddressGroup> untried = new ArrayDeque<>();
+    /** The connections under way; in the end, only the one that has won. */
+    private final List<Subchannel> open = new ArrayList<>();
+
+    private SynchronizationContext.@Nullable ScheduledHandle nextDial;
+    private @Nullable Status failure;
+    private long headStartNs;
+    private boolean started;
 
     OneConnectionBalancer(final Helper helper) {
         this.helper = helper;
@@ -26,60 +44,93 @@ final class OneConnectionBalancer extends LoadBalancer {
 
     @Override
     public Status acceptResolvedAddresses(final ResolvedAddresses resolved) {
-        if (subchannel != null || ended) {
-            return Status.OK;
+        final Status unresolved = resolved.getAttributes().get(QuietResolver.FAILURE);
+        if (unresolved != null) {
+            handleNameResolutionError(unresolved);
+        } else if (!started) {
+            started = true;
+            headStartNs = Objects.requireNonNull(resolved.getAttributes().get(QuietResolver.HEAD_START_NS));
+            untried.addAll(resolved.getAddresses());
+            helper.updateBalancingState(ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));
+            dialNext();
         }
-        final Status failure = resolved.getAttributes().get(QuietResolver.FAILURE);
-        if (failure != null) {
-            end(failure);
-            return Status.OK;
-        }
-        final Subchannel created = helper.createSubchannel(CreateSubchannelArgs.newBuilder()
-                .setAddresses(resolved.getAddresses())
-                .build());
-        subchannel = created;
-        created.start(state -> onState(created, state));
-        helper.updateBalancingState(ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));
-        created.requestConnection();
         return Status.OK;
     }
 
     @Override
     public void handleNameResolutionError(final Status error) {
-        if (subchannel == null && !ended) {
+        if (!started) {
+            started = true;
             end(error);
         }
     }
 
     @Override
     public void shutdown() {
-        final Subchannel current = subchannel;
-        if (current != null) {
-            current.shutdown();
+        untried.clear();
+        cancelNextDial();
+        open.forEach(Subchannel::shutdown);
+        open.clear();
+    }
+
+    private void dialNext() {
+        cancelNextDial();
+        final Subchannel created = helper.createSubchannel(
+                CreateSubchannelArgs.newBuilder().setAddresses(untried.remove()).build());
+        open.add(created);
+        created.start(state -> onState(created, state));
+        created.requestConnection();
+        if (!untried.isEmpty()) {
+            nextDial = helper.getSynchronizationContext()
+                    .schedule(this::dialNext, headStartNs, TimeUnit.NANOSECONDS, helper.getScheduledExecutorService());
+        }
+    }
+
+    private void cancelNextDial() {
+        if (nextDial != null) {
+            nextDial.cancel();
+            nextDial = null;
         }
     }
 
     private void onState(final Subchannel source, final ConnectivityStateInfo info) {
-        if (ended) {
+        if (!open.contains(source)) {
             return;
         }
         switch (info.getState()) {
-            case READY ->
-                helper.updateBalancingState(
-                        ConnectivityState.READY, new FixedResultPicker(PickResult.withSubchannel(source)));
-            case TRANSIENT_FAILURE -> end(info.getStatus());
-            case IDLE -> end(LOST);
+            case READY -> choose(source);
+            case TRANSIENT_FAILURE -> failed(source, info.getStatus());
+            case IDLE -> failed(source, LOST);
             default -> {
                 // The channel already reports CONNECTING, and SHUTDOWN is our own doing.
             }
         }
     }
 
-    /** Ends the connection. The subchannel lets running calls finish before it closes. */
+    private void choose(final Subchannel winner) {
+        open.remove(winner);
+        shutdown();
+        open.add(winner);
+        failure = null;
+        helper.updateBalancingState(ConnectivityState.READY, new FixedResultPicker(PickResult.withSubchannel(winner)));
+    }
+
+    /** The subchannel lets running calls finish before it closes. */
+    private void failed(final Subchannel source, final Status cause) {
+        open.remove(source);
+        source.shutdown();
+        // What a server has said, for example of a certificate, helps more than that another address has no server.
+        final Status telling = failure == null || failure.getCause() instanceof SocketException ? cause : failure;
+        failure = telling;
+        if (!untried.isEmpty()) {
+            dialNext();
+        } else if (open.isEmpty()) {
+            end(telling);
+        }
+    }
+
     private void end(final Status cause) {
-        ended = true;
         helper.updateBalancingState(
                 ConnectivityState.TRANSIENT_FAILURE, new FixedResultPicker(PickResult.withDrop(cause)));
-        shutdown();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.ring.HostPort;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -7,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ record PeerIdentity(@Nullable String name, Set<String> hosts) {
     private static final int DNS = 2;
     private static final int URI = 6;
     private static final int IP = 7;
+    private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
     /** The identity of a connection's client; without a certificate, none. */
     static PeerIdentity of(final @Nullable SSLSession session) {
@@ -58,9 +61,35 @@ record PeerIdentity(@Nullable String name, Set<String> hosts) {
                 dns = value;
             }
             if (type == DNS || type == IP) {
-                hosts.add(value);
+                hosts.add(type == IP ? addressOf(value) : withoutRoot(value));
             }
         }
         return new PeerIdentity(uri != null ? uri : dns, hosts);
+    }
+
+    /** Whether the certificate names this host itself. */
+    boolean names(final String host) {
+        return hosts.contains(host.indexOf(':') < 0 ? withoutRoot(host) : addressOf(host));
+    }
+
+    /** Whether it has a wildcard for this host. As in TLS, that stands for exactly one label, and never for a part of an IP address. */
+    boolean hasWildcardFor(final String host) {
+        final int dot = host.indexOf('.');
+        return dot > 0 && !ADDRESS.matcher(host).matches() && hosts.contains("*" + withoutRoot(host.substring(dot)));
+    }
+
+    private static String withoutRoot(final String name) {
+        return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
+    }
+
+    /** The spelling of members' names: Java writes the IPv6 addresses of certificates out in full, and these have no interface. */
+    private static String addressOf(final String address) {
+        final int zone = address.indexOf('%');
+        try {
+            return new HostPort(zone < 0 ? address : address.substring(0, zone), 1).host();
+        } catch (final IllegalArgumentException e) {
+            // An address with a mask, which names no host.
+            return address;
+        }
     }
 }

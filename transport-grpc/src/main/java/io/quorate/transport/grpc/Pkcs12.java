@@ -1,10 +1,9 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.internal.files.Secrets;
+import io.quorate.internal.files.UserFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -42,9 +41,8 @@ final class Pkcs12 {
 
     /** Whether a file looks like one, not like a PEM file. */
     static boolean isIn(final Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.read() == SEQUENCE && in.read() >= LONG_LENGTH;
-        }
+        final byte[] content = UserFile.TLS.bytes(file);
+        return content.length > 1 && content[0] == SEQUENCE && Byte.toUnsignedInt(content[1]) >= LONG_LENGTH;
     }
 
     /**
@@ -55,7 +53,7 @@ final class Pkcs12 {
     static Pkcs12 read(final Path file, final @Nullable Path passwordFile)
             throws IOException, GeneralSecurityException {
         final char[] password = passwordOf(passwordFile);
-        final byte[] content = Files.readAllBytes(file);
+        final byte[] content = UserFile.TLS.bytes(file);
         final KeyStore store = KeyStore.getInstance("PKCS12");
         try {
             store.load(new ByteArrayInputStream(content), password);
@@ -74,12 +72,7 @@ final class Pkcs12 {
 
     private static char[] passwordOf(final @Nullable Path file) throws IOException {
         if (file != null) {
-            // Bytes that are no text are only a wrong password.
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                    .lines()
-                    .findFirst()
-                    .orElse("")
-                    .toCharArray();
+            return Secrets.read(file).toCharArray();
         }
         final String value = System.getenv(PASSWORD_VARIABLE);
         return value == null ? new char[0] : value.toCharArray();

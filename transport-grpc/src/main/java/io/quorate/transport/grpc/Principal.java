@@ -5,13 +5,19 @@ package io.quorate.transport.grpc;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class Principal {
+class Principal {
     private final String name;
-    private final ClientLoad load = new ClientLoad();
+    private final ClientLoad load;
     private volatile Grant grant;
 
     Principal(final String name, final Grant grant) {
+        this(name, grant, new ClientLoad());
+    }
+
+    /** A principal that shares its limits with others. */
+    Principal(final String name, final Grant grant, final ClientLoad load) {
         this.name = name;
+        this.load = load;
         this.grant = grant;
     }
 

@@ -27,28 +27,36 @@ final class QuietResolver extends NameResolver {
     /** The reason why there are no addresses. */
     static final Attributes.Key<Status> FAILURE = Attributes.Key.create("io.quorate.resolving-failure");
 
+    /** How long an address has for itself before the next one is dialled beside it. */
+    static final Attributes.Key<Long> HEAD_START_NS = Attributes.Key.create("io.quorate.head-start");
+
     /** Placeholder where gRPC requires a URI. */
     static final String TARGET = "quorate:///";
 
     private static final Logger LOG = LoggerFactory.getLogger(QuietResolver.class);
     private static final String SCHEME = "quorate";
+    /** As RFC 8305 recommends. */
+    private static final long MAX_HEAD_START_NS = 250_000_000;
 
     private final HostPort server;
     private final AddressLookup lookup;
+    private final long dialTimeoutNs;
     private final Args args;
 
-    private QuietResolver(final HostPort server, final AddressLookup lookup, final Args args) {
+    private QuietResolver(
+            final HostPort server, final AddressLookup lookup, final long dialTimeoutNs, final Args args) {
         this.server = server;
         this.lookup = lookup;
+        this.dialTimeoutNs = dialTimeoutNs;
         this.args = args;
     }
 
     /** Creates the resolver for a channel to this server; only that channel uses it. */
-    static NameResolver.Factory factory(final HostPort server, final AddressLookup lookup) {
+    static NameResolver.Factory factory(final HostPort server, final AddressLookup lookup, final long dialTimeoutNs) {
         return new NameResolver.Factory() {
             @Override
             public NameResolver newNameResolver(final URI target, final Args args) {
-                return new QuietResolver(server, lookup, args);
+                return new QuietResolver(server, lookup, dialTimeoutNs, args);
             }
 
             @Override
@@ -108,12 +116,16 @@ final class QuietResolver extends NameResolver {
         return Status.UNAVAILABLE.withDescription(description).withCause(cause);
     }
 
-    private static ResolutionResult result(final List<EquivalentAddressGroup> groups, final @Nullable Status failure) {
+    private ResolutionResult result(final List<EquivalentAddressGroup> groups, final @Nullable Status failure) {
+        // The last address still gets half of the dial's time.
+        final long headStartNs = Math.min(MAX_HEAD_START_NS, dialTimeoutNs / 2 / Math.max(1, groups.size()));
         return ResolutionResult.newBuilder()
                 .setAddressesOrError(StatusOr.fromValue(groups))
                 .setAttributes(
                         failure == null
-                                ? Attributes.EMPTY
+                                ? Attributes.newBuilder()
+                                        .set(HEAD_START_NS, headStartNs)
+                                        .build()
                                 : Attributes.newBuilder().set(FAILURE, failure).build())
                 .build();
     }

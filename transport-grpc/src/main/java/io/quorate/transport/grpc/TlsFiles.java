@@ -6,7 +6,8 @@ import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
-import java.io.File;
+import io.quorate.internal.files.Identity;
+import io.quorate.internal.files.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,14 +167,8 @@ final class TlsFiles implements AutoCloseable {
             final AdvancedTlsX509TrustManager manager =
                     AdvancedTlsX509TrustManager.newBuilder().build();
             follow(
-                    () -> {
-                        if (Pkcs12.isIn(ca)) {
-                            manager.updateTrustCredentials(
-                                    Pkcs12.read(ca, passwordFile).trusted());
-                        } else {
-                            manager.updateTrustCredentials(readable(ca));
-                        }
-                    },
+                    () -> manager.updateTrustCredentials(
+                            Pkcs12.isIn(ca) ? Pkcs12.read(ca, passwordFile).trusted() : Pem.certificates(ca)),
                     withPassword(ca, passwordFile));
             return manager;
         } catch (final IOException | GeneralSecurityException e) {
@@ -187,30 +182,35 @@ final class TlsFiles implements AutoCloseable {
         final AdvancedTlsX509KeyManager manager = new AdvancedTlsX509KeyManager();
         try {
             if (key == null) {
-                follow(() -> identify(manager, certificate, passwordFile), withPassword(certificate, passwordFile));
+                follow(
+                        () -> show(manager, inOneFile(certificate, passwordFile)),
+                        withPassword(certificate, passwordFile));
             } else {
-                follow(() -> manager.updateIdentityCredentials(readable(certificate), readable(key)), certificate, key);
+                follow(() -> show(manager, Identity.read(certificate, key)), certificate, key);
             }
             return manager;
         } catch (final IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
                     "tls certificate=" + certificate
                             + (key == null
-                                    ? " must be a PKCS #12 file with its key, or come with tls key=FILE: "
-                                    : " and tls key=" + key + " must be PEM files, the key in unencrypted PKCS #8: ")
+                                    ? " must be a PEM or PKCS #12 file with its key, or come with tls key=FILE: "
+                                    : " and tls key=" + key + " cannot be used: ")
                             + e.getMessage(),
                     e);
         }
     }
 
-    private static void identify(
-            final AdvancedTlsX509KeyManager manager, final Path certificate, final @Nullable Path passwordFile)
+    private static Identity inOneFile(final Path file, final @Nullable Path passwordFile)
             throws IOException, GeneralSecurityException {
-        if (!Pkcs12.isIn(certificate)) {
-            throw new IOException(certificate + " is no PKCS #12 file");
+        if (!Pkcs12.isIn(file)) {
+            return Identity.read(file, file);
         }
-        final Pkcs12 content = Pkcs12.read(certificate, passwordFile);
-        manager.updateIdentityCredentials(content.chain(), content.key());
+        final Pkcs12 content = Pkcs12.read(file, passwordFile);
+        return Identity.of(content.chain(), file, content.key(), file);
+    }
+
+    private static void show(final AdvancedTlsX509KeyManager manager, final Identity identity) {
+        manager.updateIdentityCredentials(identity.chain(), identity.key());
     }
 
     private static Path[] withPassword(final Path file, final @Nullable Path passwordFile) {
@@ -231,6 +231,7 @@ final class TlsFiles implements AutoCloseable {
     void follow(final Reading reading, final Path... files) throws IOException, GeneralSecurityException {
         final AtomicReference<List<FileTime>> read = new AtomicReference<>(timesOf(files));
         final AtomicReference<List<FileTime>> seen = new AtomicReference<>(read.get());
+        final AtomicReference<String> warned = new AtomicReference<>("");
         reading.run();
         final var unused = reader.scheduleWithFixedDelay(
                 () -> {
@@ -239,11 +240,15 @@ final class TlsFiles implements AutoCloseable {
                         if (now.equals(seen.getAndSet(now)) && !now.equals(read.get())) {
                             reading.run();
                             read.set(now);
+                            warned.set("");
                             changes.incrementAndGet();
                         }
                     } catch (final Throwable e) {
                         // They may just be written; the next look reads them again.
-                        LOG.warn("{} cannot be used yet, so the old content stays: {}", List.of(files), e.toString());
+                        final String problem = e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString();
+                        if (!problem.equals(warned.getAndSet(problem))) {
+                            LOG.warn("{} cannot be used yet, so the old content stays: {}", List.of(files), problem);
+                        }
                     }
                 },
                 lookMs,
@@ -254,17 +259,11 @@ final class TlsFiles implements AutoCloseable {
     private static List<FileTime> timesOf(final Path... files) throws IOException {
         final List<FileTime> times = new ArrayList<>();
         for (final Path file : files) {
-            readable(file);
+            if (!Files.exists(file)) {
+                throw new IOException(file + " does not exist");
+            }
             times.add(Files.getLastModifiedTime(file));
         }
         return times;
-    }
-
-    private static File readable(final Path path) throws IOException {
-        final File file = path.toFile();
-        if (!file.canRead()) {
-            throw new IOException(path + (file.exists() ? " cannot be read" : " does not exist"));
-        }
-        return file;
     }
 }

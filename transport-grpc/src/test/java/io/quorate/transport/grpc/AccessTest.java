@@ -35,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -333,6 +334,88 @@ class AccessTest {
         assertEquals(Status.Code.OK, scan(member));
         node.node().updateRing(MemberChange.finish(changing, 0).reportedBy(first.selfName()));
         assertEquals(Status.Code.UNAUTHENTICATED, scan(member));
+    }
+
+    @Test
+    void shouldRefuseTheNextRequestOnAnOpenStreamWhenItsMemberWasRemoved() throws IOException {
+        try (GrpcTransport transport = transport(GrpcWire.STREAM, member, null)) {
+            final Wire wire = new Wire(transport, node.address()).dial();
+            wire.ask(Wire.read("k"));
+
+            final RingState first = node.node().ringState();
+            final RingState changing = MemberChange.begin(first, List.of(NodeDescriptor.of("other.example:1")), 0);
+            node.node().updateRing(changing.reportedBy(first.selfName()));
+            node.node().updateRing(MemberChange.finish(changing, 0).reportedBy(first.selfName()));
+
+            assertDenied(wire, Wire.store("k", "v", 5), "a former member may not put key k");
+        }
+    }
+
+    @Test
+    void shouldTakeAWildcardForAMemberWhenTheFileGivesItNoRole() throws Exception {
+        final TestCertificate shared = authority.issue(Duration.ofDays(1), "*.example");
+        assertEquals(Status.Code.OK, scan(shared));
+
+        node.close();
+        Files.writeString(rules, "*.example read");
+        node = nodeWith(options -> options);
+
+        assertEquals(Status.Code.PERMISSION_DENIED, scan(shared));
+    }
+
+    @Test
+    void shouldMatchHostsAsTlsDoesWhenNamesAreSpelledOtherwise() {
+        final PeerIdentity peer = PeerIdentity.of(List.<List<?>>of(
+                List.of(7, "0:0:0:0:0:0:0:1"),
+                List.of(7, "fe80:0:0:0:0:0:0:a"),
+                List.of(2, "Node.Test"),
+                List.of(2, "*.kv.test"),
+                List.of(2, "*.0.0.1")));
+
+        assertTrue(Stream.of("::1", "fe80::a%eth0", "node.test", "node.test.").allMatch(peer::names));
+        assertTrue(Stream.of("::2", "a.kv.test").noneMatch(peer::names));
+        assertTrue(Stream.of("a.kv.test", "A.KV.test.").allMatch(peer::hasWildcardFor));
+        assertTrue(Stream.of("kv.test", "a.b.kv.test", "akv.test", "127.0.0.1").noneMatch(peer::hasWildcardFor));
+    }
+
+    @Test
+    void shouldGiveTheSameRightsWhenFilesComeFromWindows() throws IOException {
+        node.close();
+        Files.writeString(
+                rules, "\ufeffreports read token=" + hashOf(TOKEN) + " \r\n\r\n" + WRITER + " write prefix=a/  \r\n");
+        node = nodeWith(options -> options);
+
+        try (GrpcTransport reporting = transport(GrpcWire.STREAM, null, "\ufeff\r\n" + TOKEN + " \r\n\r");
+                GrpcTransport writing = transport(GrpcWire.STREAM, writer, null)) {
+            new Wire(writing, node.address()).dial().ask(Wire.store("a/1", "v", 5));
+            assertDenied(
+                    new Wire(reporting, node.address()).dial(),
+                    Wire.store("a/1", "v", 6),
+                    "reports may not put key a/1");
+        }
+    }
+
+    @Test
+    void shouldSendTheNewTokenAtTheNextLoginWhenTheFileHasChanged() throws IOException {
+        try (GrpcTransport transport = transport(GrpcWire.STREAM, null, OTHER_TOKEN)) {
+            Files.writeString(folder.resolve("token"), TOKEN);
+
+            assertEquals(
+                    ReplicaReply.ABSENT,
+                    new Wire(transport, node.address())
+                            .dial()
+                            .ask(Wire.read("k"))
+                            .result());
+        }
+    }
+
+    @Test
+    void shouldRefuseTheFileWhenATemplateLeftAValueEmpty() {
+        assertTrue(refusal("a write prefix=").contains("line 1: prefix= of a is empty"));
+        assertTrue(refusal("a write prefix= prefix=b").contains("prefix= of a is empty"));
+        assertTrue(refusal("a write token=").contains("needs the SHA-256"));
+        assertTrue(refusal("a write token=" + hashOf("")).contains("an empty token"));
+        assertTrue(refusal("a write token=" + hashOf("\n")).contains("an empty token"));
     }
 
     private Status.Code scan(final TestCertificate certificate) throws IOException {

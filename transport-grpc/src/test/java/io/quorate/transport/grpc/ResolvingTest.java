@@ -64,6 +64,21 @@ class ResolvingTest {
     }
 
     @Test
+    void shouldReachTheLastAddressWithinOneDialWhenTheOthersAreSilent() throws IOException {
+        try (RawServer silent = new RawServer(socket -> {});
+                TestNode node = new TestNode()) {
+            final int port = HostPort.parse(silent.address()).port();
+            ports = List.of(port, GrpcHarness.freePort(), port, node.server().port());
+
+            final TestReply reply =
+                    new Wire(transport, "several.example:7000").dial().ask(Wire.read("k"));
+
+            assertEquals(node.node().incarnationHigh(), reply.incarnationHigh());
+            assertEquals(1, resolutions.get());
+        }
+    }
+
+    @Test
     void shouldTellWhyResolvingFailed() {
         failure = new IOException("the name server is on holiday");
 

@@ -29,6 +29,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -38,6 +39,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -148,11 +150,11 @@ class TlsTest {
 
         assertEquals(
                 "tls certificate=" + user
-                        + " must be a PKCS #12 file with its key, or come with tls key=FILE: the password of "
+                        + " must be a PEM or PKCS #12 file with its key, or come with tls key=FILE: the password of "
                         + user + " is wrong: it must be in the tls password file, or in the environment variable"
                         + " QUORATE_TLS_PASSWORD",
                 refusal(new GrpcTls(null, user, null, password)));
-        assertTrue(refusal(new GrpcTls(null, pem, null)).endsWith(pem + " is no PKCS #12 file"));
+        assertTrue(refusal(new GrpcTls(null, pem, null)).contains(pem + " has no private key in PEM"));
         assertTrue(refusal(GrpcTls.trusting(Files.write(folder.resolve("noise"), new byte[] {0x30, (byte) 0x82, 1, 2})))
                 .endsWith("noise is damaged, or no PKCS #12 file"));
     }
@@ -365,6 +367,58 @@ class TlsTest {
             assertTrue(password.toFile().setLastModified(System.currentTimeMillis() + 5_000));
 
             Waiting.until("the new certificate is used", () -> subjectOf(files).equals("CN=second.example"));
+        }
+    }
+
+    @Test
+    void shouldRefuseAtTheStartWhenKeyAndCertificateDoNotMatch() {
+        assertTrue(refusal(new GrpcTls(null, users.certificate(), nodes.key()))
+                .contains("does not belong to the certificate"));
+    }
+
+    @Test
+    void shouldWarnOnceAndKeepThePairWhenOnlyTheCertificateIsReplaced() throws Exception {
+        final Path certificate = Files.copy(Objects.requireNonNull(users.certificate()), folder.resolve("half.crt"));
+        final Path key = Files.copy(Objects.requireNonNull(users.key()), folder.resolve("half.key"));
+        final Logger log = Logger.getLogger(TlsFiles.class.getName());
+        final List<String> warnings = new CopyOnWriteArrayList<>();
+        log.setFilter(line -> !warnings.add(line.getMessage()));
+        try (TlsFiles files = new TlsFiles(new GrpcTls(null, certificate, key), 20)) {
+            replace(certificate, nodes.certificate());
+            Waiting.until("it warns", () -> !warnings.isEmpty());
+            assertEquals("CN=user.example", subjectOf(files));
+
+            replace(key, nodes.key());
+
+            Waiting.until("the new pair is used", () -> subjectOf(files).equals("CN=127.0.0.1"));
+        } finally {
+            log.setFilter(null);
+        }
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.get(0).contains(key + " does not belong to"), warnings::toString);
+    }
+
+    private static void replace(final Path file, final @Nullable Path content) throws IOException {
+        final Path next = Files.copy(Objects.requireNonNull(content), folder.resolve("next"));
+        assertTrue(next.toFile().setLastModified(System.currentTimeMillis() + 5_000));
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Test
+    void shouldServeWhenKeyAndCertificateAreInOneFileFromWindows() throws IOException {
+        final String both = Files.readString(Objects.requireNonNull(nodes.key()))
+                + Files.readString(Objects.requireNonNull(nodes.certificate()));
+        final Path file = Files.writeString(folder.resolve("both.pem"), "\ufeff" + both.replace("\n", " \r\n"));
+        final GrpcTls tls = new GrpcTls(ofNodes.certificate(), file, null);
+
+        try (TestNode node = new TestNode(options -> options.tls(tls));
+                GrpcTransport transport = transport(tls)) {
+            assertEquals(
+                    ReplicaReply.ABSENT,
+                    new Wire(transport, node.address())
+                            .dial()
+                            .ask(Wire.read("k"))
+                            .result());
         }
     }
 
