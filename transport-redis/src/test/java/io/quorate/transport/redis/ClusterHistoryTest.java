@@ -4,8 +4,10 @@ import static io.quorate.transport.redis.Deployment.USUAL;
 import static io.quorate.transport.redis.Deployment.assertRefused;
 import static io.quorate.transport.redis.Deployment.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.quorate.QuorateClient;
 import io.quorate.ring.RingConfig;
 import java.nio.file.Path;
 import java.util.List;
@@ -200,6 +202,39 @@ class ClusterHistoryTest {
         cluster.init(USUAL, A, B, C);
 
         cluster.assertEveryKey();
+    }
+
+    @Test
+    void shouldKeepBothClustersRecordsWhenAnotherKeyPrefixIsChosen() throws Exception {
+        foundAndWrite();
+        Script.MARKER_KEYS.forEach(key -> cluster.run(A, "DEL", key));
+        final String record = USUAL.keyPrefix() + "k";
+        final String before = cluster.run(A, "DUMP", record);
+        assertRefused("choose another key prefix", () -> cluster.init(USUAL, A));
+
+        cluster.init(USUAL.withKeyPrefix("other:"), A);
+
+        try (QuorateClient client =
+                cluster.client(USUAL).readQuorum(1).writeQuorum(1).connect()) {
+            assertFalse(client.get("k").found());
+            client.put("k", "of the new cluster");
+            assertEquals("of the new cluster", client.get("k").text());
+        }
+        assertEquals("1", cluster.run(A, "EXISTS", record));
+        assertEquals(before, cluster.run(A, "DUMP", record));
+        cluster.target(B, C);
+        cluster.assertEveryKey();
+    }
+
+    @Test
+    void shouldRefuseToBeginAgainWhenOnlyTheRingOfAServerWasDeleted() throws Exception {
+        foundAndWrite();
+        cluster.run(A, "DEL", Script.RING_KEY);
+
+        assertRefused("quorate redis rebuild", () -> cluster.init(USUAL, A, B, C));
+
+        cluster.rebuild();
+        cluster.assertEveryKeyWithout(B);
     }
 
     @Test
