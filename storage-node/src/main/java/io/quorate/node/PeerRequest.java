@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.node.PullPlan.Range;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What one node asks another. A {@link PeerCall} is the flat form of it that networks carry. */
 sealed interface PeerRequest {
@@ -58,19 +59,7 @@ sealed interface PeerRequest {
     record Page(long epoch, Range range, int limitCount, boolean salvages) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
-            return new PeerCall(
-                    from,
-                    false,
-                    false,
-                    epoch,
-                    range.start(),
-                    range.end(),
-                    limitCount,
-                    List.of(),
-                    false,
-                    null,
-                    salvages,
-                    history);
+            return aboutRange(from, epoch, range, limitCount, null, salvages, history);
         }
     }
 
@@ -78,19 +67,7 @@ sealed interface PeerRequest {
     record Comparison(long epoch, Range range, RangeDigests digests, boolean salvages) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
-            return new PeerCall(
-                    from,
-                    false,
-                    false,
-                    epoch,
-                    range.start(),
-                    range.end(),
-                    0,
-                    List.of(),
-                    false,
-                    digests,
-                    salvages,
-                    history);
+            return aboutRange(from, epoch, range, 0, digests, salvages, history);
         }
     }
 
@@ -113,6 +90,29 @@ sealed interface PeerRequest {
     private static PeerCall aboutStore(
             final StoreRecord from, final boolean votes, final boolean fence, final ClusterHistory history) {
         return new PeerCall(from, votes, fence, 0, new byte[0], new byte[0], 0, List.of(), false, null, false, history);
+    }
+
+    private static PeerCall aboutRange(
+            final StoreRecord from,
+            final long epoch,
+            final Range range,
+            final int limitCount,
+            final @Nullable RangeDigests digests,
+            final boolean salvages,
+            final ClusterHistory history) {
+        return new PeerCall(
+                from,
+                false,
+                false,
+                epoch,
+                range.start(),
+                range.end(),
+                limitCount,
+                List.of(),
+                false,
+                digests,
+                salvages,
+                history);
     }
 
     private static PeerCall aboutKeys(
