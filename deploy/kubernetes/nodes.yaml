@@ -33,6 +33,7 @@ metadata:
 spec:
   serviceName: quorate
   replicas: 3
+  # No node is ready before the others are there.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: quorate}
@@ -85,8 +86,12 @@ spec:
             httpGet: {path: /livez, port: metrics}
             timeoutSeconds: 5
             failureThreshold: 6
+          # A pod returns at a new address. It counts as ready, and the next one may go, only when every client has found it.
+          # minReadySeconds cannot do this: rollouts of Parallel pods and evictions ignore it. See docs/kubernetes.md.
           readinessProbe:
             httpGet: {path: /readyz, port: metrics}
+            initialDelaySeconds: 65
+            successThreshold: 3
             periodSeconds: 5
             timeoutSeconds: 5
           resources:

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
@@ -11,12 +12,14 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.quorate.engine.EngineConfig;
 import io.quorate.load.cli.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,24 @@ class KubernetesManifestsTest {
             final Cli.Result result = Cli.run(args);
             assertEquals(0, result.exitCode(), result::toString);
         }
+    }
+
+    @Test
+    void shouldWaitUntilClientsHaveFoundAPodWhenItReturnsAtANewAddress() throws IOException {
+        final Object nodes = KubernetesManifests.read("nodes.yaml", "StatefulSet");
+        final Map<?, ?> probe = (Map<?, ?>) Json.at(nodes, "spec/template/spec/containers/0/readinessProbe");
+        final long confirmingS = (number(probe, "successThreshold") - 1) * number(probe, "periodSeconds");
+        final EngineConfig.Timing client = EngineConfig.Timing.DEFAULT;
+        final long redialS = TimeUnit.NANOSECONDS.toSeconds(client.dialTimeoutNs() + client.probeCapNs());
+        final long clusterDnsS = 30;
+        final long javaDnsS = 30;
+
+        assertTrue(confirmingS >= redialS, "however long the node took to start");
+        assertTrue(number(probe, "initialDelaySeconds") + confirmingS >= clusterDnsS + javaDnsS + redialS);
+    }
+
+    private static long number(final Map<?, ?> fields, final String name) {
+        return ((Number) fields.get(name)).longValue();
     }
 
     /** Its entry point is the program, so that containers have arguments only. */
