@@ -1,6 +1,7 @@
 package io.quorate.target;
 
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * Creates the targets of one kind of cluster. The load generator finds providers with {@link java.util.ServiceLoader}, on its own class path and in the jars of {@code --plugin-path}.
@@ -21,6 +22,11 @@ public interface TargetProvider {
     /** {@return one line about what its targets promise about reads, and which options change it, for {@code quorate targets}} */
     default String promises() {
         return "depends on the server; each run reports it";
+    }
+
+    /** {@return the port of servers that a URL names without one; if there is none, URLs must name every port} */
+    default OptionalInt defaultPort() {
+        return OptionalInt.empty();
     }
 
     /** {@return the options that its URLs may have, beside those that every target has} */

@@ -1,5 +1,6 @@
 package io.quorate.ringsource;
 
+import io.quorate.internal.files.UserFile;
 import io.quorate.node.HistoryRecord;
 import io.quorate.ring.RingState;
 import java.io.IOException;
@@ -64,19 +65,14 @@ public final class FileRingSource implements RingSource {
     }
 
     private static <T> @Nullable T read(final Path from, final Parser<T> parser) throws IOException {
-        final byte[] bytes;
+        final String text;
         try {
-            final long size = Files.size(from);
-            if (size > RingDocument.MAX_BYTES) {
-                throw new IOException(
-                        from + " has " + size + " bytes, limit " + RingDocument.MAX_BYTES + ": it is not a ring");
-            }
-            bytes = Files.readAllBytes(from);
+            text = UserFile.text(from, "a ring", RingDocument.MAX_BYTES);
         } catch (final NoSuchFileException e) {
             return null;
         }
         try {
-            return parser.parse(new String(bytes, StandardCharsets.UTF_8));
+            return parser.parse(text);
         } catch (final IOException e) {
             throw new IOException(from + ": " + e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package io.quorate.ringsource;
 
+import io.quorate.internal.files.Secrets;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
 
@@ -29,7 +30,9 @@ public final class RingSources {
             }
             known.add(provider.scheme() + ":");
         }
-        throw new IllegalArgumentException("no ring source is called \"" + scheme + "\": the address must begin with "
+        // Without a scheme, what stands before a colon may be a part of a login.
+        final String shown = Secrets.hide(address).startsWith(scheme) ? scheme : Secrets.HIDDEN;
+        throw new IllegalArgumentException("no ring source is called \"" + shown + "\": the address must begin with "
                 + String.join(" or ", known)
                 + (scheme.equals("etcd")
                         ? "; for etcd, add io.quorate:quorate-ring-etcd to the class path, or quorate-etcd.jar to the folder"

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.NodeDescriptor;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +44,17 @@ class FileRingSourceTest extends RingSourceContract {
     }
 
     @Test
+    void shouldReadTheSameRingWhenTheFileComesFromWindows() throws Exception {
+        final String text = RingDocument.format(ring(1, List.of(NodeDescriptor.of("a:1")), List.of()));
+        for (final Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            Files.writeString(folder.resolve("ring.json"), "\ufeff\r\n" + text.replace("\n", " \r\n\r\n"), charset);
+            try (RingSource source = open()) {
+                assertEquals(text, RingDocument.format(source.read()));
+            }
+        }
+    }
+
+    @Test
     void shouldSayWhatIsWrongInTheFile() throws Exception {
         final String right = RingDocument.format(ring(1, List.of(NodeDescriptor.of("a:1")), List.of()));
         assertEquals(right, RingDocument.format(RingDocument.parse(right)));
@@ -52,7 +65,7 @@ class FileRingSourceTest extends RingSourceContract {
         assertProblem(right.replace("\"weight\"", "\"wieght\""), "it has a field \"wieght\"");
         assertProblem(right.replace("\"weight\": 1", "\"weight\": 0"), "weight=0 of member a:1");
         assertProblem(right.replace("\"epoch\": 1", "\"epoch\": \"x\""), "cannot be read");
-        assertProblem("x".repeat(RingDocument.MAX_BYTES + 1), "it is not a ring");
+        assertProblem("x".repeat(RingDocument.MAX_BYTES + 1), "is larger than 1 MiB, the limit for a file with a ring");
     }
 
     private void assertProblem(final String text, final String problem) throws IOException {

@@ -16,7 +16,7 @@ import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.Logging;
-import io.quorate.load.cli.program.Secrets;
+import io.quorate.load.cli.program.Messages;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.program.Version;
 import io.quorate.load.cli.redis.RedisCommand;
@@ -36,6 +36,7 @@ import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -110,6 +111,7 @@ public final class Quorate implements Runnable {
      * @param args the command and its arguments
      */
     public static void main(final String[] args) {
+        AddressCache.keepShort();
         final StandardOutput out = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         System.setOut(out.stream());
         System.setErr(StandardOutput.utf8(new FileOutputStream(FileDescriptor.err)));
@@ -126,7 +128,7 @@ public final class Quorate implements Runnable {
             Arguments.checkFolder(System.getProperty("user.dir"));
             return out.end(execute(commandLine, Arguments.real(args)), err);
         } catch (final CommandFailure e) {
-            return onFailure(e, err);
+            return onFailure(e, err, List.of(args));
         }
     }
 
@@ -180,7 +182,7 @@ public final class Quorate implements Runnable {
             final String message = error instanceof UnmatchedArgumentException unmatched
                     ? UnmatchedArguments.message(unmatched)
                     : error.getMessage();
-            err.println("quorate: " + Secrets.hide(message + ConfigDefaults.origin(error)));
+            err.println("quorate: " + Messages.withoutSecrets(message + ConfigDefaults.origin(error), List.of(args)));
             err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
             return ExitCode.USAGE;
         };
@@ -190,7 +192,7 @@ public final class Quorate implements Runnable {
             throws Exception {
         final PrintWriter err = command.getErr();
         if (error instanceof CommandFailure failure) {
-            return onFailure(failure, err);
+            return onFailure(failure, err, parsed.originalArgs());
         }
         if (error instanceof QuorateException failure) {
             final int exitCode = ExitCode.of(failure);
@@ -201,8 +203,8 @@ public final class Quorate implements Runnable {
         throw error;
     }
 
-    private static int onFailure(final CommandFailure failure, final PrintWriter err) {
-        err.println("quorate: " + Secrets.hide(String.valueOf(failure.getMessage())));
+    private static int onFailure(final CommandFailure failure, final PrintWriter err, final List<String> args) {
+        err.println("quorate: " + Messages.withoutSecrets(String.valueOf(failure.getMessage()), args));
         return failure.exitCode();
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.load.plugin;
 
-import io.quorate.load.file.ByteOrderMark;
+import io.quorate.internal.files.Secrets;
 import io.quorate.load.file.FileNames;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
@@ -37,6 +37,11 @@ public final class CommonOptions {
 
     private CommonOptions() {}
 
+    /** Whether these options say where the password is. */
+    static boolean namesPassword(final Map<String, String> options) {
+        return options.containsKey(PASSWORD_FILE.name()) || options.containsKey(PASSWORD_ENV.name());
+    }
+
     /** The password, wherever it is; null if there is none. */
     static @Nullable String password(final TargetUrl url, final UnaryOperator<@Nullable String> environment) {
         final String file = url.options().get(PASSWORD_FILE.name());
@@ -60,10 +65,9 @@ public final class CommonOptions {
 
     private static String firstLine(final String file) {
         try {
-            final String text = ByteOrderMark.strip(Files.readString(FileNames.path(file)));
-            return text.lines().findFirst().orElse("");
+            return Secrets.read(path(PASSWORD_FILE, file));
         } catch (final IOException e) {
-            throw new IllegalArgumentException("password-file=" + file + " cannot be read", e);
+            throw new IllegalArgumentException("password-file=" + file + " cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -89,12 +93,20 @@ public final class CommonOptions {
         return new TargetConfig.Tls(ca, certificate, key);
     }
 
+    /** An empty name, from an unset variable, would mean the current folder. */
+    private static Path path(final TargetOption option, final String name) {
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException(option.name() + "= is empty: name a file, or leave the option out");
+        }
+        return FileNames.path(name);
+    }
+
     private static @Nullable Path file(final Map<String, String> options, final TargetOption option) {
         final String name = options.get(option.name());
         if (name == null) {
             return null;
         }
-        final Path file = FileNames.path(name);
+        final Path file = path(option, name);
         if (!Files.isReadable(file)) {
             throw new IllegalArgumentException(option.name() + "=" + name + " cannot be read");
         }

@@ -51,8 +51,13 @@ public final class PluginName {
      * @throws IllegalArgumentException if the URL is malformed, or scheme or option unknown; never shows a password
      */
     public static PluginName of(final String text, final Plugins plugins) {
-        final TargetUrl url = TargetUrl.parse(text);
-        return new PluginName(url, plugins.named(url.scheme()));
+        final TargetProvider provider = plugins.named(TargetUrl.schemeOf(text));
+        final TargetUrl url = TargetUrl.parse(text, provider.defaultPort());
+        try {
+            return new PluginName(url, provider);
+        } catch (final IllegalArgumentException e) {
+            throw url.withoutSecret(e);
+        }
     }
 
     private void requireKnown(final String option) {
@@ -82,20 +87,24 @@ public final class PluginName {
             final Duration timeout, final Duration connectTimeout, final int maxInFlight, final TargetEvents events) {
         final Map<String, String> own = new HashMap<>(url.options());
         CommonOptions.ALL.forEach(option -> own.remove(option.name()));
-        return PluginTarget.create(
-                provider,
-                new TargetConfig(
-                        url.scheme(),
-                        url.servers(),
-                        url.path(),
-                        own,
-                        url.user(),
-                        password,
-                        tls,
-                        timeout,
-                        connectTimeout,
-                        maxInFlight,
-                        events));
+        try {
+            return PluginTarget.create(
+                    provider,
+                    new TargetConfig(
+                            url.scheme(),
+                            url.servers(),
+                            url.path(),
+                            own,
+                            url.user(),
+                            password,
+                            tls,
+                            timeout,
+                            connectTimeout,
+                            maxInFlight,
+                            events));
+        } catch (final IllegalArgumentException e) {
+            throw url.withoutSecret(e);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.load.plugin;
 
+import io.quorate.internal.files.Secrets;
 import io.quorate.ring.HostPort;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -8,11 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of {@code scheme://user:password@host:port,host:port/path?option=value&option=value}; all but scheme and servers may be missing.
+ * The parts of {@code scheme://user:password@host:port,host:port/path?option=value&option=value}; all but scheme and hosts may be missing.
  *
  * <p><b>Threads.</b> Immutable. <b>Errors.</b> {@link IllegalArgumentException} from {@link #parse}, which names what is wrong and the fix.
  * <b>Guarantee.</b> Neither {@link #toString()} nor an exception shows the password.
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param path without its first slash
  * @param options by name, in their order
  * @param shown the URL without the password
+ * @param mayHoldSecret whether any part but the password may be a secret, or a piece of one
  */
 record TargetUrl(
         String scheme,
@@ -32,7 +35,8 @@ record TargetUrl(
         List<String> servers,
         String path,
         Map<String, String> options,
-        String shown) {
+        String shown,
+        boolean mayHoldSecret) {
 
     private static final String SEPARATOR = "://";
     private static final Pattern SCHEME = Pattern.compile("[a-z][a-z0-9+.-]*");
@@ -42,32 +46,67 @@ record TargetUrl(
                     + " the password by"
                     + " password-file or password-env";
 
-    static TargetUrl parse(final String text) {
-        final int separator = text.indexOf(SEPARATOR);
-        final String scheme = text.substring(0, separator).toLowerCase(Locale.ROOT);
+    /** After an at sign in a path, this is a server rather than a name. */
+    private static final Pattern SERVER_IN_PATH = Pattern.compile("@[^@]*:[0-9]");
+
+    /** The scheme of a text that has {@code ://}, in lower case. */
+    static String schemeOf(final String text) {
+        final String scheme = text.substring(0, text.indexOf(SEPARATOR)).toLowerCase(Locale.ROOT);
         if (!SCHEME.matcher(scheme).matches()) {
             throw new IllegalArgumentException("it must begin with a scheme, for example redis://");
         }
-        final String rest = text.substring(separator + SEPARATOR.length());
-        final int authorityEnd = end(rest, "/?#");
-        final String authority = rest.substring(0, authorityEnd);
-        final int at = authority.lastIndexOf('@');
-        if (SPACE.matcher(authority).find()) {
+        return scheme;
+    }
+
+    /** Reads a URL, whose servers have the default port unless they name one. */
+    static TargetUrl parse(final String text, final OptionalInt defaultPort) {
+        final String scheme = schemeOf(text);
+        final String rest = text.substring(text.indexOf(SEPARATOR) + SEPARATOR.length());
+        final int at = rest.lastIndexOf('@', end(rest, "/?#"));
+        final String login = rest.substring(0, Math.max(0, at));
+        final String place = rest.substring(at + 1);
+        if (SPACE.matcher(login).find()) {
             throw new IllegalArgumentException("there is a space in it: " + ENCODE);
         }
-        final String login = authority.substring(0, Math.max(0, at));
         final int colon = login.indexOf(':');
         final String rawUser = colon < 0 ? login : login.substring(0, colon);
-        final String serversAndMore = rest.substring(at + 1);
-        final int queryStart = end(rest, "?");
-        return new TargetUrl(
-                scheme,
-                rawUser.isEmpty() ? null : login(rawUser),
-                colon < 0 ? null : login(login.substring(colon + 1)),
-                servers(authority.substring(at + 1), at < 0 && rest.indexOf('@') >= 0),
-                authorityEnd < queryStart ? decoded(rest.substring(authorityEnd + 1, queryStart)) : "",
-                queryStart < rest.length() ? options(rest.substring(queryStart + 1)) : Map.of(),
-                scheme + SEPARATOR + (rawUser.isEmpty() ? "" : rawUser + "@") + serversAndMore);
+        final String user = rawUser.isEmpty() ? null : login(rawUser);
+        final String password = colon < 0 ? null : login(login.substring(colon + 1));
+        final boolean mayHoldSecret = !Secrets.hide(scheme + SEPARATOR + place).equals(scheme + SEPARATOR + place);
+        try {
+            final int serversEnd = end(place, "/?#");
+            final int queryStart = end(place, "?");
+            final String path = serversEnd < queryStart ? place.substring(serversEnd + 1, queryStart) : "";
+            if (SERVER_IN_PATH.matcher(path).find()) {
+                throw unclear();
+            }
+            final Map<String, String> options =
+                    queryStart < place.length() ? options(place.substring(queryStart + 1)) : Map.of();
+            // redis-cli takes a login without a colon for a password.
+            final boolean isUserName = colon >= 0 || CommonOptions.namesPassword(options);
+            final String shown = path.contains("@")
+                    ? Secrets.hide(text)
+                    : scheme
+                            + SEPARATOR
+                            + (user != null && isUserName ? rawUser + "@" : "")
+                            + Secrets.hideParameter(place);
+            // Without a port, the start of a password that was cut at a slash would pass for a server.
+            final List<String> servers =
+                    servers(place.substring(0, serversEnd), place.contains("@") ? OptionalInt.empty() : defaultPort);
+            return new TargetUrl(scheme, user, password, servers, decoded(path), options, shown, mayHoldSecret);
+        } catch (final IllegalArgumentException e) {
+            throw mayHoldSecret ? unclear() : e;
+        }
+    }
+
+    /** An error about a part of this URL, or another one if that could show a secret. */
+    IllegalArgumentException withoutSecret(final IllegalArgumentException error) {
+        return mayHoldSecret ? unclear() : error;
+    }
+
+    private static IllegalArgumentException unclear() {
+        return new IllegalArgumentException("it is malformed, in a part that may be a password. The form is"
+                + " scheme://host:port/path?option=value, with IPv6 addresses in brackets; " + ENCODE);
     }
 
     /** Where the first of some characters is, or the end of the text. */
@@ -79,22 +118,16 @@ record TargetUrl(
         return end;
     }
 
-    /** Where a later part has an at sign, these may be the beginning of a password that was cut at a slash. */
-    private static List<String> servers(final String text, final boolean mayBeSecret) {
+    private static List<String> servers(final String text, final OptionalInt defaultPort) {
         final List<String> servers = new ArrayList<>();
         for (final String part : text.split(",", -1)) {
             if (part.isEmpty()) {
                 throw new IllegalArgumentException("a server is missing: write host:port, separated by single commas");
             }
-            final String server;
-            try {
-                server = HostPort.parse(part).toString();
-            } catch (final IllegalArgumentException e) {
-                if (mayBeSecret) {
-                    throw new IllegalArgumentException("it is not clear where the servers begin: " + ENCODE);
-                }
-                throw e;
-            }
+            final boolean hasPort = part.contains(":") && !part.endsWith("]");
+            final String server = HostPort.parse(
+                            hasPort || defaultPort.isEmpty() ? part : part + ":" + defaultPort.getAsInt())
+                    .toString();
             if (servers.contains(server)) {
                 throw new IllegalArgumentException("it names " + server + " twice: remove one");
             }

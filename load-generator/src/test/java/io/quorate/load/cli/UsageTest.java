@@ -70,7 +70,7 @@ class UsageTest {
                 Arguments.of("--tls-password-file=a", "--tls-password-file needs --tls-ca or --tls-cert"),
                 Arguments.of(
                         "--tls-cert=a.p12",
-                        "--tls-cert=a.p12 must be a PKCS #12 file with its key, or come with --tls-key=FILE: a.p12 does"),
+                        "--tls-cert=a.p12 must be a PEM or PKCS #12 file with its key, or come with --tls-key=FILE: a.p12 does"),
                 Arguments.of(
                         "--tls-ca=no.crt",
                         "--tls-ca=no.crt must be a PEM or PKCS #12 file with certificates: no.crt does not"),
@@ -262,14 +262,14 @@ class UsageTest {
                 "--listen=127.0.0.1:7001 --replication-factor=0|--replication-factor=0 must be 1 to 7",
                 "--listen=0.0.0.0:7001 --insecure-plaintext|pass a reachable address with --advertise",
                 "--listen=0.0.0.0:0 --advertise=a:7001|--insecure-plaintext",
-                "--listen=127.0.0.1:7001 --tls-cert=a.crt|--tls-cert=a.crt must be a PKCS #12 file with its key, or come with --tls-key=FILE",
+                "--listen=127.0.0.1:7001 --tls-cert=a.crt|--tls-cert=a.crt must be a PEM or PKCS #12 file with its key, or come with --tls-key=FILE",
                 "--listen=127.0.0.1:7001 --tls-key=a.key|--tls-key needs --tls-cert",
                 "--listen=127.0.0.1:7001 --tls-password-file=a|--tls-password-file needs --tls-cert",
                 "--listen=127.0.0.1:7001 --tls-client-ca=ca.crt|--tls-client-ca needs --tls-cert",
                 "--listen=127.0.0.1:7001 --tls-peer-ca=ca.crt|--tls-peer-ca needs --tls-cert",
                 "--listen=127.0.0.1:7001 --peers=a:7001 --tls-cert=a --tls-key=a|pass the CA of their certificates",
                 "--listen=127.0.0.1:7001 --peers=a:7001 --tls-cert=a --tls-key=a --tls-peer-ca=a --access=a|--access needs --tls-client-ca",
-                "--listen=127.0.0.1:0 --tls-cert=no.crt --tls-key=no.key|--tls-cert=no.crt and --tls-key=no.key must be",
+                "--listen=127.0.0.1:0 --tls-cert=no.crt --tls-key=no.key|--tls-cert=no.crt and --tls-key=no.key cannot be used: no.crt does not exist",
                 "--listen=127.0.0.1:0 --tls-cert=a --tls-key=a --insecure-plaintext|leave one of them out",
             })
     void shouldRefuseABadNode(final String options, final String message) {
@@ -286,7 +286,7 @@ class UsageTest {
         Files.writeString(file, "not hexadecimal at all, no, no!!");
         assertUsage("32 hexadecimal digits", keyed(file));
         final Path absent = temp.resolve("absent");
-        final Cli.Result result = assertUsage("cannot be read: there is no " + absent, keyed(absent));
+        final Cli.Result result = assertUsage("--hash-key-file: " + absent + " does not exist", keyed(absent));
         assertFalse(result.err().contains("Exception"), result.err());
         Files.writeString(file, "00112233445566778899aabbccddeeff\n");
         Files.writeString(file, "\ufeff00112233445566778899aabbccddeeff\r\n");

@@ -5,6 +5,7 @@ import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Servers that are maps inside this JVM, one for each address; they outlive the plugin, so that several commands find the same keys. */
 public final class MemoryProvider implements TargetProvider {
@@ -16,6 +17,11 @@ public final class MemoryProvider implements TargetProvider {
     @Override
     public List<String> schemes() {
         return List.of("memory");
+    }
+
+    @Override
+    public OptionalInt defaultPort() {
+        return OptionalInt.of(7);
     }
 
     @Override

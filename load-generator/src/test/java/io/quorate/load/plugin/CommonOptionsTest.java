@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,16 +23,16 @@ class CommonOptionsTest {
     private Path temp;
 
     private static @Nullable String password(final String url) {
-        return CommonOptions.password(TargetUrl.parse(url), Map.of("DB", "from env")::get);
+        return CommonOptions.password(TargetUrl.parse(url, OptionalInt.empty()), Map.of("DB", "from env")::get);
     }
 
     @Test
     void shouldTakeThePasswordFromWhereItIs() throws IOException {
-        final Path file = Files.writeString(temp.resolve("password"), "from file \nmore\n");
+        final Path file = Files.writeString(temp.resolve("password"), "\ufeff\r\nfrom file \r\nmore\n");
 
         assertEquals("p", password("x://ann:p@a:1"));
         assertEquals("from env", password("x://ann@a:1?password-env=DB"));
-        assertEquals("from file ", password("x://ann@a:1?password-file=" + file));
+        assertEquals("from file", password("x://ann@a:1?password-file=" + file));
         assertNull(password("x://ann@a:1"));
     }
 

@@ -5,6 +5,7 @@ import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * Creates load targets for {@code cassandra://host:port,...}.
@@ -38,6 +39,11 @@ public final class CassandraTargetProvider implements TargetProvider {
     @Override
     public List<String> schemes() {
         return List.of("cassandra");
+    }
+
+    @Override
+    public OptionalInt defaultPort() {
+        return OptionalInt.of(9042);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * Creates load targets for {@code etcd://host:port,...}.
@@ -28,6 +29,11 @@ public final class EtcdTargetProvider implements TargetProvider {
     @Override
     public List<String> schemes() {
         return List.of("etcd");
+    }
+
+    @Override
+    public OptionalInt defaultPort() {
+        return OptionalInt.of(2379);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * Creates load targets for {@code hazelcast://host:port,...}.
@@ -39,6 +40,11 @@ public final class HazelcastTargetProvider implements TargetProvider {
     @Override
     public List<String> schemes() {
         return List.of("hazelcast");
+    }
+
+    @Override
+    public OptionalInt defaultPort() {
+        return OptionalInt.of(5701);
     }
 
     @Override

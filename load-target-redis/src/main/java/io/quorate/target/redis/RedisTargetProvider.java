@@ -7,6 +7,7 @@ import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * Makes targets for one Redis or Valkey server, and optionally its replicas.
@@ -46,6 +47,11 @@ public final class RedisTargetProvider implements TargetProvider {
     @Override
     public List<String> schemes() {
         return List.of("redis", "rediss", "valkey", "valkeys");
+    }
+
+    @Override
+    public OptionalInt defaultPort() {
+        return OptionalInt.of(RedisServer.DEFAULT_PORT);
     }
 
     @Override

@@ -39,10 +39,23 @@ class SecretsTest {
         redis://a:1?password=s@t           | redis://***
         redis://u@a:1?token=s              | redis://***@a:1?token=***
         etcd://a:1/p?password-file=/run/pw | etcd://a:1/p?password-file=/run/pw
+        redis://app:secret/0               | redis://app:***
+        redis://[::1]:1,b:2/0              | redis://[::1]:1,b:2/0
         a:1,[::1]:2                        | a:1,[::1]:2
         """)
     void shouldKeepTheRestWhenItHidesASecret(final String url, final String shown) {
         assertEquals(shown, Secrets.hide(url));
+    }
+
+    @Test
+    void shouldLeaveKeysAndFilesWhenItHidesArguments() {
+        assertEquals("--out=/home/ann@corp/run", Secrets.hideInArgument("--out=/home/ann@corp/run"));
+        assertEquals("--target=***@a:1", Secrets.hideInArgument("--target=:s@a:1"));
+        assertEquals(
+                "-Djavax.net.ssl.keyStorePassword=***", Secrets.hideInArgument("-Djavax.net.ssl.keyStorePassword=s"));
+        assertEquals(
+                "x://***@a:1 is wrong: write x://host:port, and @ as %40",
+                Secrets.hideInText("x://u:s@a:1 is wrong: write x://host:port, and @ as %40"));
     }
 
     @Test

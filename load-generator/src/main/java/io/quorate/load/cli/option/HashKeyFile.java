@@ -1,12 +1,9 @@
 package io.quorate.load.cli.option;
 
-import io.quorate.load.cli.program.FileErrors;
+import io.quorate.internal.files.UserFile;
 import io.quorate.load.cli.program.UsageError;
-import io.quorate.load.file.ByteOrderMark;
 import io.quorate.ring.KeyHash;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,23 +11,18 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Reads the file of {@code --hash-key-file}. */
 public final class HashKeyFile {
 
-    private static final int MAX_BYTES = 1_024;
-
     private HashKeyFile() {}
 
     /** Returns the hash with the file's key; a file without one is a usage error. */
     public static KeyHash read(final CommandSpec spec, final Path file) {
         try {
-            if (Files.size(file) <= MAX_BYTES) {
-                final String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-                final byte[] key =
-                        HexFormat.of().parseHex(ByteOrderMark.strip(text).strip());
-                if (key.length == KeyHash.KEY_BYTES) {
-                    return KeyHash.keyed(key);
-                }
+            final byte[] key =
+                    HexFormat.of().parseHex(UserFile.SECRET.text(file).strip());
+            if (key.length == KeyHash.KEY_BYTES) {
+                return KeyHash.keyed(key);
             }
         } catch (final IOException e) {
-            throw new UsageError(spec, "--hash-key-file=" + file + " cannot be read: " + FileErrors.of(e));
+            throw new UsageError(spec, "--hash-key-file: " + e.getMessage(), e);
         } catch (final IllegalArgumentException e) {
             throw notAKey(spec, file);
         }

@@ -26,7 +26,7 @@ public final class NodeTlsOptions {
     @Option(
             names = "--tls-key",
             paramLabel = "FILE",
-            description = "PEM file with the private key of --tls-cert, in unencrypted PKCS #8.")
+            description = "PEM file with the private key of --tls-cert, if that has none.")
     private @Nullable Path key;
 
     @Option(names = TlsOptions.PASSWORD_FILE, paramLabel = "FILE", description = TlsOptions.PASSWORD_TEXT)

@@ -1,10 +1,8 @@
 package io.quorate.load.cli.option;
 
-import io.quorate.load.cli.program.FileErrors;
+import io.quorate.internal.files.Secrets;
 import io.quorate.load.cli.program.UsageError;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -15,12 +13,9 @@ public final class PasswordFile {
     /** {@return the password in the file that an option names; a usage error if the file cannot be read} */
     public static String read(final CommandSpec spec, final String option, final Path file) {
         try {
-            return Files.readString(file, StandardCharsets.UTF_8)
-                    .lines()
-                    .findFirst()
-                    .orElse("");
+            return Secrets.read(file);
         } catch (final IOException e) {
-            throw new UsageError(spec, option + "=" + file + " cannot be read: " + FileErrors.of(e));
+            throw new UsageError(spec, option + ": " + e.getMessage(), e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.load.cli.option;
 
-import io.quorate.load.cli.program.Secrets;
+import io.quorate.internal.files.Secrets;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.plugin.PluginName;
 import io.quorate.ring.NodeDescriptor;
@@ -19,6 +19,9 @@ public final class ServerList {
             throw new UsageError(
                     spec,
                     option + "=" + Secrets.hide(text) + " is a URL, and this is for Quorate nodes: write host:port");
+        }
+        if (!Secrets.hide(text).equals(text)) {
+            throw usage(spec, option, text, "has a login, which does not belong there: write host:port");
         }
         final List<NodeDescriptor> servers = new ArrayList<>();
         for (final String part : text.split(",", -1)) {
@@ -51,6 +54,6 @@ public final class ServerList {
 
     private static UsageError usage(
             final CommandSpec spec, final String option, final String text, final String problem) {
-        return new UsageError(spec, option + "=" + text + " " + problem);
+        return new UsageError(spec, option + "=" + Secrets.hide(text) + " " + problem);
     }
 }

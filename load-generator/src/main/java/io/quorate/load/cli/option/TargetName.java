@@ -1,6 +1,6 @@
 package io.quorate.load.cli.option;
 
-import io.quorate.load.cli.program.Secrets;
+import io.quorate.internal.files.Secrets;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.plugin.PluginName;
 import io.quorate.load.target.SimulatedServer;

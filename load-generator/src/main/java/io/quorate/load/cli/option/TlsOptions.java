@@ -49,7 +49,7 @@ public final class TlsOptions {
     @Option(
             names = "--tls-key",
             paramLabel = "FILE",
-            description = "PEM file with the private key of --tls-cert, in unencrypted PKCS #8.")
+            description = "PEM file with the private key of --tls-cert, if that has none.")
     private @Nullable Path key;
 
     @Option(names = PASSWORD_FILE, paramLabel = "FILE", description = PASSWORD_TEXT)

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.program;
 
+import io.quorate.internal.files.Secrets;
 import io.quorate.load.health.HostFacts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the environment of a run. Unknown facts are left out, and so is the machine's name, which is private. */
@@ -47,8 +50,20 @@ public final class Environment {
     static Map<String, Object> report(final HostFacts host) {
         final Map<String, Object> facts = describe();
         facts.put("gc", collectors());
-        facts.put("jvmArguments", ManagementFactory.getRuntimeMXBean().getInputArguments());
-        ProcessHandle.current().info().commandLine().ifPresent(line -> facts.put("commandLine", Secrets.hide(line)));
+        facts.put(
+                "jvmArguments",
+                ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                        .map(Secrets::hideInArgument)
+                        .toList());
+        final ProcessHandle.Info process = ProcessHandle.current().info();
+        // One by one, since a password may hold spaces.
+        process.arguments()
+                .ifPresent(arguments -> facts.put(
+                        "commandLine",
+                        Stream.concat(
+                                        process.command().stream(),
+                                        Stream.of(arguments).map(Secrets::hideInArgument))
+                                .collect(Collectors.joining(" "))));
         facts.put("timeZone", ZoneId.systemDefault().getId());
         facts.put("quorate", Version.number());
         final String commit = commit();

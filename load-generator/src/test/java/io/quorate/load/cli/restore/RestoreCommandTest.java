@@ -305,6 +305,26 @@ class RestoreCommandTest {
     }
 
     @Test
+    void shouldRestoreWhenTheRingThatWasMissingIsCreated() throws Exception {
+        final String ring = "--ring=file:" + temp.resolve("ring.json");
+        final String[] restore = {
+            "cluster", "restore", ring, "--checkpoint=" + checkpoint(), backup(config(members("m", 1), 0), RECORDS)
+        };
+        final Cli.Result early = Cli.run(restore);
+        assertEquals(ExitCode.FAILED, early.exitCode(), early::toString);
+        assertSays(early, "create the new cluster with 'quorate cluster init', start its nodes, then restore");
+        cluster.assertHolds(List.of());
+
+        final String members = IntStream.range(0, 4).mapToObj(cluster::name).collect(Collectors.joining(","));
+        final Cli.Result created = Cli.run("cluster", "init", ring, "--members=" + members);
+        assertEquals(ExitCode.OK, created.exitCode(), created::toString);
+        final Cli.Result restored = Cli.run(restore);
+
+        assertEquals(ExitCode.OK, restored.exitCode(), restored::toString);
+        cluster.assertHolds(RECORDS);
+    }
+
+    @Test
     void shouldRestoreWhenTheMemberThatWasDownIsStarted() throws Exception {
         final String backup = backup(config(members("m", 1), 0), RECORDS);
         cluster.stop(2);
