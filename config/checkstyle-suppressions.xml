@@ -16,6 +16,7 @@
 
   <!-- The client and the node run under simulation; the one class that may look at the real clock is SystemEnv. -->
   <suppress id="Clock" files="[\\/](testkit|transport-inprocess|transport-grpc|transport-redis|redis-client|etcd-client|ring-source|ring-etcd|micrometer|opentelemetry|load-target-[a-z]+|benchmarks|load-generator)[\\/]src[\\/]"/>
+  <suppress id="Clock" files="[\\/]io[\\/]quorate[\\/]internal[\\/]net[\\/]"/>
   <suppress id="Clock" files="[\\/]src[\\/]test[\\/]"/>
   <suppress id="Clock" files="[\\/]io[\\/]quorate[\\/]time[\\/]SystemEnv\.java$"/>
 

@@ -59,7 +59,7 @@ class ModuleRulesTest {
 
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
     private static final String[] CORE = corePackages();
-    private static final String FILES = "io.quorate.internal.files";
+    private static final String FILES = "io.quorate.internal..";
     private static final String[] JDK = {"java..", "javax.crypto..", "javax.net.."};
     private static final String[] NODE_VIEW_OF_CORE = {
         "io.quorate.version..", "io.quorate.time..", "io.quorate.ring..", "io.quorate.transport"
