@@ -110,6 +110,11 @@
     <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.17</slf4j.version>
 
+    <!-- The oldest that applications may have instead. The thorough build tests with them too. -->
+    <oldest.grpc.version>1.68.1</oldest.grpc.version>
+    <oldest.netty.version>4.1.130.Final</oldest.netty.version>
+    <oldest.protobuf.version>3.25.5</oldest.protobuf.version>
+
     <!-- What we build with. -->
     <checkstyle.version>12.3.1</checkstyle.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -121,6 +126,8 @@
     <palantir.version>2.88.0</palantir.version>
     <!-- The newest code generator that resolves; what it emits runs on the newer runtime. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
+    <!-- Generated code refuses a runtime that is older than its generator. That of 3.25 also runs on 4. -->
+    <protoc.version>3.25.8</protoc.version>
     <surefire.version>3.5.4</surefire.version>
     <!--
       So many test classes run at a time, each in a JVM that has no other then: many wait for loads that take their time. Threads of one
@@ -511,6 +518,11 @@
           </configuration>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.8.1</version>
+        </plugin>
+        <plugin>
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
           <version>9.0.2</version>
@@ -778,6 +790,53 @@
       </activation>
       <properties>
         <output.directory>target/quick</output.directory>
+      </properties>
+    </profile>
+
+    <!--
+      Generated messages that are compiled against protobuf 4 get methods that 3.25 cannot link. So these modules put 3.25 first in the
+      compiler's class path, by the property generated.classpath. What their artifacts bring stays the newer one.
+    -->
+    <profile>
+      <id>generated-messages</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/proto</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>oldest-protobuf</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>copy</goal>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.google.protobuf</groupId>
+                      <artifactId>protobuf-java</artifactId>
+                      <version>${protoc.version}</version>
+                      <outputDirectory>${project.build.directory}/oldest</outputDirectory>
+                    </artifactItem>
+                  </artifactItems>
+                  <includeScope>compile</includeScope>
+                  <outputProperty>compile.classpath</outputProperty>
+                  <silent>true</silent>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+      <properties>
+        <generated.classpath>${project.build.directory}/oldest/protobuf-java-${protoc.version}.jar${path.separator}${compile.classpath}</generated.classpath>
       </properties>
     </profile>
 

@@ -104,7 +104,7 @@ public final class ApiCheck {
             }
         }
         for (final JApiMethod method : type.getMethods()) {
-            if (isPromised(method.getOldMethod()) && !isInheritedNow(type, method) && !isNewProtobufField(name, method)) {
+            if (isPromised(method.getOldMethod()) && !isInheritedNow(type, method) && !isNewProtobufField(name, method) && !isInheritedFromProtobuf(type, method)) {
                 report(release, name + "#" + method.getName(), parameters(method), method);
             }
         }
@@ -118,6 +118,13 @@ public final class ApiCheck {
     /** Each new field of a message adds methods to an interface that only generated code implements. */
     private static boolean isNewProtobufField(final String type, final JApiMethod method) {
         return type.startsWith("io.quorate.proto.") && type.endsWith("OrBuilder") && method.getOldMethod().isEmpty();
+    }
+
+    /** Some generators repeat this public method of the superclass in each message. japicmp has no protobuf in which to find it. */
+    private static boolean isInheritedFromProtobuf(final JApiClass type, final JApiMethod method) {
+        return method.getName().equals("getDescriptorForType")
+                && method.getParameters().isEmpty()
+                && type.getNewClass().filter(now -> now.getClassFile2().getSuperclass().equals("com.google.protobuf.GeneratedMessageV3")).isPresent();
     }
 
     /** japicmp calls a method removed that has moved to a new superclass, where callers still find it. */

@@ -59,6 +59,8 @@
             <configuration>
               <compilerArgs combine.self="override">
                 <arg>-Xlint:none</arg>
+                <arg>-classpath</arg>
+                <arg>${generated.classpath}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -68,7 +70,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protocVersion>${protoc.version}</protocVersion>
           <sourceDirectories>
             <sourceDirectory>src/main/proto</sourceDirectory>
           </sourceDirectories>

@@ -85,7 +85,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protocVersion>${protoc.version}</protocVersion>
           <sourceDirectories>
             <sourceDirectory>src/test/proto</sourceDirectory>
           </sourceDirectories>
@@ -217,6 +217,60 @@
                     <argument>-print_final_stats=1</argument>
                     <argument>${project.build.directory}/fuzz/Pkcs12Fuzz</argument>
                   </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Once more with the oldest gRPC and protobuf that an application may have. -->
+    <profile>
+      <id>oldest-libraries</id>
+      <activation>
+        <property>
+          <name>quorate.thorough</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>oldest-libraries</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>GrpcClusterTest</include>
+                    <include>CausesTest</include>
+                    <include>RenewalTest</include>
+                  </includes>
+                  <reportNameSuffix>oldest</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <classpathDependencyExclude>io.grpc:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>com.google.protobuf:*</classpathDependencyExclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>com.google.protobuf</groupId>
+                      <artifactId>protobuf-java</artifactId>
+                      <version>${oldest.protobuf.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>io.grpc</groupId>
+                      <artifactId>grpc-netty-shaded</artifactId>
+                      <version>${oldest.grpc.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>io.grpc</groupId>
+                      <artifactId>grpc-services</artifactId>
+                      <version>${oldest.grpc.version}</version>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
                 </configuration>
               </execution>
             </executions>

@@ -1,17 +1,16 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.internal.net.Hosts;
 import io.quorate.ring.HostPort;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Arrays;
 import java.util.List;
 
 /** Resolves a server's addresses. May block; called only on threads where that is allowed. */
 @FunctionalInterface
 interface AddressLookup {
-    /** The JDK's resolver, which uses the operating system's. */
-    AddressLookup SYSTEM = server -> Arrays.stream(InetAddress.getAllByName(server.host()))
+    /** The operating system's resolver, past Java's cache: a node may be back at another address. */
+    AddressLookup SYSTEM = server -> Hosts.SYSTEM.lookUpLatest(server.host()).stream()
             .map(address -> new InetSocketAddress(address, server.port()))
             .toList();
 

@@ -1,6 +1,8 @@
 package io.quorate.transport.grpc;
 
 import io.grpc.Status;
+import io.quorate.internal.libraries.GrpcVersions;
+import io.quorate.internal.libraries.Thrown;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -68,10 +70,16 @@ final class Causes {
         if (!description.isEmpty()) {
             out.append(": ").append(description);
         }
-        if (cause != null && cause.getMessage() != null) {
-            out.append(" (").append(PeerText.clean(cause.getMessage())).append(')');
+        if (cause != null) {
+            out.append(" (").append(ofThrown(cause)).append(')');
         }
         return out.toString();
+    }
+
+    /** An exception with its causes, safe to show. */
+    static String ofThrown(final Throwable thrown) {
+        final String text = PeerText.clean(Thrown.text(thrown));
+        return thrown instanceof LinkageError ? text + ". " + GrpcVersions.advice(Causes.class.getClassLoader()) : text;
     }
 
     private static @Nullable String ofThrowable(final @Nullable Throwable thrown) {

@@ -62,8 +62,7 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
 
     @SuppressWarnings("FutureReturnValueIgnored") // it does nothing once the gate is removed
     private void passInTurn(final ChannelHandlerContext context, final Channel connection) {
-        final long waitNs = pace.nextWaitNs(
-                connection.remoteAddress(), context.executor().ticker().nanoTime());
+        final long waitNs = pace.nextWaitNs(connection.remoteAddress(), NettyIo.nowNs(context.executor()));
         waiting.add(connection);
         if (waitNs == 0) {
             pass(context, connection);
@@ -114,7 +113,7 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the next attempt
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
         final Channel listening = context.channel();
-        final long nowNs = listening.eventLoop().ticker().nanoTime();
+        final long nowNs = NettyIo.nowNs(listening.eventLoop());
         if (!hasLogged || nowNs - loggedNs >= LOG_GAP_NS) {
             hasLogged = true;
             loggedNs = nowNs;

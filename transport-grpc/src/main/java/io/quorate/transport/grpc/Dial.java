@@ -66,7 +66,7 @@ final class Dial {
                     .getRingState(RingStateRequest.getDefaultInstance(), new RingStateObserver());
         } catch (final Throwable e) {
             // Catch everything: if a dial never ended, the connection would never dial again.
-            connection.dialFailed(this, "the address cannot be dialled: " + PeerText.clean(e.getMessage()));
+            connection.dialFailed(this, "the address cannot be dialled: " + Causes.ofThrown(e));
         }
     }
 

@@ -67,7 +67,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
         this.allowance = allowance;
         this.granted = firstCredit;
         this.credit = firstCredit;
-        this.renewedNs = channel.eventLoop().ticker().nanoTime();
+        this.renewedNs = NettyIo.nowNs(channel.eventLoop());
     }
 
     /**
@@ -141,7 +141,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
     }
 
     private void pay() throws Http2Exception {
-        final long nowNs = channel.eventLoop().ticker().nanoTime();
+        final long nowNs = NettyIo.nowNs(channel.eventLoop());
         if (nowNs - renewedNs > AddressLimits.WINDOW_NS) {
             renewedNs = nowNs;
             granted = allowance;

@@ -109,8 +109,8 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         final ManagedChannel channel;
         try {
             channel = channels.computeIfAbsent(member, name -> transport.newChannel(node, true, () -> {}));
-        } catch (final RuntimeException e) {
-            callback.onFailure("cannot be dialled: " + e.getMessage());
+        } catch (final RuntimeException | LinkageError e) {
+            callback.onFailure("cannot be dialled: " + Causes.ofThrown(e));
             return;
         }
         final boolean readsKeys =

@@ -4,6 +4,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.ReplicaConnection;
@@ -60,7 +61,6 @@ public final class GrpcTransport implements Transport {
 
     static {
         NettyNatives.avoidWarning();
-        OneConnectionBalancerProvider.register();
     }
 
     private GrpcTransport(final GrpcTransportOptions options, final LongSupplier clock, final AddressLookup lookup) {
@@ -99,6 +99,7 @@ public final class GrpcTransport implements Transport {
      * Creates a transport with the default options.
      *
      * @return a new transport, to be closed by the caller
+     * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
     public static GrpcTransport create() {
         return create(GrpcTransportOptions.DEFAULT);
@@ -109,6 +110,7 @@ public final class GrpcTransport implements Transport {
      *
      * @param options the options
      * @return a new transport, to be closed by the caller
+     * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
     public static GrpcTransport create(final GrpcTransportOptions options) {
         return create(options, System::nanoTime, AddressLookup.SYSTEM);
@@ -117,6 +119,8 @@ public final class GrpcTransport implements Transport {
     /** For tests: with another clock or address lookup. */
     static GrpcTransport create(
             final GrpcTransportOptions options, final LongSupplier clock, final AddressLookup lookup) {
+        GrpcVersions.require(GrpcTransport.class.getClassLoader());
+        OneConnectionBalancerProvider.register();
         return new GrpcTransport(options, clock, lookup);
     }
 

@@ -1,10 +1,13 @@
 package io.quorate.transport.grpc;
 
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.IoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.quorate.transport.FaultLog;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -27,6 +30,11 @@ final class LastingLoops extends MultiThreadIoEventLoopGroup {
 
     LastingLoops(final int threadCount, final ThreadFactory threads, final IoHandlerFactory handlers) {
         super(threadCount, threads, handlers);
+    }
+
+    /** Only this class names types of Netty 4.2, so that all others can be loaded with 4.1. */
+    static EventLoopGroup create(final int threadCount, final ThreadFactory threads, final boolean epoll) {
+        return new LastingLoops(threadCount, threads, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
     @Override

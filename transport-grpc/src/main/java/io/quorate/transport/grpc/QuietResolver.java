@@ -5,7 +5,6 @@ import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.ProxiedSocketAddress;
 import io.grpc.Status;
-import io.grpc.StatusOr;
 import io.quorate.ring.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -116,11 +115,12 @@ final class QuietResolver extends NameResolver {
         return Status.UNAVAILABLE.withDescription(description).withCause(cause);
     }
 
+    @SuppressWarnings("deprecation") // gRPC 1.68 lacks the replacement of setAddresses
     private ResolutionResult result(final List<EquivalentAddressGroup> groups, final @Nullable Status failure) {
         // The last address still gets half of the dial's time.
         final long headStartNs = Math.min(MAX_HEAD_START_NS, dialTimeoutNs / 2 / Math.max(1, groups.size()));
         return ResolutionResult.newBuilder()
-                .setAddressesOrError(StatusOr.fromValue(groups))
+                .setAddresses(groups)
                 .setAttributes(
                         failure == null
                                 ? Attributes.newBuilder()

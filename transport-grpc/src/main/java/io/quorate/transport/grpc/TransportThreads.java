@@ -27,7 +27,7 @@ final class TransportThreads {
             thread.setDaemon(true);
             return thread;
         };
-        this.group = new LastingLoops(threadCount, factory, NettyIo.handlers());
+        this.group = NettyIo.newLoops(threadCount, factory);
     }
 
     EventLoopGroup group() {

@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.netty.channel.IoHandle;
 import io.grpc.netty.shaded.io.netty.channel.IoHandler;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.IoRegistration;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class LastingLoopsTest {
     void shouldKeepItsThreadWhenATurnThrowsAnError() throws Exception {
         final AtomicInteger turns = new AtomicInteger();
         final LastingLoops loops = new LastingLoops(
-                1, Thread::new, executor -> new Faulty(NettyIo.handlers().newHandler(executor), turns));
+                1, Thread::new, executor -> new Faulty(NioIoHandler.newFactory().newHandler(executor), turns));
         try {
             final Thread before = loops.submit(Thread::currentThread).get(PATIENCE_S, TimeUnit.SECONDS);
             Thread last = before;
