@@ -437,7 +437,7 @@ public final class QuorateClientBuilder {
         final EngineConfig.Limits limits = new EngineConfig.Limits(
                 maxInFlight, maxInFlightBytes, maxLingering, maxPendingRepairs, repairsPerSecond, failuresUntilSick);
         final EngineConfig engine = new EngineConfig(
-                Seeds.check(seeds),
+                Seeds.check(seeds, transport.defaultPort()),
                 new RingConfig(keyHash, vnodesPerWeight, replicationFactor),
                 readQuorum,
                 writeQuorum,

@@ -35,6 +35,34 @@ public final class Seeds {
     }
 
     /**
+     * Adds a port to a server that has none.
+     *
+     * @param server {@code host} or {@code [address]}, with or without a port
+     * @param defaultPort the port to add; 0 for none
+     * @return the server, not checked
+     */
+    public static String withPort(final String server, final int defaultPort) {
+        final boolean hasNoPort = server.indexOf(':') < 0 || server.endsWith("]");
+        return hasNoPort && defaultPort != 0 ? server + ':' + defaultPort : server;
+    }
+
+    /**
+     * Checks and normalises servers whose kind has a usual port.
+     *
+     * @param seeds servers as host or host:port
+     * @param defaultPort the port of those that have none; 0 if they need one
+     * @return the normalised servers
+     * @throws IllegalArgumentException if there are none, or one is a duplicate or malformed
+     */
+    public static List<String> check(final List<String> seeds, final int defaultPort) {
+        final List<String> complete = new ArrayList<>(seeds.size());
+        for (final String seed : seeds) {
+            complete.add(withPort(seed, defaultPort));
+        }
+        return check(complete);
+    }
+
+    /**
      * Checks and normalises servers.
      *
      * @param seeds servers as host:port

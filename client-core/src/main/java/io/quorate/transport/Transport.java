@@ -29,6 +29,11 @@ public interface Transport extends AutoCloseable {
      */
     boolean onTransportThread();
 
+    /** {@return the port of a seed that is given without one; 0 if seeds need a port} */
+    default int defaultPort() {
+        return 0;
+    }
+
     /** Closes every connection, fails pending sends, and stops the threads. Idempotent. */
     @Override
     void close();

@@ -3,16 +3,19 @@ package io.quorate.redis;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslHandler;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
+import io.quorate.internal.libraries.Thrown;
+import io.quorate.internal.net.FirstAnswer;
+import io.quorate.internal.net.Hosts;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -20,14 +23,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to connect: looks up the address, connects, logs in, and asks the server about itself, within one time limit.
+ * One attempt to connect: connects to the first address that answers, logs in, and asks the server about itself, within one time limit.
  *
- * <p><b>Threads.</b> All on one event loop, except the lookup and the reading of TLS files, which may block.
+ * <p><b>Threads.</b> All on one event loop, except the reading of files and the search for an address, which may block.
  */
 final class Dial {
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(64 << 10, 256 << 10);
 
     private final RedisServer server;
+    private final Hosts hosts;
     private final RedisLimits limits;
     private final RedisListener listener;
     private final EventLoop loop;
@@ -42,11 +46,13 @@ final class Dial {
 
     Dial(
             final RedisServer server,
+            final Hosts hosts,
             final RedisLimits limits,
             final RedisListener listener,
             final EventLoop loop,
             final LongSupplier clock) {
         this.server = server;
+        this.hosts = hosts;
         this.limits = limits;
         this.listener = listener;
         this.loop = loop;
@@ -54,25 +60,50 @@ final class Dial {
     }
 
     void start(final Executor lookups) {
+        final long deadlineNs = System.nanoTime() + limits.dialNs();
         final var unused = loop.schedule(this::timeOut, limits.dialNs(), TimeUnit.NANOSECONDS);
-        lookups.execute(this::lookUp);
+        lookups.execute(() -> reach(deadlineNs));
     }
 
-    private void lookUp() {
-        Runnable next;
+    /** Does all that may block. */
+    private void reach(final long deadlineNs) {
+        final RedisServer login;
+        final SslContext tls;
         try {
-            final InetSocketAddress address =
-                    new InetSocketAddress(InetAddress.getByName(server.host()), server.port());
+            login = server.withCurrentPassword();
             final RedisTls files = server.tls();
-            final SslContext tls = files == null ? null : files.current();
-            next = () -> connect(address, tls);
-        } catch (final UnknownHostException e) {
-            next = () -> fail(RedisFailure.DISCONNECTED, "unknown host");
+            tls = files == null ? null : files.current();
+        } catch (final IOException | RuntimeException | LinkageError e) {
+            onLoop(() -> fail(RedisFailure.UNUSABLE, Thrown.text(e)));
+            return;
         }
         try {
-            loop.execute(next);
+            final SocketChannel socket = FirstAnswer.connect(hosts, server.host(), server.port(), deadlineNs);
+            if (!onLoop(() -> register(socket, tls, login))) {
+                close(socket);
+            }
+        } catch (final SocketTimeoutException e) {
+            onLoop(this::timeOut);
+        } catch (final IOException | RuntimeException e) {
+            onLoop(() -> fail(RedisFailure.DISCONNECTED, DialCauses.text(e)));
+        }
+    }
+
+    /** Returns false if the threads have stopped; then nobody waits for this dial. */
+    private boolean onLoop(final Runnable task) {
+        try {
+            loop.execute(task);
+            return true;
         } catch (final RejectedExecutionException e) {
-            // The threads have stopped, and nobody waits for this dial.
+            return false;
+        }
+    }
+
+    private static void close(final SocketChannel socket) {
+        try {
+            socket.close();
+        } catch (final IOException e) {
+            // Nothing was sent, and nobody wants it any more.
         }
     }
 
@@ -85,29 +116,31 @@ final class Dial {
                                 : ". If the server does not speak TLS on this port, use redis:// or valkey://"));
     }
 
-    private void connect(final InetSocketAddress address, final @Nullable SslContext tls) {
-        if (over) {
+    private void register(final SocketChannel socket, final @Nullable SslContext tls, final RedisServer login) {
+        if (over || loop.isShuttingDown()) {
+            close(socket);
             return;
         }
+        final ChannelFactory<Channel> connectedAlready = () -> new NioSocketChannel(socket);
         new Bootstrap()
                 .group(loop)
-                .channel(NioSocketChannel.class)
+                .channelFactory(connectedAlready)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TimeUnit.NANOSECONDS.toMillis(limits.dialNs()) + 1)
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(final Channel channel) {
                         prepare(channel, tls);
                     }
                 })
-                .connect(address)
+                .register()
                 .addListener(result -> {
                     if (result.isSuccess()) {
-                        logIn();
+                        logIn(login);
                     } else {
+                        close(socket);
                         fail(RedisFailure.DISCONNECTED, DialCauses.text(result.cause()));
                     }
                 });
@@ -115,20 +148,18 @@ final class Dial {
 
     private void prepare(final Channel channel, final @Nullable SslContext tls) {
         if (tls != null) {
-            final SslHandler handler = tls.newHandler(channel.alloc(), server.host(), server.port());
-            handler.setHandshakeTimeoutMillis(0);
-            channel.pipeline().addLast(handler);
+            channel.pipeline().addLast(RedisTls.handler(tls, channel.alloc(), server));
         }
         connection = new RedisConnection(channel, clock, limits, this::ended);
     }
 
-    private void logIn() {
+    private void logIn(final RedisServer as) {
         final RedisConnection made = connection;
         if (over || made == null) {
             return;
         }
         connected = true;
-        final Login login = new Login(server, this::accept, this::refuse);
+        final Login login = new Login(as, this::accept, this::refuse);
         made.send(login, login.encode(listener.questions()), clock.getAsLong() + limits.dialNs());
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.redis;
 
-import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.quorate.internal.libraries.Thrown;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
@@ -15,19 +15,16 @@ final class DialCauses {
             if (cause instanceof NotSslRecordException) {
                 return "the server does not speak TLS on this port: use redis:// or valkey://";
             }
-            if (cause instanceof SSLException && cause.getCause() == null) {
-                return "TLS failed: " + PeerText.clean(String.valueOf(cause.getMessage()));
+            if (cause instanceof SSLException) {
+                return "TLS failed: " + PeerText.clean(Thrown.text(cause));
             }
             if (cause instanceof UnknownHostException) {
                 return "unknown host";
-            }
-            if (cause instanceof ConnectTimeoutException) {
-                return "no answer";
             }
             if (cause instanceof ConnectException) {
                 return "connection refused: is the server running?";
             }
         }
-        return PeerText.clean(String.valueOf(thrown.getMessage()));
+        return PeerText.clean(Thrown.text(thrown));
     }
 }

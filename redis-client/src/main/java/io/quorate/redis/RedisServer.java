@@ -1,5 +1,9 @@
 package io.quorate.redis;
 
+import io.quorate.internal.files.Secrets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param password the password, or null for none
  * @param tls how to encrypt, or null for plaintext
  * @param database number of the database, normally 0
+ * @param passwordFile a file that is read for each login and takes the place of {@code password}, or null
  */
 public record RedisServer(
         String host,
@@ -20,18 +25,40 @@ public record RedisServer(
         @Nullable String user,
         @Nullable String password,
         @Nullable RedisTls tls,
-        int database) {
+        int database,
+        @Nullable Path passwordFile) {
     /** The port if none is given. */
     public static final int DEFAULT_PORT = 6379;
 
     private static final int MAX_PORT = 65_535;
+    private static final Pattern HOST = Pattern.compile("\\[[^]@/?]+]|[^]\\[@/?]+");
+
+    /**
+     * Creates a server without a password file.
+     *
+     * @param host name or address, IPv6 without brackets
+     * @param port the TCP port
+     * @param user the ACL user, or null for the default user
+     * @param password the password, or null for none
+     * @param tls how to encrypt, or null for plaintext
+     * @param database number of the database, normally 0
+     */
+    public RedisServer(
+            final String host,
+            final int port,
+            final @Nullable String user,
+            final @Nullable String password,
+            final @Nullable RedisTls tls,
+            final int database) {
+        this(host, port, user, password, tls, database, null);
+    }
 
     /**
      * Parses an address.
      *
      * @param address {@code host}, {@code host:port} or {@code [ipv6]:port}
      * @return the server, without login, TLS and with database 0
-     * @throws IllegalArgumentException if it is malformed
+     * @throws IllegalArgumentException if it is malformed; never shows a password that is in it
      */
     public static RedisServer parse(final String address) {
         final int bracket = address.lastIndexOf(']');
@@ -45,11 +72,23 @@ public record RedisServer(
                 port = 0;
             }
         }
-        if (host.isEmpty() || port < 1 || port > MAX_PORT) {
+        if (!HOST.matcher(host).matches() || port < 1 || port > MAX_PORT) {
             throw new IllegalArgumentException(
-                    "\"" + address + "\" must be host:port, with a port from 1 to " + MAX_PORT);
+                    "\"" + Secrets.hide(address) + "\" must be host:port, with a port from 1 to " + MAX_PORT);
         }
         return new RedisServer(bracket < 0 ? host : host.substring(1, bracket), port, null, null, null, 0);
+    }
+
+    /**
+     * Reads the password file, if there is one. Waits for the disk.
+     *
+     * @return the same server with the password to log in with now
+     * @throws IOException if the file cannot be read; the message names it
+     */
+    public RedisServer withCurrentPassword() throws IOException {
+        return passwordFile == null
+                ? this
+                : new RedisServer(host, port, user, Secrets.read(passwordFile), tls, database, passwordFile);
     }
 
     /** {@return {@code host:port}} */

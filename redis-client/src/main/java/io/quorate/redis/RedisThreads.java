@@ -2,9 +2,8 @@ package io.quorate.redis;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import io.quorate.internal.net.Hosts;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -21,8 +20,9 @@ public final class RedisThreads implements AutoCloseable {
     private static final long CLOSE_MS = 5_000;
 
     private final EventLoopGroup group;
+    private final Hosts hosts;
 
-    /** A lookup may block for seconds, which must not hold up connections or other lookups. */
+    /** A lookup or a silent address may block for seconds, which must not hold up connections or other dials. */
     private final ExecutorService lookups;
 
     /** A thread that knows whose it is. */
@@ -40,14 +40,23 @@ public final class RedisThreads implements AutoCloseable {
      *
      * @param name start of the threads' names
      * @param count number of event loops
+     * @throws IllegalStateException if the application's jars of Netty do not fit together
      */
     public RedisThreads(final String name, final int count) {
+        this(name, count, Hosts.SYSTEM);
+    }
+
+    RedisThreads(final String name, final int count, final Hosts hosts) {
         final AtomicInteger made = new AtomicInteger();
-        this.group = new MultiThreadIoEventLoopGroup(
-                count,
-                (ThreadFactory) task -> daemon(new LoopThread(this, task, name + '-' + made.incrementAndGet())),
-                NioIoHandler.newFactory());
+        NettyJars.requireFit(RedisThreads.class.getClassLoader());
+        this.hosts = hosts;
+        this.group = newLoops(count, task -> daemon(new LoopThread(this, task, name + '-' + made.incrementAndGet())));
         this.lookups = Executors.newCachedThreadPool(task -> daemon(new Thread(task, name + "-lookup")));
+    }
+
+    @SuppressWarnings("deprecation") // Netty 4.1, which many applications have, lacks the replacement
+    private static EventLoopGroup newLoops(final int count, final ThreadFactory threads) {
+        return new io.netty.channel.nio.NioEventLoopGroup(count, threads);
     }
 
     private static Thread daemon(final Thread thread) {
@@ -85,7 +94,7 @@ public final class RedisThreads implements AutoCloseable {
     private void dial(
             final RedisServer server, final RedisLimits limits, final RedisListener listener, final EventLoop loop) {
         try {
-            new Dial(server, limits, listener, loop, System::nanoTime).start(lookups);
+            new Dial(server, hosts, limits, listener, loop, System::nanoTime).start(lookups);
         } catch (final RejectedExecutionException e) {
             listener.onClosed(RedisFailure.CLOSED, "the client was closed");
         }

@@ -1,34 +1,31 @@
 package io.quorate.redis;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.nio.file.Files;
+import io.netty.handler.ssl.SslHandler;
+import io.quorate.internal.files.ClientCertificates;
+import io.quorate.internal.files.Identity;
+import io.quorate.internal.libraries.Thrown;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS settings of connections.
  *
  * <p><b>Threads.</b> Thread-safe. <b>Guarantee.</b> Each new connection uses the files as they are then. While they cannot be read or parsed,
- * the old content stays.
+ * or the key does not belong to the certificate, the old content stays.
  */
 public final class RedisTls {
-    private static final Logger LOG = System.getLogger(RedisTls.class.getName());
+    private final ClientCertificates files;
 
-    private final @Nullable Path ca;
-    private final @Nullable Path certificate;
-    private final @Nullable Path key;
-    private SslContext context;
-    private boolean hasWarned;
-
-    private RedisTls(final @Nullable Path ca, final @Nullable Path certificate, final @Nullable Path key) {
-        this.ca = ca;
-        this.certificate = certificate;
-        this.key = key;
-        this.context = read(ca, certificate, key);
+    private RedisTls(final ClientCertificates files) {
+        this.files = files;
     }
 
     /**
@@ -41,47 +38,51 @@ public final class RedisTls {
      * @throws IllegalArgumentException if a file is missing or cannot be used; the message names it
      */
     public static RedisTls of(final @Nullable Path ca, final @Nullable Path certificate, final @Nullable Path key) {
-        return new RedisTls(ca, certificate, key);
+        NettyJars.requireFit(RedisTls.class.getClassLoader());
+        final RedisTls tls = new RedisTls(new ClientCertificates("Redis", ca, certificate, key));
+        try {
+            tls.configure(SslContextBuilder.forClient()).build();
+        } catch (final SSLException e) {
+            throw new IllegalArgumentException("the TLS files cannot be used: " + Thrown.text(e), e);
+        }
+        return tls;
+    }
+
+    /**
+     * Gives another client that builds on Netty what the files hold now. Waits for the disk.
+     *
+     * @param builder that client's settings for a new connection
+     */
+    public void applyTo(final SslContextBuilder builder) {
+        files.readAgain();
+        configure(builder);
     }
 
     /** The settings for a new connection. Waits for the disk. */
-    synchronized SslContext current() {
-        try {
-            if (ca != null || certificate != null) {
-                context = read(ca, certificate, key);
-            }
-            hasWarned = false;
-        } catch (final IllegalArgumentException e) {
-            if (!hasWarned) {
-                hasWarned = true;
-                LOG.log(Level.WARNING, "connections to Redis keep their old TLS files: " + e.getMessage());
-            }
-        }
-        return context;
+    SslContext current() throws SSLException {
+        files.readAgain();
+        return configure(SslContextBuilder.forClient()).build();
     }
 
-    private static SslContext read(
-            final @Nullable Path ca, final @Nullable Path certificate, final @Nullable Path key) {
-        for (final Path file : new @Nullable Path[] {ca, certificate, key}) {
-            if (file != null && !Files.isReadable(file)) {
-                throw new IllegalArgumentException("cannot read the file " + file);
-            }
+    /** Encrypts a connection to a server that must have a certificate for this host. */
+    static SslHandler handler(final SslContext context, final ByteBufAllocator memory, final RedisServer server) {
+        final SslHandler handler = context.newHandler(memory, server.host(), server.port());
+        // Netty 4.1 accepts a certificate for any name unless it is told otherwise.
+        final SSLEngine engine = handler.engine();
+        final SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(parameters);
+        // The dial has a limit of its own.
+        handler.setHandshakeTimeoutMillis(0);
+        return handler;
+    }
+
+    private SslContextBuilder configure(final SslContextBuilder builder) {
+        final List<X509Certificate> trusted = files.trusted();
+        if (trusted != null) {
+            builder.trustManager(trusted);
         }
-        if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException(
-                    "a client certificate needs its key, and a key its certificate: give both");
-        }
-        try {
-            final SslContextBuilder builder = SslContextBuilder.forClient();
-            if (ca != null) {
-                builder.trustManager(ca.toFile());
-            }
-            if (certificate != null && key != null) {
-                builder.keyManager(certificate.toFile(), key.toFile());
-            }
-            return builder.build();
-        } catch (final SSLException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("the TLS files cannot be used: " + e.getMessage(), e);
-        }
+        final Identity identity = files.identity();
+        return identity == null ? builder : builder.keyManager(identity.key(), identity.chain());
     }
 }

@@ -1,17 +1,23 @@
 package io.quorate.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.net.Hosts;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +31,7 @@ class RealServerTest {
             new RedisLimits(TimeUnit.SECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(30), Integer.MAX_VALUE, 64 << 20);
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
 
-    private final RedisThreads threads = new RedisThreads("test", 1);
+    private final RedisThreads threads = new RedisThreads("test", 1, new Hosts(RealServerTest::addressesOf));
     private final BlockingQueue<String> closed = new LinkedBlockingQueue<>();
 
     @AfterEach
@@ -108,6 +114,37 @@ class RealServerTest {
     }
 
     @Test
+    void shouldConnectWhenOnlyALaterAddressOfTheNameServes() throws InterruptedException {
+        try (TestRedis server = TestRedis.start()) {
+            assertEquals("PONG", ask(connect(RedisServer.parse("elsewhere.test:" + server.port())), "PING"));
+        }
+    }
+
+    @Test
+    void shouldReadThePasswordFileWhenItDialsAgain(@TempDir final Path folder) throws Exception {
+        try (TestRedis server = TestRedis.start("--requirepass", "second")) {
+            final Path file = Files.writeString(folder.resolve("password"), "first\n");
+            final RedisServer login = new RedisServer("127.0.0.1", server.port(), null, null, null, 0, file);
+            assertTrue(failure(login).contains("check both"));
+
+            Files.writeString(file, "\ufeffsecond \r\n");
+            assertEquals("PONG", ask(connect(login), "PING"));
+
+            Files.delete(file);
+            assertTrue(failure(login).contains(file.toString()));
+        }
+    }
+
+    @Test
+    void shouldShowNoPasswordWhenAnAddressIsMalformed() {
+        for (final String address : List.of("ann:s3cret@a:1", "s3cret@a:1", "redis://:s3cret@a", "a?password=s3cret")) {
+            final String message = assertThrows(IllegalArgumentException.class, () -> RedisServer.parse(address))
+                    .getMessage();
+            assertFalse(message.contains("s3cret"), message);
+        }
+    }
+
+    @Test
     void shouldTellWhenHostIsUnknown() throws InterruptedException {
         assertTrue(failure(RedisServer.parse("no-such-host.invalid")).contains("unknown host"));
     }
@@ -145,6 +182,15 @@ class RealServerTest {
             Files.copy(authority.certificate(), ca, StandardCopyOption.REPLACE_EXISTING);
             assertEquals("OK", ask(connect(encrypted), "SET", "k", "v"));
 
+            final RedisServer misnamed = new RedisServer("elsewhere.test", port, null, null, encrypted.tls(), 0);
+            final String stranger = failure(misnamed);
+            assertTrue(stranger.startsWith("TLS failed") && stranger.contains("elsewhere.test"), stranger);
+
+            Files.copy(authority.certificate(), both.certificate(), StandardCopyOption.REPLACE_EXISTING);
+            final String mismatch = assertThrows(
+                            IllegalArgumentException.class, () -> RedisTls.of(ca, both.certificate(), both.key()))
+                    .getMessage();
+            assertTrue(mismatch.contains("does not belong"), mismatch);
             Files.writeString(ca, "half written");
             assertEquals(server.run("GET", "k"), ask(connect(encrypted), "GET", "k"));
         }
@@ -164,6 +210,13 @@ class RealServerTest {
         public void onClosed(final RedisFailure failure, final String detail) {
             closed.add(detail);
         }
+    }
+
+    /** Servers listen on the second address of elsewhere.test only. */
+    private static List<InetAddress> addressesOf(final String name) throws UnknownHostException {
+        return name.equals("elsewhere.test")
+                ? List.of(InetAddress.getAllByName("127.0.0.2")[0], InetAddress.getAllByName("127.0.0.1")[0])
+                : List.of(InetAddress.getAllByName(name));
     }
 
     private RedisConnection connect(final RedisServer server) throws InterruptedException {

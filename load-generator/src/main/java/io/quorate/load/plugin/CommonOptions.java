@@ -63,6 +63,12 @@ public final class CommonOptions {
         return value;
     }
 
+    /** The file with the password, for targets to read again; null if there is none. */
+    static @Nullable Path passwordFile(final Map<String, String> options) {
+        final String name = options.get(PASSWORD_FILE.name());
+        return name == null ? null : path(PASSWORD_FILE, name);
+    }
+
     private static String firstLine(final String file) {
         try {
             return Secrets.read(path(PASSWORD_FILE, file));

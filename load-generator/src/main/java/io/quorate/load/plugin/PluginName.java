@@ -101,7 +101,8 @@ public final class PluginName {
                             timeout,
                             connectTimeout,
                             maxInFlight,
-                            events));
+                            events,
+                            CommonOptions.passwordFile(url.options())));
         } catch (final IllegalArgumentException e) {
             throw url.withoutSecret(e);
         }

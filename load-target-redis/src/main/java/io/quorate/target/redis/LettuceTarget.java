@@ -4,6 +4,8 @@ import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisCredentials;
+import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
@@ -15,6 +17,7 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.Delay;
 import io.quorate.redis.RedisServer;
+import io.quorate.redis.RedisTls;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
@@ -71,17 +74,14 @@ final class LettuceTarget implements Target {
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(config.connectTimeout())
                         .build())
-                .sslOptions(sslOptions(config.tls()))
+                .sslOptions(sslOptions(servers.get(0).tls()))
                 .build());
     }
 
-    private static SslOptions sslOptions(final TargetConfig.@Nullable Tls tls) {
+    private static SslOptions sslOptions(final @Nullable RedisTls tls) {
         final SslOptions.Builder options = SslOptions.builder().jdkSslProvider();
-        if (tls != null && tls.ca() != null) {
-            options.trustManager(tls.ca().toFile());
-        }
-        if (tls != null && tls.certificate() != null && tls.key() != null) {
-            options.keyManager(tls.certificate().toFile(), tls.key().toFile(), new char[0]);
+        if (tls != null) {
+            options.sslContext(tls::applyTo);
         }
         return options.build();
     }
@@ -139,16 +139,20 @@ final class LettuceTarget implements Target {
                 .withSsl(server.tls() != null)
                 .withDatabase(server.database())
                 .withTimeout(config.connectTimeout());
-        final String password = server.password();
-        if (password != null) {
-            final String user = server.user();
-            if (user == null) {
-                uri.withPassword(password.toCharArray());
-            } else {
-                uri.withAuthentication(user, password.toCharArray());
-            }
+        if (server.password() != null || server.passwordFile() != null) {
+            uri.withAuthentication(RedisCredentialsProvider.from(() -> credentials(server)));
         }
         return uri.build();
+    }
+
+    /** Lettuce asks for each login. */
+    private static RedisCredentials credentials(final RedisServer server) {
+        try {
+            return RedisCredentials.just(
+                    server.user(), server.withCurrentPassword().password());
+        } catch (final IOException e) {
+            throw new RedisException(e.getMessage(), e);
+        }
     }
 
     @Override

@@ -119,7 +119,13 @@ final class RedisTarget implements Target {
                 port = part.startsWith("port=") ? part.substring(5) : port;
             }
             found.add(new RedisServer(
-                    ip, Integer.parseInt(port), server.user(), server.password(), server.tls(), server.database()));
+                    ip,
+                    Integer.parseInt(port),
+                    server.user(),
+                    server.password(),
+                    server.tls(),
+                    server.database(),
+                    server.passwordFile()));
         }
         if (found.isEmpty()) {
             throw new TargetException(

@@ -111,7 +111,8 @@ public final class RedisTargetProvider implements TargetProvider {
                 tls == null
                         ? encrypted ? RedisTls.of(null, null, null) : null
                         : RedisTls.of(tls.ca(), tls.certificate(), tls.key()),
-                database(config));
+                database(config),
+                config.passwordFile());
     }
 
     private static int database(final TargetConfig config) {

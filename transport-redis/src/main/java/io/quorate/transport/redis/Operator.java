@@ -21,6 +21,7 @@ final class Operator implements AutoCloseable {
 
     Operator(final RedisTransportOptions options) {
         this.options = options;
+        RedisTransport.checkPasswordFile(options);
         this.tls = RedisTransport.tls(options);
         this.threads = new RedisThreads("quorate-operator", 1);
     }

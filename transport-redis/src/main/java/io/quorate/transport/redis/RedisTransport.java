@@ -1,5 +1,6 @@
 package io.quorate.transport.redis;
 
+import io.quorate.internal.files.Secrets;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
 import io.quorate.redis.RedisTls;
@@ -7,6 +8,8 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +41,7 @@ public final class RedisTransport implements Transport {
 
     private RedisTransport(final RedisTransportOptions options) {
         this.options = options;
+        checkPasswordFile(options);
         this.tls = tls(options);
         this.threads = new RedisThreads("quorate-redis", options.eventLoopThreads());
     }
@@ -47,10 +51,23 @@ public final class RedisTransport implements Transport {
      *
      * @param options the options, the same for all servers
      * @return a new transport, to be closed by the caller
-     * @throws IllegalArgumentException if a file for TLS cannot be used
+     * @throws IllegalArgumentException if the password file or a file for TLS cannot be used
+     * @throws IllegalStateException if the application mixes jars of Netty 4.1 and 4.2
      */
     public static RedisTransport create(final RedisTransportOptions options) {
         return new RedisTransport(options);
+    }
+
+    /** So that a wrong path fails at once, not as a server that cannot be reached. */
+    static void checkPasswordFile(final RedisTransportOptions options) {
+        final Path file = options.passwordFile();
+        if (file != null) {
+            try {
+                Secrets.read(file);
+            } catch (final IOException e) {
+                throw new IllegalArgumentException(e.getMessage(), e);
+            }
+        }
     }
 
     static @Nullable RedisTls tls(final RedisTransportOptions options) {
@@ -66,6 +83,12 @@ public final class RedisTransport implements Transport {
             replica.close();
         }
         return replica;
+    }
+
+    /** {@return 6379} */
+    @Override
+    public int defaultPort() {
+        return RedisServer.DEFAULT_PORT;
     }
 
     @Override
@@ -104,7 +127,8 @@ public final class RedisTransport implements Transport {
 
     static RedisServer server(final String address, final RedisTransportOptions options, final @Nullable RedisTls tls) {
         final RedisServer parsed = RedisServer.parse(address);
-        return new RedisServer(parsed.host(), parsed.port(), options.user(), options.password(), tls, 0);
+        return new RedisServer(
+                parsed.host(), parsed.port(), options.user(), options.password(), tls, 0, options.passwordFile());
     }
 
     void forget(final RedisReplica replica) {

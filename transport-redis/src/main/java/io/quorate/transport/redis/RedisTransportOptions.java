@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param eventLoopThreads threads for all connections
  * @param dialTimeoutNs longest time for a connection to be made, in nanoseconds
  * @param silenceNs a connection is given up if requests wait and the server has sent nothing for so long, in nanoseconds
+ * @param passwordFile a file whose first line is the password, instead of {@code password}; read again for each connection. Null for none
  */
 public record RedisTransportOptions(
         @Nullable String user,
@@ -33,7 +34,8 @@ public record RedisTransportOptions(
         int maxInFlight,
         int eventLoopThreads,
         long dialTimeoutNs,
-        long silenceNs) {
+        long silenceNs,
+        @Nullable Path passwordFile) {
 
     private static final int LARGEST_KEY_BYTES = 1 << 16;
     private static final int LARGEST_VALUE_BYTES = 256 << 20;
@@ -71,13 +73,79 @@ public record RedisTransportOptions(
         OptionChecks.range("maxValueBytes", maxValueBytes, 0, LARGEST_VALUE_BYTES);
         OptionChecks.range("maxInFlight", maxInFlight, 1, MAX_IN_FLIGHT);
         OptionChecks.range("eventLoopThreads", eventLoopThreads, 1, MAX_THREADS);
-        if (user != null && password == null) {
+        if (password != null && passwordFile != null) {
+            throw new IllegalArgumentException(
+                    "there is a password and passwordFile=" + passwordFile + ": give only one");
+        }
+        if (user != null && password == null && passwordFile == null) {
             throw new IllegalArgumentException("user=" + user + " needs a password");
         }
         if (!keyPrefix.matches("[!-~]{1,100}") || keyPrefix.startsWith("quorate.")) {
             throw new IllegalArgumentException("keyPrefix=\"" + keyPrefix
                     + "\" must have 1 to 100 printable ASCII characters, and not begin with \"quorate.\"");
         }
+    }
+
+    /**
+     * Creates options without a password file.
+     *
+     * @param user the ACL user, or null for the default user
+     * @param password the password, or null for none
+     * @param tls how to encrypt, or null for plaintext
+     * @param keyPrefix what the names of all records begin with on the servers
+     * @param maxKeyBytes longest key
+     * @param maxValueBytes longest value
+     * @param maxInFlight most requests in flight to a server
+     * @param eventLoopThreads threads for all connections
+     * @param dialTimeoutNs longest time for a connection to be made, in nanoseconds
+     * @param silenceNs longest silence of a server while requests wait, in nanoseconds
+     */
+    public RedisTransportOptions(
+            final @Nullable String user,
+            final @Nullable String password,
+            final @Nullable Tls tls,
+            final String keyPrefix,
+            final int maxKeyBytes,
+            final int maxValueBytes,
+            final int maxInFlight,
+            final int eventLoopThreads,
+            final long dialTimeoutNs,
+            final long silenceNs) {
+        this(
+                user,
+                password,
+                tls,
+                keyPrefix,
+                maxKeyBytes,
+                maxValueBytes,
+                maxInFlight,
+                eventLoopThreads,
+                dialTimeoutNs,
+                silenceNs,
+                null);
+    }
+
+    /**
+     * Returns a copy that logs in with a password from a file. Each new connection reads the file, so the password can be changed while the
+     * client runs.
+     *
+     * @param newUser the ACL user, or null for the default user
+     * @param newPasswordFile a file whose first line is the password
+     * @return the changed copy
+     */
+    public RedisTransportOptions withPasswordFile(final @Nullable String newUser, final Path newPasswordFile) {
+        return new RedisTransportOptions(
+                newUser,
+                null,
+                tls,
+                keyPrefix,
+                maxKeyBytes,
+                maxValueBytes,
+                maxInFlight,
+                eventLoopThreads,
+                dialTimeoutNs,
+                silenceNs,
+                newPasswordFile);
     }
 
     /**
@@ -98,7 +166,8 @@ public record RedisTransportOptions(
                 maxInFlight,
                 eventLoopThreads,
                 dialTimeoutNs,
-                silenceNs);
+                silenceNs,
+                null);
     }
 
     /**
@@ -118,7 +187,8 @@ public record RedisTransportOptions(
                 maxInFlight,
                 eventLoopThreads,
                 dialTimeoutNs,
-                silenceNs);
+                silenceNs,
+                passwordFile);
     }
 
     /**
@@ -138,7 +208,8 @@ public record RedisTransportOptions(
                 maxInFlight,
                 eventLoopThreads,
                 dialTimeoutNs,
-                silenceNs);
+                silenceNs,
+                passwordFile);
     }
 
     /**
@@ -159,7 +230,8 @@ public record RedisTransportOptions(
                 maxInFlight,
                 eventLoopThreads,
                 dialTimeoutNs,
-                silenceNs);
+                silenceNs,
+                passwordFile);
     }
 
     @Override

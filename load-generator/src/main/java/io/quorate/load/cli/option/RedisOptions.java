@@ -43,10 +43,13 @@ public final class RedisOptions {
         return user;
     }
 
-    /** {@return the first line of the password's file, or null for no password} */
+    /** The password's file, or null for no password. A usage error if it cannot be read. */
     @Nullable
-    String password() {
-        return passwordFile == null ? null : PasswordFile.read(spec, "--redis-password-file", passwordFile);
+    Path passwordFile() {
+        if (passwordFile != null) {
+            PasswordFile.read(spec, "--redis-password-file", passwordFile);
+        }
+        return passwordFile;
     }
 
     String keyPrefix() {

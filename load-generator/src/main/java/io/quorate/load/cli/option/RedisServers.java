@@ -2,6 +2,7 @@ package io.quorate.load.cli.option;
 
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.redis.RedisServer;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * without that jar must not name its classes.
  */
 public final class RedisServers {
+
+    /** The compiler copies it to its users, who therefore need no further jar. */
+    static final int DEFAULT_PORT = RedisServer.DEFAULT_PORT;
 
     private static final String NEEDED = "io.quorate.transport.redis.RedisTransport";
 
@@ -55,7 +59,7 @@ public final class RedisServers {
         try {
             return new RedisServers(new RedisTransportOptions(
                     login.user(),
-                    login.password(),
+                    null,
                     files == null ? null : new RedisTransportOptions.Tls(files.ca(), files.certificate(), files.key()),
                     login.keyPrefix(),
                     usual.maxKeyBytes(),
@@ -63,7 +67,8 @@ public final class RedisServers {
                     Math.max(usual.maxInFlight(), maxInFlight),
                     usual.eventLoopThreads(),
                     dialTimeout.toNanos(),
-                    usual.silenceNs()));
+                    usual.silenceNs(),
+                    login.passwordFile()));
         } catch (final IllegalArgumentException e) {
             throw unusable(e);
         }

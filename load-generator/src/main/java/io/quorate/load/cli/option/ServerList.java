@@ -4,9 +4,11 @@ import io.quorate.internal.files.Secrets;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.plugin.PluginName;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Parses lists of servers. */
 public final class ServerList {
@@ -46,10 +48,18 @@ public final class ServerList {
     private static NodeDescriptor descriptor(
             final CommandSpec spec, final String option, final String text, final String server) {
         try {
-            return NodeDescriptor.of(server);
+            return NodeDescriptor.of(Seeds.withPort(server, isForRedis(spec) ? RedisServers.DEFAULT_PORT : 0));
         } catch (final IllegalArgumentException e) {
             throw usage(spec, option, text, "cannot be read: " + e.getMessage());
         }
+    }
+
+    private static boolean isForRedis(final CommandSpec spec) {
+        final OptionSpec transport = spec.findOption("--transport");
+        if (transport != null) {
+            return transport.getValue() == TransportKind.REDIS;
+        }
+        return spec.parent() != null && spec.parent().name().equals("redis");
     }
 
     private static UsageError usage(

@@ -106,6 +106,16 @@ class RedisCommandsTest {
         succeed(run("get", all, "k"), "precious");
     }
 
+    /** The refusal of a duplicate shows the port, and nothing is dialled. */
+    @Test
+    void shouldTakeTheUsualPortWhenAServerHasNone() {
+        final String twice = "a.invalid,a.invalid:6379";
+        fail(ExitCode.USAGE, Cli.run("redis", "init", "--target=" + twice), "twice");
+        fail(ExitCode.USAGE, run("get", twice, "k"), "twice");
+        fail(ExitCode.USAGE, run("run", twice), "twice");
+        fail(ExitCode.USAGE, Cli.run("get", "--target=" + twice, "k"), "has no port");
+    }
+
     @Test
     void shouldNameTheFixWhenAServerCannotBeUsed() {
         refuse("cluster-enabled no", "--cluster-enabled", "yes");
