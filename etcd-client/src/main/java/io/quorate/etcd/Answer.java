@@ -1,39 +1,33 @@
 package io.quorate.etcd;
 
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A reply that a thread waits for. */
-final class Answer<R> implements EtcdReply<R> {
+/** The end of a request, for a thread that looks for it. */
+final class Answer<R> implements UnaryCall.End<R> {
 
-    private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile @Nullable R response;
-    private volatile @Nullable EtcdException failed;
+    private volatile @Nullable Failed failed = Failed.SILENCE;
+    private volatile boolean ended;
 
     @Override
-    public void onReply(final R received) {
-        response = received;
-        ended.countDown();
+    public void onReply(final R response) {
+        failed = null;
+        ended = true;
     }
 
     @Override
-    public void onFailure(final EtcdFailure failure, final String message) {
-        failed = new EtcdException(failure, message);
-        ended.countDown();
+    public void onFailure(final Failed how) {
+        failed = how;
+        ended = true;
     }
 
     boolean hasEnded() {
-        return ended.getCount() == 0;
+        return ended;
     }
 
-    R await(final long limitNs) throws EtcdException, InterruptedException {
-        final boolean inTime = ended.await(Math.max(0, limitNs), TimeUnit.NANOSECONDS);
-        final R received = response;
-        if (received != null) {
-            return received;
-        }
-        final EtcdException failure = failed;
-        throw inTime && failure != null ? failure : new EtcdException(EtcdFailure.TIMEOUT, "no answer in time");
+    /** Why there is no response yet; null if there is one. */
+    @Nullable
+    String problem() {
+        final Failed how = failed;
+        return how == null ? null : how.message();
     }
 }

@@ -1,69 +1,50 @@
 package io.quorate.etcd;
 
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
-import io.quorate.etcd.rpc.AuthGrpc;
-import io.quorate.etcd.rpc.AuthenticateRequest;
-import io.quorate.etcd.rpc.AuthenticateResponse;
-import io.quorate.etcd.rpc.MaintenanceGrpc;
-import io.quorate.etcd.rpc.StatusRequest;
-import io.quorate.etcd.rpc.StatusResponse;
+import io.quorate.etcd.rpc.RangeRequest;
 import io.quorate.etcd.rpc.WatchCreateRequest;
 import io.quorate.etcd.rpc.WatchGrpc;
+import io.quorate.internal.libraries.GrpcVersions;
+import io.quorate.internal.net.Hosts;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A client for an etcd cluster, version 3.4 or newer. Sends requests to all connected members in turn.
+ * A client for an etcd cluster, version 3.4 or newer.
  *
  * <p><b>Threads.</b> Thread-safe. {@link #connect}, {@link #ask} and {@link #close} wait for a limited time; the others never do.
  * <b>Errors.</b> Each failure says whether a write may have been applied. No text has a secret.
  *
- * <p><b>Guarantee.</b> Sends each request at once and at most once. A request fails if no member is connected. Lost connections are made anew,
- * and make it read its TLS files again.
+ * <p><b>Guarantee.</b> Never repeats a write that may have been applied. A request fails if no member is connected. Members without a leader are
+ * avoided. Lost connections are made anew, and make it read its TLS files again. Each login reads the password file again.
  */
 public final class EtcdClient implements AutoCloseable {
 
-    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    private static final long CLOSE_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final long RENEWAL_NS = TimeUnit.SECONDS.toNanos(5);
-
-    private final EtcdOptions options;
-    private final List<EtcdMember> members;
-    private final AtomicInteger turn = new AtomicInteger();
-    private final AtomicBoolean renewing = new AtomicBoolean();
-    private volatile @Nullable String token;
-    private volatile boolean closed;
+    private final Members members;
+    private final Login login;
 
     /**
      * Creates a client without connecting it.
      *
      * @param options where the cluster is
      * @param listener hears of connections
-     * @throws IllegalArgumentException if a file for TLS cannot be read
+     * @throws IllegalArgumentException if an address is malformed, or the password file or a file for TLS cannot be used
+     * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
     public EtcdClient(final EtcdOptions options, final EtcdListener listener) {
-        this.options = options;
-        final EtcdCredentials credentials = new EtcdCredentials(options.tls());
-        this.members = options.servers().stream()
-                .map(server -> new EtcdMember(server, credentials, listener))
-                .toList();
+        this(options, listener, Hosts.SYSTEM);
+    }
+
+    EtcdClient(final EtcdOptions options, final EtcdListener listener, final Hosts hosts) {
+        GrpcVersions.require(EtcdClient.class.getClassLoader());
+        Login.check(options);
+        this.members = new Members(options, hosts, listener);
+        this.login = new Login(options, members);
     }
 
     /**
      * Connects to all members and logs in. Does not wait longer than half of the time for all if there is one; the others are tried again later.
+     * A user is no mistake while etcd's authentication is off: the client logs in once that is turned on.
      *
      * @param limit the longest wait
      * @throws EtcdException if no member can be reached, or the user is refused
@@ -71,63 +52,12 @@ public final class EtcdClient implements AutoCloseable {
      */
     public void connect(final Duration limit) throws EtcdException, InterruptedException {
         final long deadlineNs = System.nanoTime() + limit.toNanos();
-        final Map<EtcdMember, Answer<StatusResponse>> dials = new LinkedHashMap<>();
-        for (final EtcdMember member : members) {
-            final Answer<StatusResponse> dial = new Answer<>();
-            dials.put(member, dial);
-            new UnaryCall<>(this, dial)
-                    .start(
-                            member.channel(),
-                            MaintenanceGrpc.getStatusMethod(),
-                            StatusRequest.getDefaultInstance(),
-                            new Metadata(),
-                            limit.toNanos(),
-                            true);
-        }
-        awaitMembers(dials.values(), deadlineNs, deadlineNs - limit.toNanos() / 2);
-        final List<String> causes = new ArrayList<>();
-        for (final Map.Entry<EtcdMember, Answer<StatusResponse>> dial : dials.entrySet()) {
-            try {
-                dial.getValue().await(0);
-            } catch (final EtcdException e) {
-                if (!dial.getKey().isReady()) {
-                    causes.add(dial.getKey().address() + ": " + e.getMessage());
-                }
-            }
-        }
-        if (causes.size() == members.size()) {
-            throw new EtcdException(
-                    EtcdFailure.NOT_SENT, "no etcd member can be reached: " + String.join("; ", causes));
-        }
-        if (options.user() != null) {
-            final Answer<AuthenticateResponse> login = new Answer<>();
-            login(login, deadlineNs - System.nanoTime());
-            try {
-                token = login.await(deadlineNs - System.nanoTime()).getToken();
-            } catch (final EtcdException e) {
-                throw new EtcdException(e.failure(), "etcd refused user " + options.user() + ": " + e.getMessage());
-            }
-        }
-    }
-
-    private void awaitMembers(
-            final Collection<Answer<StatusResponse>> dials, final long deadlineNs, final long enoughNs)
-            throws InterruptedException {
-        while (!dials.stream().allMatch(Answer::hasEnded)) {
-            final long now = System.nanoTime();
-            if (now - deadlineNs >= 0
-                    || (now - enoughNs >= 0 && members.stream().anyMatch(EtcdMember::isReady))) {
-                return;
-            }
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            LockSupport.parkNanos(POLL_NS);
-        }
+        members.connect(limit.toNanos());
+        login.awaitToken(deadlineNs);
     }
 
     /**
-     * Sends a request.
+     * Sends a request at once and only once, to each connected member in turn.
      *
      * @param method the method, for example {@code KVGrpc.getRangeMethod()}
      * @param request the request; byte arrays that it wraps may be reused once this returns
@@ -138,25 +68,33 @@ public final class EtcdClient implements AutoCloseable {
      */
     public <Q, R> void send(
             final MethodDescriptor<Q, R> method, final Q request, final long timeoutNs, final EtcdReply<R> reply) {
-        send(method, request, headers(), timeoutNs, reply);
-    }
-
-    private <Q, R> void send(
-            final MethodDescriptor<Q, R> method,
-            final Q request,
-            final Metadata headers,
-            final long timeoutNs,
-            final EtcdReply<R> reply) {
-        final EtcdMember member = pick();
+        final boolean needsLeader = !isLocal(request);
+        final EtcdMember member = members.inTurn(needsLeader);
         if (member == null) {
-            reply.onFailure(closed ? EtcdFailure.CLOSED : EtcdFailure.NOT_SENT, "no etcd member is connected");
+            final Failed failed = members.noneConnected();
+            reply.onFailure(failed.failure(), failed.message());
             return;
         }
-        new UnaryCall<>(this, reply).start(member.channel(), method, request, headers, timeoutNs, false);
+        final Login.Token token = login.token();
+        // During an election all members are avoided. Then the request waits in one of them for the new leader.
+        final boolean insists = needsLeader && !member.isAvoided();
+        member.call(method, request, EtcdMember.headers(token.text(), insists), timeoutNs, new UnaryCall.End<>() {
+            @Override
+            public void onReply(final R response) {
+                reply.onReply(response);
+            }
+
+            @Override
+            public void onFailure(final Failed failed) {
+                login.onFailure(token, failed);
+                reply.onFailure(failed.failure(), failed.message());
+            }
+        });
     }
 
     /**
-     * Sends a request and waits for the response.
+     * Sends a request and waits for the response. Goes on to the next member if one has no leader, or is slow to answer a read. Logs in again
+     * if etcd does not take the token.
      *
      * @param method the method
      * @param request the request
@@ -169,13 +107,22 @@ public final class EtcdClient implements AutoCloseable {
      */
     public <Q, R> R ask(final MethodDescriptor<Q, R> method, final Q request, final Duration limit)
             throws EtcdException, InterruptedException {
-        final Answer<R> answer = new Answer<>();
-        send(method, request, limit.toNanos(), answer);
-        return answer.await(limit.toNanos());
+        final long deadlineNs = System.nanoTime() + limit.toNanos();
+        for (boolean isFirst = true; ; isFirst = false) {
+            final Login.Token token = login.awaitToken(deadlineNs);
+            try {
+                return new Question<>(members, method, request, token.text(), !isLocal(request)).ask(deadlineNs);
+            } catch (final EtcdException e) {
+                final boolean isRefused = login.doubtAfter(token, e.failed());
+                if (!isRefused || !isFirst) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /**
-     * Watches keys.
+     * Watches keys, at the member that answered last.
      *
      * @param request which keys, and from which revision on
      * @param listener hears of changes
@@ -183,14 +130,20 @@ public final class EtcdClient implements AutoCloseable {
      */
     public EtcdWatch watch(final WatchCreateRequest request, final EtcdWatchListener listener) {
         final EtcdWatch watch = new EtcdWatch(listener);
-        final EtcdMember member = pick();
+        final EtcdMember member = members.best();
         if (member == null) {
-            listener.onEnd("no etcd member is connected");
+            listener.onEnd(members.noneConnected().message());
+            return watch;
+        }
+        final Login.Token token = login.token();
+        if (login.isInDoubt(token)) {
+            // With the token of another etcd, the watch would stay silent.
+            listener.onEnd("not logged in yet");
             return watch;
         }
         final EtcdWatch.Responses responses = watch.new Responses();
         WatchGrpc.newStub(member.channel())
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers()))
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(EtcdMember.headers(token.text(), true)))
                 .watch(responses);
         responses.create(request);
         return watch;
@@ -199,72 +152,12 @@ public final class EtcdClient implements AutoCloseable {
     /** Ends all requests and watches, and closes the connections. Waits up to 2 s for that. Idempotent. */
     @Override
     public void close() {
-        closed = true;
-        members.forEach(member -> member.channel().shutdownNow());
-        final long deadlineNs = System.nanoTime() + CLOSE_NS;
-        try {
-            for (final EtcdMember member : members) {
-                member.channel().awaitTermination(Math.max(0, deadlineNs - System.nanoTime()), TimeUnit.NANOSECONDS);
-            }
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        members.close();
+        login.close();
     }
 
-    boolean isClosed() {
-        return closed;
-    }
-
-    /** Logs in again if a member does not know the token any more: tokens expire, and a change of rights ends them. */
-    void onRefusal(final Status status) {
-        final boolean stale = status.getCode() == Status.Code.UNAUTHENTICATED
-                || String.valueOf(status.getDescription()).contains("revision of auth store is old");
-        if (stale && token != null && renewing.compareAndSet(false, true)) {
-            login(
-                    new EtcdReply<>() {
-                        @Override
-                        public void onReply(final AuthenticateResponse response) {
-                            token = response.getToken();
-                            renewing.set(false);
-                        }
-
-                        @Override
-                        public void onFailure(final EtcdFailure failure, final String message) {
-                            renewing.set(false);
-                        }
-                    },
-                    RENEWAL_NS);
-        }
-    }
-
-    private void login(final EtcdReply<AuthenticateResponse> reply, final long timeoutNs) {
-        final String password = options.password();
-        final AuthenticateRequest request = AuthenticateRequest.newBuilder()
-                .setName(String.valueOf(options.user()))
-                .setPassword(password == null ? "" : password)
-                .build();
-        // Without the old token: etcd would refuse the request for that.
-        send(AuthGrpc.getAuthenticateMethod(), request, new Metadata(), timeoutNs, reply);
-    }
-
-    private Metadata headers() {
-        final Metadata headers = new Metadata();
-        final String current = token;
-        if (current != null) {
-            headers.put(TOKEN, current);
-        }
-        return headers;
-    }
-
-    private @Nullable EtcdMember pick() {
-        final int first = turn.getAndIncrement();
-        for (int i = 0; i < members.size(); i++) {
-            final EtcdMember member = members.get(Math.floorMod(first + i, members.size()));
-            if (member.isReady()) {
-                return member;
-            }
-            member.redial();
-        }
-        return null;
+    /** Whether a member answers it from its own data, which it can without a leader. */
+    private static boolean isLocal(final Object request) {
+        return request instanceof final RangeRequest range && range.getSerializable();
     }
 }

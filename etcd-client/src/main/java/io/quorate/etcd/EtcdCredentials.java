@@ -5,72 +5,35 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
-import io.grpc.util.CertificateUtils;
-import java.io.ByteArrayInputStream;
+import io.quorate.internal.files.ClientCertificates;
+import io.quorate.internal.files.Identity;
+import io.quorate.internal.libraries.Thrown;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What connections to etcd trust and show. Reads the files again on request, since a node outlives its certificates. Thread-safe. */
 final class EtcdCredentials {
     private static final Logger LOG = System.getLogger(EtcdCredentials.class.getName());
-    private static final Pattern CERTIFICATE =
-            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
-    private final List<Reading> readings = new ArrayList<>();
+    private final @Nullable Managers managers;
     private final ChannelCredentials credentials;
     private final AtomicBoolean isRenewing = new AtomicBoolean();
-    private boolean hasWarned;
-
-    private interface Reading {
-        void run() throws IOException, GeneralSecurityException;
-    }
 
     /** Throws an {@link IllegalArgumentException} if a file cannot be used. */
     EtcdCredentials(final EtcdOptions.@Nullable Tls tls) {
         try {
-            this.credentials = tls == null ? InsecureChannelCredentials.create() : encrypted(tls);
-            read();
+            this.managers = tls == null ? null : Managers.of(tls);
         } catch (final IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException("cannot read a file for TLS: " + e.getMessage(), e);
+            throw new IllegalArgumentException("the TLS files cannot be used: " + Thrown.text(e), e);
         }
-    }
-
-    private ChannelCredentials encrypted(final EtcdOptions.Tls tls) throws GeneralSecurityException {
-        final TlsChannelCredentials.Builder builder = TlsChannelCredentials.newBuilder();
-        final Path ca = tls.ca();
-        final Path certificate = tls.certificate();
-        final Path key = tls.key();
-        if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("a client certificate needs its private key, and vice versa");
-        }
-        if (ca != null) {
-            final AdvancedTlsX509TrustManager trust =
-                    AdvancedTlsX509TrustManager.newBuilder().build();
-            builder.trustManager(trust);
-            readings.add(() -> trust.updateTrustCredentials(certificatesIn(ca)));
-        }
-        if (certificate != null && key != null) {
-            final AdvancedTlsX509KeyManager identity = new AdvancedTlsX509KeyManager();
-            builder.keyManager(identity);
-            readings.add(() -> identity.updateIdentityCredentials(
-                    certificatesIn(certificate), CertificateUtils.getPrivateKey(stream(textOf(key)))));
-        }
-        return builder.build();
+        this.credentials = managers == null ? InsecureChannelCredentials.create() : managers.credentials();
     }
 
     ChannelCredentials ofChannel() {
@@ -79,52 +42,56 @@ final class EtcdCredentials {
 
     /** Takes the present files for the next connections. On another thread, since callers must not wait for a disk. */
     void renewSoon() {
-        if (!readings.isEmpty() && isRenewing.compareAndSet(false, true)) {
-            ForkJoinPool.commonPool().execute(this::renew);
+        final Managers renewed = managers;
+        if (renewed != null && isRenewing.compareAndSet(false, true)) {
+            ForkJoinPool.commonPool().execute(() -> renew(renewed));
         }
     }
 
-    private void renew() {
+    private void renew(final Managers renewed) {
         try {
-            read();
-            hasWarned = false;
-        } catch (final IOException | GeneralSecurityException | RuntimeException e) {
-            if (!hasWarned) {
-                hasWarned = true;
-                LOG.log(Level.WARNING, "the TLS files for etcd cannot be used, so the old content stays: " + e);
-            }
+            renewed.files().readAgain();
+            renewed.update();
+        } catch (final IOException | GeneralSecurityException e) {
+            LOG.log(Level.WARNING, "connections to etcd keep the old content of a TLS file: " + Thrown.text(e));
         } finally {
             isRenewing.set(false);
         }
     }
 
-    private void read() throws IOException, GeneralSecurityException {
-        for (final Reading reading : readings) {
-            reading.run();
-        }
-    }
+    /** gRPC's holders of certificates, whose content can change while its channels live. */
+    private record Managers(
+            ClientCertificates files, AdvancedTlsX509TrustManager trust, AdvancedTlsX509KeyManager keys) {
 
-    /** The file may hold a key too, which gRPC would take for a certificate. */
-    private static X509Certificate[] certificatesIn(final Path file) throws IOException, GeneralSecurityException {
-        final String blocks = CERTIFICATE
-                .matcher(textOf(file))
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.joining("\n"));
-        if (blocks.isEmpty()) {
-            throw new IOException(file + " has no certificate in PEM");
+        static Managers of(final EtcdOptions.Tls tls) throws IOException, GeneralSecurityException {
+            final Managers managers = new Managers(
+                    new ClientCertificates("etcd", tls.ca(), tls.certificate(), tls.key()),
+                    AdvancedTlsX509TrustManager.newBuilder().build(),
+                    new AdvancedTlsX509KeyManager());
+            managers.update();
+            return managers;
         }
-        return CertificateUtils.getX509Certificates(stream(blocks));
-    }
 
-    private static InputStream stream(final String text) {
-        return new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    private static String textOf(final Path file) throws IOException {
-        if (!Files.isReadable(file)) {
-            throw new IllegalArgumentException("cannot read " + file + ": give a PEM file that this user may read");
+        void update() throws IOException, GeneralSecurityException {
+            final List<X509Certificate> trusted = files.trusted();
+            if (trusted != null) {
+                trust.updateTrustCredentials(trusted.toArray(new X509Certificate[0]));
+            }
+            final Identity identity = files.identity();
+            if (identity != null) {
+                keys.updateIdentityCredentials(identity.chain(), identity.key());
+            }
         }
-        return Files.readString(file, StandardCharsets.ISO_8859_1);
+
+        ChannelCredentials credentials() {
+            final TlsChannelCredentials.Builder builder = TlsChannelCredentials.newBuilder();
+            if (files.trusted() != null) {
+                builder.trustManager(trust);
+            }
+            if (files.identity() != null) {
+                builder.keyManager(keys);
+            }
+            return builder.build();
+        }
     }
 }

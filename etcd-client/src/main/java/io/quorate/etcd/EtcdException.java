@@ -6,6 +6,7 @@ public final class EtcdException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final EtcdFailure failure;
+    private final Refusal refusal;
 
     /**
      * Creates an exception.
@@ -14,8 +15,17 @@ public final class EtcdException extends Exception {
      * @param message what went wrong, for people
      */
     public EtcdException(final EtcdFailure failure, final String message) {
-        super(message);
-        this.failure = failure;
+        this(new Failed(failure, message));
+    }
+
+    EtcdException(final Failed failed) {
+        super(failed.message());
+        this.failure = failed.failure();
+        this.refusal = failed.refusal();
+    }
+
+    Failed failed() {
+        return new Failed(failure, refusal, String.valueOf(getMessage()));
     }
 
     /** {@return what it means for a write} */

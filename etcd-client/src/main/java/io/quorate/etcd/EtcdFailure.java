@@ -8,13 +8,13 @@ package io.quorate.etcd;
 public enum EtcdFailure {
     /** No member was connected, or the connection broke before the request was sent. Nothing was applied. */
     NOT_SENT,
-    /** A member refused it, for example for want of rights. Nothing was applied. */
+    /** A member refused it, for example for want of rights or of a leader. Nothing was applied. */
     REFUSED,
-    /** A member has too much to do, or no space. Nothing was applied. */
+    /** A member has too much to do. Nothing was applied. */
     OVERLOADED,
     /** There was no answer in time. A write may have been applied. */
     TIMEOUT,
-    /** The connection was lost, or the cluster changed its leader. A write may have been applied. */
+    /** The connection was lost, the cluster changed its leader, or it is full. A write may have been applied. */
     IN_DOUBT,
     /** The client was closed. A write may have been applied. */
     CLOSED

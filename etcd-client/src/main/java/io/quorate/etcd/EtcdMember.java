@@ -2,9 +2,17 @@ package io.quorate.etcd;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.quorate.etcd.rpc.MaintenanceGrpc;
+import io.quorate.etcd.rpc.StatusRequest;
+import io.quorate.etcd.rpc.StatusResponse;
+import io.quorate.internal.net.Hosts;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** The connection to one member. Connects again whenever it is needed, but holds no request back for that. */
 final class EtcdMember {
@@ -16,17 +24,37 @@ final class EtcdMember {
     private static final long NEVER_IDLE_DAYS = 365;
     private static final long REDIAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private static final long PROBE_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Until then, gRPC does not ask for the member's new address. */
+    private static final int CONNECT_MS = 3_000;
+
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Makes a member without a leader refuse a request and end a watch, instead of holding them. */
+    private static final Metadata.Key<String> HAS_LEADER =
+            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
     private final String address;
     private final ManagedChannel channel;
     private final EtcdCredentials credentials;
     private final EtcdListener listener;
     private final AtomicLong nextDialNs = new AtomicLong(System.nanoTime());
+    private volatile boolean isAvoided;
 
-    EtcdMember(final String address, final EtcdCredentials credentials, final EtcdListener listener) {
-        this.address = address;
+    // nameResolverFactory is deprecated, but its replacement registers resolvers for the whole process.
+    @SuppressWarnings("deprecation")
+    EtcdMember(
+            final Endpoint endpoint,
+            final Hosts hosts,
+            final EtcdCredentials credentials,
+            final EtcdListener listener) {
+        this.address = endpoint.given();
         this.credentials = credentials;
         this.listener = listener;
-        this.channel = NettyChannelBuilder.forTarget("dns:///" + address, credentials.ofChannel())
+        this.channel = NettyChannelBuilder.forTarget(MemberResolver.TARGET, credentials.ofChannel())
+                .nameResolverFactory(MemberResolver.factory(endpoint, hosts))
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS)
                 .directExecutor()
                 .disableRetry()
                 .disableServiceConfigLookUp()
@@ -49,11 +77,57 @@ final class EtcdMember {
         return channel.getState(false) == ConnectivityState.READY;
     }
 
-    /** Connects soon if it is not connected. Called for each request that would go here, so it does that only now and then. */
-    void redial() {
+    /** Whether it has said that it has no leader, and nothing else since. */
+    boolean isAvoided() {
+        return isAvoided;
+    }
+
+    void avoid() {
+        isAvoided = true;
+    }
+
+    static Metadata headers(final @Nullable String token, final boolean insistsOnLeader) {
+        final Metadata headers = new Metadata();
+        if (token != null) {
+            headers.put(TOKEN, token);
+        }
+        if (insistsOnLeader) {
+            headers.put(HAS_LEADER, "true");
+        }
+        return headers;
+    }
+
+    /** Sends a request; it fails if there is no connection. */
+    <Q, R> void call(
+            final MethodDescriptor<Q, R> method,
+            final Q request,
+            final Metadata headers,
+            final long timeoutNs,
+            final UnaryCall.End<R> end) {
+        new UnaryCall<>(this, end).start(method, request, headers, timeoutNs, false);
+    }
+
+    /** Connects, and finds out whether the member has a leader. Any answer will do: some releases tell their status to root only. */
+    void dial(final long timeoutNs, final UnaryCall.End<StatusResponse> end) {
+        new UnaryCall<>(this, end)
+                .start(
+                        MaintenanceGrpc.getStatusMethod(),
+                        StatusRequest.getDefaultInstance(),
+                        headers(null, true),
+                        timeoutNs,
+                        true);
+    }
+
+    /** Connects soon, or asks for a leader again. Called for each request that would go here, so it does that only now and then. */
+    void recover() {
         final long now = System.nanoTime();
         final long next = nextDialNs.get();
-        if (now - next >= 0 && nextDialNs.compareAndSet(next, now + REDIAL_NS)) {
+        if (now - next < 0 || !nextDialNs.compareAndSet(next, now + REDIAL_NS)) {
+            return;
+        }
+        if (isReady()) {
+            dial(PROBE_NS, new Probe());
+        } else {
             credentials.renewSoon();
             // gRPC by itself would wait up to two minutes between attempts.
             channel.resetConnectBackoff();
@@ -75,5 +149,20 @@ final class EtcdMember {
                 watch(state);
             }
         });
+    }
+
+    /** A member looks for its leader first, so any other refusal shows that it has one. */
+    private final class Probe implements UnaryCall.End<StatusResponse> {
+        @Override
+        public void onReply(final StatusResponse response) {
+            isAvoided = false;
+        }
+
+        @Override
+        public void onFailure(final Failed failed) {
+            if (failed.refusal() != Refusal.NO_LEADER && failed.failure() != EtcdFailure.TIMEOUT) {
+                isAvoided = false;
+            }
+        }
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A running watch of keys.
  *
- * <p><b>Threads.</b> Thread-safe. <b>Guarantee.</b> Ends with the connection to its member; it does not start again by itself. etcd can lose
+ * <p><b>Threads.</b> Thread-safe. <b>Guarantee.</b> Ends with the connection to its member, or when that has no leader; it does not start again by itself. etcd can lose
  * events of a watch, so take them as hints to read, and read now and then without a hint.
  */
 public final class EtcdWatch implements AutoCloseable {

@@ -1,6 +1,7 @@
 package io.quorate.etcd;
 
 import io.grpc.Status;
+import io.quorate.internal.libraries.Thrown;
 
 /** What gRPC and etcd say, for people. */
 final class Texts {
@@ -9,7 +10,7 @@ final class Texts {
 
     private Texts() {}
 
-    /** The description of a status and its first cause, on one line. */
+    /** The description of a status and its causes, on one line. */
     static String of(final Status status) {
         final String description = status.getDescription();
         if (description != null && description.startsWith("Network closed")) {
@@ -17,12 +18,9 @@ final class Texts {
         }
         final StringBuilder text =
                 new StringBuilder(description == null ? status.getCode().name() : description);
-        Throwable first = status.getCause();
-        while (first != null && first.getCause() != null) {
-            first = first.getCause();
-        }
-        if (first != null && first.getMessage() != null) {
-            text.append(" (").append(first.getMessage()).append(')');
+        final Throwable cause = status.getCause();
+        if (cause != null) {
+            text.append(" (").append(Thrown.text(cause)).append(')');
         }
         final String line = text.toString().replaceAll("\\p{Cntrl}+", " ");
         return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "..." : line;

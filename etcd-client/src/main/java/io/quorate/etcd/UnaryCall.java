@@ -2,12 +2,12 @@ package io.quorate.etcd;
 
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.quorate.internal.libraries.Thrown;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +17,22 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
 
     private static final String NOT_CONNECTED = "not connected";
 
-    private final EtcdClient client;
-    private final EtcdReply<R> reply;
+    private final EtcdMember member;
+    private final End<R> reply;
     private final Trace trace = new Trace();
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile boolean messageSent;
     private @Nullable R response;
 
-    UnaryCall(final EtcdClient client, final EtcdReply<R> reply) {
-        this.client = client;
+    /** Receives the end of the request, once. */
+    interface End<R> {
+        void onReply(R response);
+
+        void onFailure(Failed failed);
+    }
+
+    UnaryCall(final EtcdMember member, final End<R> reply) {
+        this.member = member;
         this.reply = reply;
     }
 
@@ -35,17 +42,17 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
      * @param mayWait whether to wait for a connection; otherwise the request fails if there is none
      */
     <Q> void start(
-            final Channel channel,
             final MethodDescriptor<Q, R> method,
             final Q request,
             final Metadata headers,
             final long timeoutNs,
             final boolean mayWait) {
-        final ClientCall<Q, R> call = channel.newCall(
-                method,
-                CallOptions.DEFAULT
-                        .withDeadlineAfter(timeoutNs, TimeUnit.NANOSECONDS)
-                        .withStreamTracerFactory(trace));
+        final ClientCall<Q, R> call = member.channel()
+                .newCall(
+                        method,
+                        CallOptions.DEFAULT
+                                .withDeadlineAfter(timeoutNs, TimeUnit.NANOSECONDS)
+                                .withStreamTracerFactory(trace));
         try {
             call.start(this, headers);
             if (trace.waits && !mayWait) {
@@ -59,7 +66,9 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
             call.halfClose();
         } catch (final RuntimeException e) {
             call.cancel("the request could not be sent", e);
-            fail(messageSent ? EtcdFailure.IN_DOUBT : EtcdFailure.NOT_SENT, "the request could not be sent: " + e);
+            fail(new Failed(
+                    messageSent ? EtcdFailure.IN_DOUBT : EtcdFailure.NOT_SENT,
+                    "the request could not be sent: " + Thrown.text(e)));
         }
     }
 
@@ -78,16 +87,35 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
             return;
         }
         if (trace.answered) {
-            client.onRefusal(status);
+            fail(refused(status));
+        } else {
+            final boolean silence = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+            fail(new Failed(ofThisSide(status), silence ? Failed.SILENCE.message() : Texts.of(status)));
         }
-        final boolean silence = !trace.answered && status.getCode() == Status.Code.DEADLINE_EXCEEDED;
-        fail(trace.answered ? ofServer(status) : ofThisSide(status), silence ? "no answer in time" : Texts.of(status));
     }
 
-    private void fail(final EtcdFailure failure, final String message) {
+    private void fail(final Failed failed) {
         if (ended.compareAndSet(false, true)) {
-            reply.onFailure(failure, message);
+            reply.onFailure(failed);
         }
+    }
+
+    private Failed refused(final Status status) {
+        final Refusal refusal = Refusal.of(status);
+        final String text = Texts.of(status);
+        if (refusal == Refusal.NO_LEADER) {
+            member.avoid();
+        }
+        return switch (refusal) {
+            case NO_LEADER, BAD_TOKEN, NO_RIGHT, NEEDS_NO_LOGIN -> new Failed(EtcdFailure.REFUSED, refusal, text);
+            case NO_SPACE ->
+                new Failed(
+                        EtcdFailure.IN_DOUBT,
+                        refusal,
+                        text
+                                + ", though the write may have been applied: compact and defragment etcd, then disarm its alarm");
+            case OTHER -> new Failed(ofServer(status), text);
+        };
     }
 
     private static EtcdFailure ofServer(final Status status) {
@@ -109,7 +137,7 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
     }
 
     private EtcdFailure ofThisSide(final Status status) {
-        if (client.isClosed()) {
+        if (member.channel().isShutdown()) {
             return EtcdFailure.CLOSED;
         }
         final boolean lostBefore = status.getCode() == Status.Code.UNAVAILABLE && !trace.headersSent;

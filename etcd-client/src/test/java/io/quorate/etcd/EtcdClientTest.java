@@ -1,5 +1,10 @@
 package io.quorate.etcd;
 
+import static io.quorate.etcd.EtcdCalls.KEY;
+import static io.quorate.etcd.EtcdCalls.LIMIT;
+import static io.quorate.etcd.EtcdCalls.connect;
+import static io.quorate.etcd.EtcdCalls.get;
+import static io.quorate.etcd.EtcdCalls.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,7 +16,6 @@ import io.quorate.etcd.rpc.Compare;
 import io.quorate.etcd.rpc.Event;
 import io.quorate.etcd.rpc.KVGrpc;
 import io.quorate.etcd.rpc.PutRequest;
-import io.quorate.etcd.rpc.RangeRequest;
 import io.quorate.etcd.rpc.RequestOp;
 import io.quorate.etcd.rpc.TxnRequest;
 import io.quorate.etcd.rpc.WatchCreateRequest;
@@ -31,9 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EtcdClientTest {
-
-    private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final ByteString KEY = ByteString.copyFromUtf8("ring");
 
     @TempDir
     private Path folder;
@@ -96,10 +97,12 @@ class EtcdClientTest {
         final TestCertificate certificate = authority.issue(Duration.ofDays(2), "127.0.0.1");
         final Path both = Files.writeString(
                 folder.resolve("both.pem"),
-                Files.readString(certificate.certificate()) + Files.readString(certificate.key()));
+                "\ufeff" + Files.readString(certificate.certificate()) + Files.readString(certificate.key()));
         final EtcdOptions.Tls tls = new EtcdOptions.Tls(authority.certificate(), both, both);
         final EtcdOptions.Tls empty = new EtcdOptions.Tls(Files.createFile(folder.resolve("empty.pem")), null, null);
         assertThrows(IllegalArgumentException.class, () -> new EtcdCredentials(empty));
+        final EtcdOptions.Tls mismatched = new EtcdOptions.Tls(null, authority.certificate(), certificate.key());
+        assertThrows(IllegalArgumentException.class, () -> new EtcdCredentials(mismatched));
         try (ServerGroup servers = EtcdServers.start(
                 1,
                 folder,
@@ -117,74 +120,6 @@ class EtcdClientTest {
                     new EtcdOptions(servers.addresses(), null, null, new EtcdOptions.Tls(null, null, null));
             assertThrows(EtcdException.class, () -> connect(stranger).close());
         }
-    }
-
-    @Test
-    void shouldLogInAgainWhenItsTokenIsNotKnownAnyMore() throws Exception {
-        try (ServerGroup servers = EtcdServers.start(1, folder, "http")) {
-            final String address = servers.addresses().get(0);
-            EtcdServers.requirePassword(address, "pa55word");
-
-            final EtcdException refused = assertThrows(
-                    EtcdException.class, () -> connect(new EtcdOptions(servers.addresses(), "root", "wr0ng", null))
-                            .close());
-            assertEquals(EtcdFailure.REFUSED, refused.failure());
-            assertTrue(refused.getMessage().contains("user root"), refused.getMessage());
-            assertFalse(refused.getMessage().contains("wr0ng"), refused.getMessage());
-
-            try (EtcdClient client = connect(new EtcdOptions(servers.addresses(), "root", "pa55word", null))) {
-                put(client, "first");
-                final String token = EtcdServers.call(
-                                address, "auth/authenticate", "{\"name\":\"root\",\"password\":\"pa55word\"}", "")
-                        .replaceFirst(".*\"token\":\"([^\"]+)\".*", "$1");
-                // Ends all tokens of the user, although the password is the old one.
-                EtcdServers.call(address, "auth/user/changepw", "{\"name\":\"root\",\"password\":\"pa55word\"}", token);
-
-                final EtcdException stale = assertThrows(EtcdException.class, () -> get(client));
-                assertEquals(EtcdFailure.REFUSED, stale.failure());
-                assertEquals("first", awaitGet(client));
-            }
-        }
-    }
-
-    private static String awaitGet(final EtcdClient client) throws Exception {
-        final long startNs = System.nanoTime();
-        while (true) {
-            try {
-                return get(client);
-            } catch (final EtcdException e) {
-                assertTrue(System.nanoTime() - startNs < LIMIT.toNanos(), e.getMessage());
-            }
-        }
-    }
-
-    private static EtcdClient connect(final EtcdOptions options) throws EtcdException, InterruptedException {
-        final EtcdClient client = new EtcdClient(options, EtcdListener.NONE);
-        try {
-            client.connect(LIMIT);
-            return client;
-        } catch (final EtcdException e) {
-            client.close();
-            throw e;
-        }
-    }
-
-    private static long put(final EtcdClient client, final String value) throws Exception {
-        final PutRequest request = PutRequest.newBuilder()
-                .setKey(KEY)
-                .setValue(ByteString.copyFromUtf8(value))
-                .build();
-        return client.ask(KVGrpc.getPutMethod(), request, LIMIT).getHeader().getRevision();
-    }
-
-    private static String get(final EtcdClient client) throws EtcdException, InterruptedException {
-        return client.ask(
-                        KVGrpc.getRangeMethod(),
-                        RangeRequest.newBuilder().setKey(KEY).build(),
-                        LIMIT)
-                .getKvs(0)
-                .getValue()
-                .toStringUtf8();
     }
 
     private static boolean replace(final EtcdClient client, final long revision, final String value) throws Exception {

@@ -1,6 +1,7 @@
 package io.quorate.target.etcd;
 
 import com.google.protobuf.ByteString;
+import io.grpc.MethodDescriptor;
 import io.quorate.etcd.EtcdClient;
 import io.quorate.etcd.EtcdException;
 import io.quorate.etcd.EtcdOptions;
@@ -8,8 +9,10 @@ import io.quorate.etcd.rpc.ClusterGrpc;
 import io.quorate.etcd.rpc.KVGrpc;
 import io.quorate.etcd.rpc.MaintenanceGrpc;
 import io.quorate.etcd.rpc.MemberListRequest;
+import io.quorate.etcd.rpc.MemberListResponse;
 import io.quorate.etcd.rpc.RangeRequest;
 import io.quorate.etcd.rpc.StatusRequest;
+import io.quorate.etcd.rpc.StatusResponse;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * An etcd cluster under load.
@@ -57,7 +61,8 @@ final class EtcdTarget implements Target {
                         config.servers(),
                         config.user(),
                         config.password(),
-                        tls == null ? null : new EtcdOptions.Tls(tls.ca(), tls.certificate(), tls.key())),
+                        tls == null ? null : new EtcdOptions.Tls(tls.ca(), tls.certificate(), tls.key()),
+                        config.passwordFile()),
                 (server, connected) -> events.event(connected ? "connected" : "disconnected", server, null));
     }
 
@@ -71,21 +76,35 @@ final class EtcdTarget implements Target {
             final Map<String, String> found = new TreeMap<>();
             found.put(
                     "version",
-                    client.ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), left(deadlineNs))
-                            .getVersion());
+                    fact(
+                            MaintenanceGrpc.getStatusMethod(),
+                            StatusRequest.getDefaultInstance(),
+                            StatusResponse::getVersion,
+                            deadlineNs));
             found.put(
                     "members",
-                    Integer.toString(client.ask(
-                                    ClusterGrpc.getMemberListMethod(),
-                                    MemberListRequest.getDefaultInstance(),
-                                    left(deadlineNs))
-                            .getMembersCount()));
+                    fact(
+                            ClusterGrpc.getMemberListMethod(),
+                            MemberListRequest.getDefaultInstance(),
+                            MemberListResponse::getMembersCount,
+                            deadlineNs));
             found.put("reads", serializable ? "serializable" : "linearizable");
             found.put("persistence", "log, synced before the answer unless the server has unsafe-no-fsync");
             found.put("replication", "majority of the members, before the answer");
             facts = Map.copyOf(found);
         } catch (final EtcdException e) {
             throw new TargetException(config + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A load needs no facts, and several releases and proxies tell them to root only, or not at all. */
+    private <Q, R> String fact(
+            final MethodDescriptor<Q, R> method, final Q request, final Function<R, Object> part, final long deadlineNs)
+            throws InterruptedException {
+        try {
+            return String.valueOf(part.apply(client.ask(method, request, left(deadlineNs))));
+        } catch (final EtcdException e) {
+            return "unknown (" + e.getMessage() + ")";
         }
     }
 

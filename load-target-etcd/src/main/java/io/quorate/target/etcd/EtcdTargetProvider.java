@@ -1,5 +1,6 @@
 package io.quorate.target.etcd;
 
+import io.quorate.etcd.EtcdOptions;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetOption;
@@ -33,7 +34,7 @@ public final class EtcdTargetProvider implements TargetProvider {
 
     @Override
     public OptionalInt defaultPort() {
-        return OptionalInt.of(2379);
+        return OptionalInt.of(EtcdOptions.DEFAULT_PORT);
     }
 
     @Override

@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import io.quorate.etcd.rpc.KVGrpc;
+import io.quorate.etcd.rpc.RangeRequest;
+import io.quorate.etcd.rpc.RangeResponse;
 import io.quorate.target.Outcome;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
@@ -14,6 +20,7 @@ import io.quorate.testkit.contract.target.TargetContract;
 import io.quorate.testkit.contract.target.TargetServer;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.TargetConfigs;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +84,29 @@ class EtcdTargetTest extends TargetContract {
             assertEquals(Promise.LINEARIZABLE, target.promise());
         }
         assertThrows(IllegalArgumentException.class, () -> create(Map.of("serializable", "yes")));
+    }
+
+    @Test
+    void shouldRunWhenTheServerDoesNotTellItsStatus() throws Exception {
+        final Server keysOnly = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+                .addService(new KVGrpc.KVImplBase() {
+                    @Override
+                    public void range(final RangeRequest request, final StreamObserver<RangeResponse> responses) {
+                        responses.onNext(RangeResponse.getDefaultInstance());
+                        responses.onCompleted();
+                    }
+                })
+                .build()
+                .start();
+        final List<String> servers = List.of("127.0.0.1:" + keysOnly.getPort());
+        try (Target target = provider().create(TargetConfigs.of("etcd", servers, Map.of(), null, null))) {
+            target.connect();
+
+            assertTrue(target.facts().get("version").startsWith("unknown"), target.facts()::toString);
+            assertTrue(target.facts().get("members").startsWith("unknown"), target.facts()::toString);
+        } finally {
+            keysOnly.shutdownNow();
+        }
     }
 
     private Target create(final Map<String, String> options) {

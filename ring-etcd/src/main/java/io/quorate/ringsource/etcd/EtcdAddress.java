@@ -1,9 +1,8 @@
 package io.quorate.ringsource.etcd;
 
 import io.quorate.etcd.EtcdOptions;
+import io.quorate.internal.files.Secrets;
 import io.quorate.ring.Seeds;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a ring is in etcd: {@code //host:port,.../prefix}, with options after a question mark, separated by {@code &}.
+ * Where a ring is in etcd: {@code //host:port,.../prefix}, with options after a question mark, separated by {@code &}. The port may be left out.
  *
  * <ul>
  * <li>{@code ca=FILE} encrypts, and trusts the certificates in this PEM file; {@code certificate=FILE} and {@code key=FILE} identify this process.
@@ -26,7 +25,24 @@ record EtcdAddress(EtcdOptions etcd, String key) {
     private static final List<String> OPTIONS = List.of("ca", "certificate", "key", "user", "password-file");
     private static final String FORM = "write etcd://host:port,.../prefix";
 
+    /** Throws an {@link IllegalArgumentException} that shows no password, however the address is malformed. */
     static EtcdAddress parse(final String address) {
+        try {
+            return parseParts(address);
+        } catch (final IllegalArgumentException e) {
+            final String whole = "etcd:" + address;
+            final String shown = Secrets.hide(whole);
+            // Neither as text nor as a cause: it quotes a part of the address, which may be a part of a password.
+            throw shown.equals(whole) ? e : mayHavePassword(shown);
+        }
+    }
+
+    private static IllegalArgumentException mayHavePassword(final String shown) {
+        return new IllegalArgumentException(shown + " is malformed: " + FORM + "?user=NAME&password-file=FILE. The"
+                + " password itself has no place in it; the other options are ca=, certificate= and key=");
+    }
+
+    private static EtcdAddress parseParts(final String address) {
         final int question = address.indexOf('?');
         final String place = question < 0 ? address : address.substring(0, question);
         final int slash = place.indexOf('/', 2);
@@ -38,15 +54,16 @@ record EtcdAddress(EtcdOptions etcd, String key) {
         final boolean encrypts = options.containsKey("ca") || options.containsKey("certificate");
         return new EtcdAddress(
                 new EtcdOptions(
-                        Seeds.check(Seeds.parse(place.substring(2, slash))),
+                        Seeds.check(Seeds.parse(place.substring(2, slash)), EtcdOptions.DEFAULT_PORT),
                         options.get("user"),
-                        password(options.get("password-file")),
+                        null,
                         encrypts
                                 ? new EtcdOptions.Tls(
                                         file(options.get("ca")),
                                         file(options.get("certificate")),
                                         file(options.get("key")))
-                                : null),
+                                : null,
+                        file(options.get("password-file"))),
                 place.substring(slash + 1) + "/ring");
     }
 
@@ -71,17 +88,6 @@ record EtcdAddress(EtcdOptions etcd, String key) {
 
     private static @Nullable Path file(final @Nullable String name) {
         return name == null ? null : Path.of(name);
-    }
-
-    private static @Nullable String password(final @Nullable String file) {
-        if (file == null) {
-            return null;
-        }
-        try {
-            return Files.readString(Path.of(file)).strip();
-        } catch (final IOException e) {
-            throw new IllegalArgumentException("cannot read password-file=" + file + ": " + e.getMessage(), e);
-        }
     }
 
     @Override

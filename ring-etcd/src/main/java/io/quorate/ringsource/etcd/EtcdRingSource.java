@@ -61,9 +61,10 @@ final class EtcdRingSource implements RingSource {
 
     EtcdRingSource(final EtcdAddress address) {
         this.address = address;
+        // First: it checks the version of protobuf.
+        this.client = new EtcdClient(address.etcd(), EtcdListener.NONE);
         this.key = ByteString.copyFromUtf8(address.key());
         this.historyKey = ByteString.copyFromUtf8(address.historyKey());
-        this.client = new EtcdClient(address.etcd(), EtcdListener.NONE);
         this.watches = new ScheduledThreadPoolExecutor(1, task -> {
             final Thread thread = new Thread(task, "quorate-ring-etcd");
             thread.setDaemon(true);

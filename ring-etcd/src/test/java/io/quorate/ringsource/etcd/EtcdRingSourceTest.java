@@ -1,6 +1,7 @@
 package io.quorate.ringsource.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -162,9 +164,36 @@ class EtcdRingSourceTest extends RingSourceContract {
         assertProblem("etcd:a:1", "write etcd://host:port,.../prefix");
         assertProblem("etcd://a:1", "write etcd://host:port,.../prefix");
         assertProblem("etcd://a:1/", "write etcd://host:port,.../prefix");
-        assertProblem("etcd://a/c1", "has no port");
+        assertProblem("etcd://a:0/c1", "malformed port");
         assertProblem("etcd://a:1/c1?tls=1", "no option \"tls\"");
-        assertProblem("etcd://a:1/c1?password-file=/none", "cannot read password-file=/none");
+        assertProblem("etcd://a:1/c1?password-file=/none", "/none does not exist");
+    }
+
+    @Test
+    void shouldTakeTheUsualPortWhenThereIsNone() {
+        assertEquals(
+                List.of("etcd_1:2379", "[::1]:2379", "b:1"),
+                EtcdAddress.parse("//etcd_1,[::1],b:1/c?user=ann@example.org")
+                        .etcd()
+                        .servers());
+    }
+
+    @Test
+    void shouldShowNoPasswordWhenAnAddressHasOne() {
+        final long seed = System.nanoTime();
+        final Random random = new Random(seed);
+        final String odd = "@:/?#&=,%[] ";
+        for (int i = 0; i < 500; i++) {
+            final String password = "Zq7" + odd.charAt(random.nextInt(odd.length())) + "Zq7"
+                    + odd.charAt(random.nextInt(odd.length())) + "Zq7";
+            for (final String form : List.of("//root:*@a:1/c", "//root:*@a", "root:*@a/c", "//a/c?password=*")) {
+                final String address = form.replace("*", password);
+                Throwable thrown = assertThrows(IllegalArgumentException.class, () -> EtcdAddress.parse(address));
+                for (; thrown != null; thrown = thrown.getCause()) {
+                    assertFalse(thrown.toString().contains("Zq7"), "seed " + seed + ": " + thrown);
+                }
+            }
+        }
     }
 
     private static void assertProblem(final String address, final String problem) {

@@ -1,0 +1,38 @@
+package io.quorate.etcd;
+
+import io.grpc.Status;
+
+/** The answers of etcd that the client acts on. Only their texts tell them apart; etcd's own client goes by them too. */
+enum Refusal {
+    /** The request insisted on a leader, and the member has none. It has not looked at the request. */
+    NO_LEADER,
+    /** The token has expired, was ended by a change of rights, or is missing. */
+    BAD_TOKEN,
+    NO_RIGHT,
+    /** A login, while authentication is off. */
+    NEEDS_NO_LOGIN,
+    /** etcd says so also for the write that has just filled it. */
+    NO_SPACE,
+    OTHER;
+
+    static Refusal of(final Status status) {
+        final String text = String.valueOf(status.getDescription());
+        if (text.endsWith("etcdserver: no leader")) {
+            return NO_LEADER;
+        }
+        if (status.getCode() == Status.Code.UNAUTHENTICATED
+                || text.contains("invalid auth token")
+                || text.contains("revision of auth store is old")
+                || text.contains("revision in header is old")
+                || text.contains("user name is empty")) {
+            return BAD_TOKEN;
+        }
+        if (text.contains("authentication is not enabled")) {
+            return NEEDS_NO_LOGIN;
+        }
+        if (text.contains("database space exceeded")) {
+            return NO_SPACE;
+        }
+        return status.getCode() == Status.Code.PERMISSION_DENIED ? NO_RIGHT : OTHER;
+    }
+}
