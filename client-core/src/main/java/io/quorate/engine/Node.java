@@ -315,7 +315,7 @@ final class Node {
         if (closed || !probes.takeDue(nowNs, connected)) {
             return;
         }
-        if (connected ? trust.isRefuted() : !probes.isDialling()) {
+        if (hasLedNowhere()) {
             tryOtherAddress();
         }
         if (!connected) {
@@ -328,6 +328,11 @@ final class Node {
         }
     }
 
+    /** Whether a peer at this address is not trusted, or a dial has failed. A lost connection alone counts as the first failure. */
+    private boolean hasLedNowhere() {
+        return connected ? ringAnswered && trust.problem() != null : !probes.isDialling() && probes.failures() > 1;
+    }
+
     /**
      * Takes turns between the member's own address and the user's. The user's may be the name of a whole service, which leads to another node by
      * now; or a tunnel, which is the only way there.
@@ -335,7 +340,13 @@ final class Node {
     private void tryOtherAddress() {
         final String seed = seedAddress;
         final String own = toldAddress;
-        if (seed == null || own == null) {
+        final Topology topology = engine.topology();
+        // A lone node's own address, such as localhost:7000, may lead to another cluster from here, and no member would
+        // object.
+        if (seed == null
+                || own == null
+                || topology == null
+                || (isAtSeedAddress() && topology.ring().nodeCount() == 1)) {
             return;
         }
         final boolean toOwn = isAtSeedAddress();

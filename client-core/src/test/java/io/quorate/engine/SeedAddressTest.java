@@ -109,6 +109,30 @@ class SeedAddressTest {
     }
 
     @Test
+    void shouldDialTheSeedFirstWhenItsConnectionIsLost() {
+        rig.peer(SEED).breakDown("reset by peer");
+
+        assertServesWithAAt(SEED);
+        assertTrue(rig.transport.opened.stream()
+                .noneMatch(peer -> peer.node.address().equals("a:1")));
+    }
+
+    @Test
+    void shouldStayAtTheSeedWhenTheClusterHasOneNode() {
+        ring = rig.state(1, "a:1");
+        try (Rig lone = new Rig().seeds(SEED).quorums(1, 1).peers(this::wire).start()) {
+            lone.peer(SEED).dial = FakePeer.Dial.REFUSE;
+            lone.peer(SEED).breakDown("the tunnel is down");
+
+            lone.env.advance(20_000 * MS);
+
+            assertTrue(lone.peer(SEED).connects.get() > 2);
+            assertTrue(lone.transport.opened.stream()
+                    .allMatch(peer -> peer.node.address().equals(SEED)));
+        }
+    }
+
+    @Test
     void shouldAskTheSeedWhenNoMemberAnswers() {
         stop(SEED, "a:1", "b:1", "c:1");
         ring = rig.state(3, "c:1", "d:1", "e:1");

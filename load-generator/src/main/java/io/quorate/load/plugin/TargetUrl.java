@@ -46,9 +46,6 @@ record TargetUrl(
                     + " the password by"
                     + " password-file or password-env";
 
-    /** After an at sign in a path, this is a server rather than a name. */
-    private static final Pattern SERVER_IN_PATH = Pattern.compile("@[^@]*:[0-9]");
-
     /** The scheme of a text that has {@code ://}, in lower case. */
     static String schemeOf(final String text) {
         final String scheme = text.substring(0, text.indexOf(SEPARATOR)).toLowerCase(Locale.ROOT);
@@ -77,22 +74,19 @@ record TargetUrl(
             final int serversEnd = end(place, "/?#");
             final int queryStart = end(place, "?");
             final String path = serversEnd < queryStart ? place.substring(serversEnd + 1, queryStart) : "";
-            if (SERVER_IN_PATH.matcher(path).find()) {
+            if (path.contains("@")) {
+                // What stands before may be the start of a password that was cut at a slash.
                 throw unclear();
             }
             final Map<String, String> options =
                     queryStart < place.length() ? options(place.substring(queryStart + 1)) : Map.of();
             // redis-cli takes a login without a colon for a password.
             final boolean isUserName = colon >= 0 || CommonOptions.namesPassword(options);
-            final String shown = path.contains("@")
-                    ? Secrets.hide(text)
-                    : scheme
-                            + SEPARATOR
-                            + (user != null && isUserName ? rawUser + "@" : "")
-                            + Secrets.hideParameter(place);
-            // Without a port, the start of a password that was cut at a slash would pass for a server.
-            final List<String> servers =
-                    servers(place.substring(0, serversEnd), place.contains("@") ? OptionalInt.empty() : defaultPort);
+            final String shown = scheme
+                    + SEPARATOR
+                    + (user != null && isUserName ? rawUser + "@" : "")
+                    + Secrets.hideParameter(place);
+            final List<String> servers = servers(place.substring(0, serversEnd), defaultPort);
             return new TargetUrl(scheme, user, password, servers, decoded(path), options, shown, mayHoldSecret);
         } catch (final IllegalArgumentException e) {
             throw mayHoldSecret ? unclear() : e;
@@ -106,7 +100,8 @@ record TargetUrl(
 
     private static IllegalArgumentException unclear() {
         return new IllegalArgumentException("it is malformed, in a part that may be a password. The form is"
-                + " scheme://host:port/path?option=value, with IPv6 addresses in brackets; " + ENCODE);
+                + " scheme://host:port/path?option=value, with IPv6 addresses in brackets and %40 for an @ in the path; "
+                + ENCODE);
     }
 
     /** Where the first of some characters is, or the end of the text. */

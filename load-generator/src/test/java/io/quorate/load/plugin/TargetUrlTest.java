@@ -23,7 +23,7 @@ class TargetUrlTest {
     void shouldUseTheDefaultPortWhenAServerNamesNone() {
         assertEquals(
                 List.of("a:9", "[::1]:9", "b_1:2"),
-                TargetUrl.parse("x://u:p@a,[::1],b_1:2/0?c=d", OptionalInt.of(9))
+                TargetUrl.parse("x://u:p@a,[::1],b_1:2/0?c=d@e", OptionalInt.of(9))
                         .servers());
     }
 
@@ -56,7 +56,7 @@ class TargetUrlTest {
         "x://:secret@a:1, x://a:1",
         "x://ann:@a:1?tls=true, x://ann@a:1?tls=true",
         "x://ann:secret@a:1/p?mail=a@b, x://ann@a:1/p?mail=a@b",
-        "x://ann:secret@a:1/p@q, x://***@q",
+        "x://ann:secret@a:1/p%40q, x://ann@a:1/p%40q",
         "x://secret@a:1, x://a:1",
         "x://ann@a:1?password-env=P, x://ann@a:1?password-env=P",
         "x://a:1?token=secret, x://a:1?token=***",
@@ -76,7 +76,7 @@ class TargetUrlTest {
                 "x://a:1,a:1|it names a:1 twice",
                 "x://::1:1|IPv6 addresses in brackets",
                 "x://ann:s3cret|password-file",
-                "x://ann:1/s3cret@a:1|password-file",
+                "x://ann:1/s3cret@a|%40 for an @ in the path",
                 "x://a:1?b|option \"b\" must be name=value",
                 "x://a:1?b=1&b=2|option b is given twice",
                 "x://a:1?b=%zz|write % as %25",

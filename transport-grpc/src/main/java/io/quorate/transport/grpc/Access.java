@@ -51,16 +51,20 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
     private final AddressLimits addresses;
     private final NodeHandler node;
     private final Supplier<RingState> ring;
+    /** What this node's own certificate says. */
+    private final Supplier<PeerIdentity> self;
 
     Access(
             final AccessFile file,
             final AddressLimits addresses,
             final NodeHandler node,
-            final Supplier<RingState> ring) {
+            final Supplier<RingState> ring,
+            final Supplier<PeerIdentity> self) {
         this.file = file;
         this.addresses = addresses;
         this.node = node;
         this.ring = ring;
+        this.self = self;
     }
 
     /** The node for the requests of a call: as the caller may see it, if there are rights. */
@@ -109,7 +113,7 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
         final Role needed = CHECKED_INSIDE.contains(method) ? Role.READ : Role.ADMIN;
         final Principal known = token == null ? ofCertificate(peer) : ofToken(file, token);
         final Principal member =
-                token == null && (known == null || !known.grant().includes(needed)) ? asMember(peer, known) : null;
+                token == null && (known == null || !known.grant().includes(needed)) ? asMember(peer) : null;
         final Principal principal = member == null ? known : member;
         if (principal == null) {
             final String why = token != null
@@ -159,11 +163,15 @@ final class Access extends ServerTransportFilter implements ServerInterceptor {
                 : null;
     }
 
-    /** The caller as a member, or null. A wildcard that the file gives a role has only that role: applications may share it. */
-    private @Nullable Principal asMember(final PeerIdentity peer, final @Nullable Principal known) {
-        final boolean hasRole = known != null && known.grant().includes(Role.READ);
+    /**
+     * The caller as a member, or null. A wildcard counts only in a certificate with the same names as this node's: one for a whole domain may
+     * belong to anybody.
+     */
+    private @Nullable Principal asMember(final PeerIdentity peer) {
         final MemberPrincipal member = new MemberPrincipal(
-                host -> peer.names(host) || (!hasRole && peer.hasWildcardFor(host)), ring, loadOfMembers);
+                host -> peer.names(host) || (peer.hasWildcardFor(host) && peer.equals(self.get())),
+                ring,
+                loadOfMembers);
         return member.isMember() ? member : null;
     }
 

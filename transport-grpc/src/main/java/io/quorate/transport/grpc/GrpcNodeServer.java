@@ -293,7 +293,12 @@ public final class GrpcNodeServer implements AutoCloseable {
         }
         boolean isRead = false;
         try {
-            final Access access = new Access(new AccessFile(rules), addresses, handler, node::ringState);
+            final Access access = new Access(
+                    new AccessFile(rules),
+                    addresses,
+                    handler,
+                    node::ringState,
+                    () -> files == null ? PeerIdentity.NONE : PeerIdentity.of(files.chain()[0]));
             isRead = true;
             return access;
         } finally {

@@ -34,10 +34,16 @@ record PeerIdentity(@Nullable String name, Set<String> hosts) {
         }
         try {
             final Certificate[] chain = session.getPeerCertificates();
-            return chain.length > 0 && chain[0] instanceof final X509Certificate leaf
-                    ? of(leaf.getSubjectAlternativeNames())
-                    : NONE;
-        } catch (final SSLPeerUnverifiedException | CertificateParsingException e) {
+            return chain.length > 0 && chain[0] instanceof final X509Certificate leaf ? of(leaf) : NONE;
+        } catch (final SSLPeerUnverifiedException e) {
+            return NONE;
+        }
+    }
+
+    static PeerIdentity of(final X509Certificate certificate) {
+        try {
+            return of(certificate.getSubjectAlternativeNames());
+        } catch (final CertificateParsingException e) {
             return NONE;
         }
     }

@@ -352,15 +352,19 @@ class AccessTest {
     }
 
     @Test
-    void shouldTakeAWildcardForAMemberWhenTheFileGivesItNoRole() throws Exception {
-        final TestCertificate shared = authority.issue(Duration.ofDays(1), "*.example");
-        assertEquals(Status.Code.OK, scan(shared));
+    void shouldTakeAWildcardForAMemberOnlyWhenTheNodeHasTheSameNames() throws Exception {
+        final Duration day = Duration.ofDays(1);
+        final TestCertificate ofDomain = authority.issue(day, "example", "*.example");
+        final TestCertificate shared = authority.issue(day, "*.example", "127.0.0.1");
+        assertEquals(Status.Code.UNAUTHENTICATED, scan(shared));
 
         node.close();
-        Files.writeString(rules, "*.example read");
-        node = nodeWith(options -> options);
+        node = new TestNode(
+                options -> options.tls(new GrpcTls(authority.certificate(), shared.certificate(), shared.key()))
+                        .access(rules));
 
-        assertEquals(Status.Code.PERMISSION_DENIED, scan(shared));
+        assertEquals(Status.Code.OK, scan(shared));
+        assertEquals(Status.Code.UNAUTHENTICATED, scan(ofDomain));
     }
 
     @Test

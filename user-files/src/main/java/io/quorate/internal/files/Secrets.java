@@ -22,9 +22,12 @@ public final class Secrets {
     /** Up to the colon in {@code redis://user:password}, which is no port's and no part of an IPv6 address. */
     private static final Pattern LOGIN_WITHOUT_HOST = Pattern.compile("[^:/]*+://[^:/?#\\[]*+:(?![0-9]*+([,/?#]|$))");
 
+    /** Without a scheme, only the port tells {@code user:password@host:port} from a key or a file's name. */
+    private static final Pattern LOGIN_AT_SERVER = Pattern.compile("(?s)[^:]*+:.*@[^@/]*:[0-9]");
+
     /** A parameter such as {@code password=}, but not {@code password-file=}, which only says where the secret is. */
-    private static final Pattern PARAMETER =
-            Pattern.compile("(?i)(pass(word|wd|phrase)?|pwd?|secret|token|auth|credentials?|api[-_]?key)(=|%3D)");
+    private static final Pattern PARAMETER = Pattern.compile(
+            "(?i)(pass(word|wd|phrase)?|pwd?|secret|token|auth|credentials?|(api|secret|access|private)[-_.]?key)(=|%3D)");
 
     private Secrets() {}
 
@@ -58,8 +61,7 @@ public final class Secrets {
      * @return the same text if it has no login, and no parameter that names a secret
      */
     public static String hideInArgument(final String argument) {
-        final int colon = argument.indexOf(':');
-        return colon >= 0 && (argument.startsWith("://", colon) || colon < argument.lastIndexOf('@'))
+        return argument.contains("://") || LOGIN_AT_SERVER.matcher(argument).lookingAt()
                 ? hide(argument)
                 : hideParameter(argument);
     }

@@ -50,6 +50,8 @@ class SecretsTest {
     @Test
     void shouldLeaveKeysAndFilesWhenItHidesArguments() {
         assertEquals("--out=/home/ann@corp/run", Secrets.hideInArgument("--out=/home/ann@corp/run"));
+        assertEquals("user:ann@example.com", Secrets.hideInArgument("user:ann@example.com"));
+        assertEquals("-Daws.secretAccessKey=***", Secrets.hideInArgument("-Daws.secretAccessKey=s"));
         assertEquals("--target=***@a:1", Secrets.hideInArgument("--target=:s@a:1"));
         assertEquals(
                 "-Djavax.net.ssl.keyStorePassword=***", Secrets.hideInArgument("-Djavax.net.ssl.keyStorePassword=s"));
