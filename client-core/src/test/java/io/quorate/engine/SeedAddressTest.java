@@ -121,12 +121,13 @@ class SeedAddressTest {
     void shouldStayAtTheSeedWhenTheClusterHasOneNode() {
         ring = rig.state(1, "a:1");
         try (Rig lone = new Rig().seeds(SEED).quorums(1, 1).peers(this::wire).start()) {
-            lone.peer(SEED).dial = FakePeer.Dial.REFUSE;
-            lone.peer(SEED).breakDown("the tunnel is down");
+            final FakePeer tunnel = lone.peer(SEED);
+            tunnel.dial = FakePeer.Dial.REFUSE;
+            tunnel.breakDown("the tunnel is down");
 
             lone.env.advance(20_000 * MS);
 
-            assertTrue(lone.peer(SEED).connects.get() > 2);
+            assertTrue(tunnel.connects.get() > 2);
             assertTrue(lone.transport.opened.stream()
                     .allMatch(peer -> peer.node.address().equals(SEED)));
         }

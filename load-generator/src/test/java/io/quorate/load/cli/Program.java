@@ -153,6 +153,11 @@ public final class Program implements AutoCloseable {
         return await(out, pattern, LONG_S);
     }
 
+    /** Whether standard error has this by now. */
+    public boolean hasSaid(final String pattern) {
+        return Pattern.compile(pattern).matcher(readable(err)).find();
+    }
+
     /** Waits for a line on standard error. */
     public Matcher awaitErr(final String pattern) throws InterruptedException {
         return awaitErr(pattern, LONG_S);

@@ -34,6 +34,7 @@ final class SlippingCluster implements AutoCloseable {
     }
 
     private static final long LIMIT_S = 120;
+    private static final String VERDICT = "(?m) votes: |^quorate: |\\((belongs to|which )|has heard from all";
 
     private final Path folder;
     private final Members members;
@@ -177,8 +178,16 @@ final class SlippingCluster implements AutoCloseable {
     /** Waits until each of these nodes votes, refuses its folder, or has found out what it waits for. */
     void awaitVerdicts(final List<Integer> numbers) throws InterruptedException {
         for (final int number : numbers) {
-            node(number).awaitErr(" votes: |(?m)^quorate: |\\((belongs to|which )|has heard from all");
+            // If all others have refused their folders and ended, it rightly waits for them.
+            final String alone =
+                    "|waits for (?:\\S+ \\(connection refused\\)(?:, |$)){" + (names.size() - 1) + "}";
+            Program.eventually(LIMIT_S, () -> node(number).hasSaid(VERDICT) || haveOthersEnded(number));
+            node(number).awaitErr(VERDICT + (haveOthersEnded(number) ? alone : ""), LIMIT_S);
         }
+    }
+
+    private boolean haveOthersEnded(final int number) {
+        return numbers().stream().noneMatch(other -> other != number && Program.isAlive(node(other).pid()));
     }
 
     void awaitHealthy() throws InterruptedException {
