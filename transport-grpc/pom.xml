@@ -85,7 +85,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protoc.version}</protocVersion>
+          <protocVersion>${protobuf.version}</protocVersion>
           <sourceDirectories>
             <sourceDirectory>src/test/proto</sourceDirectory>
           </sourceDirectories>
