@@ -20,6 +20,7 @@ import io.quorate.testkit.contract.target.TargetContract;
 import io.quorate.testkit.contract.target.TargetServer;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.TargetConfigs;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,7 +89,8 @@ class EtcdTargetTest extends TargetContract {
 
     @Test
     void shouldRunWhenTheServerDoesNotTellItsStatus() throws Exception {
-        final Server keysOnly = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        final InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        final Server keysOnly = NettyServerBuilder.forAddress(anyPort)
                 .addService(new KVGrpc.KVImplBase() {
                     @Override
                     public void range(final RangeRequest request, final StreamObserver<RangeResponse> responses) {
