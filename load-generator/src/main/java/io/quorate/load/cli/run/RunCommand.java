@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -170,10 +171,8 @@ public final class RunCommand implements Callable<Integer> {
         final Map<String, @Nullable Object> decided = options.decided(planned);
         decided.put("check", checkInForce(planned));
         if (isLimitedByCountOnly()) {
-            decided.put(
-                    "duration",
-                    Durations.text(
-                            Duration.ofNanos(plan.durationNs() - 1).withNanos(0).plusSeconds(1)));
+            final long wholeSeconds = TimeUnit.NANOSECONDS.toSeconds(plan.durationNs() - 1) + 1;
+            decided.put("duration", wholeSeconds + "s");
         }
         if (loop.shard().isShard()) {
             decided.put("shard", loop.shard().text());
