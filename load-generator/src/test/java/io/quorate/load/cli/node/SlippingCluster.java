@@ -179,15 +179,16 @@ final class SlippingCluster implements AutoCloseable {
     void awaitVerdicts(final List<Integer> numbers) throws InterruptedException {
         for (final int number : numbers) {
             // If all others have refused their folders and ended, it rightly waits for them.
-            final String alone =
-                    "|waits for (?:\\S+ \\(connection refused\\)(?:, |$)){" + (names.size() - 1) + "}";
+            final String alone = "|waits for (?:\\S+ \\(connection refused\\)(?:, |$)){" + (names.size() - 1) + "}";
             Program.eventually(LIMIT_S, () -> node(number).hasSaid(VERDICT) || haveOthersEnded(number));
             node(number).awaitErr(VERDICT + (haveOthersEnded(number) ? alone : ""), LIMIT_S);
         }
     }
 
     private boolean haveOthersEnded(final int number) {
-        return numbers().stream().noneMatch(other -> other != number && Program.isAlive(node(other).pid()));
+        return numbers().stream()
+                .noneMatch(
+                        other -> other != number && Program.isAlive(node(other).pid()));
     }
 
     void awaitHealthy() throws InterruptedException {
