@@ -110,6 +110,8 @@
         </configuration>
         <executions>
           <execution>
+            <!-- The plugin remembers by this name what it has generated, and would not notice another generator. -->
+            <id>protoc-${protoc.version}</id>
             <goals>
               <goal>generate</goal>
             </goals>

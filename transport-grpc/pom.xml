@@ -100,6 +100,8 @@
         </configuration>
         <executions>
           <execution>
+            <!-- The plugin remembers by this name what it has generated, and would not notice another generator. -->
+            <id>protoc-${protobuf.version}</id>
             <goals>
               <goal>generate-test</goal>
             </goals>
