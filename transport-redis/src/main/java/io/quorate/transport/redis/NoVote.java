@@ -32,9 +32,7 @@ record NoVote(String text, @Nullable Revocation revocation) {
     static @Nullable NoVote of(final Marker marker, final RedisInfo info) {
         final String lost = ServerChecks.lostVote(marker.store(), info);
         if (lost == null) {
-            return marker.ring() == null
-                    ? because("its key " + Script.RING_KEY + " was deleted: run quorate redis rebuild")
-                    : null;
+            return null;
         }
         final Marks marks = marker.marks();
         final boolean mayBeRestarted = marks == null || marks.process() != ServerChecks.process(info);

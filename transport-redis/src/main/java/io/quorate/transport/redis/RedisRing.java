@@ -180,7 +180,7 @@ public final class RedisRing {
                     || Server.markers(known).stream().anyMatch(other -> remembers(other, name));
             return wasMember ? ServerChecks.lostVote(marker.store(), server.info()) : null;
         }
-        final NoVote own = NoVote.of(marker, server.info());
+        final NoVote own = server.ownNoVote();
         if (own != null) {
             return own.text();
         }

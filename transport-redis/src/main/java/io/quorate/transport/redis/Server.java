@@ -81,8 +81,17 @@ final class Server {
     /** Why the server has no vote, by its own marker and those of others; null if it has. */
     @Nullable
     NoVote noVote(final Collection<Marker> others) {
-        final NoVote own = NoVote.of(marker, info);
+        final NoVote own = ownNoVote();
         return own == null ? NoVote.by(others, marker, ServerChecks.process(info)) : own;
+    }
+
+    /** The same, by its own marker alone. Clients find out that it has no ring when they ask for it. */
+    @Nullable
+    NoVote ownNoVote() {
+        final NoVote own = NoVote.of(marker, info);
+        return own == null && marker.ring() == null
+                ? NoVote.because("its key " + Script.RING_KEY + " was deleted: run quorate redis rebuild")
+                : own;
     }
 
     /** Gives the server an identity without a vote, unless somebody else has done so since its marker was read. Its records stay. */
