@@ -111,7 +111,6 @@ public final class Quorate implements Runnable {
      * @param args the command and its arguments
      */
     public static void main(final String[] args) {
-        AddressCache.keepShort();
         final StandardOutput out = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         System.setOut(out.stream());
         System.setErr(StandardOutput.utf8(new FileOutputStream(FileDescriptor.err)));
@@ -126,6 +125,8 @@ public final class Quorate implements Runnable {
                 .setErr(err);
         try {
             Arguments.checkFolder(System.getProperty("user.dir"));
+            // Not before: in such a folder, Java cannot load its security settings.
+            AddressCache.keepShort();
             return out.end(execute(commandLine, Arguments.real(args)), err);
         } catch (final CommandFailure e) {
             return onFailure(e, err, List.of(args));
