@@ -4,6 +4,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
+import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.quorate.internal.files.Identity;
@@ -16,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.EdECKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -209,7 +211,12 @@ final class TlsFiles implements AutoCloseable {
         return Identity.of(content.chain(), file, content.key(), file);
     }
 
-    private static void show(final AdvancedTlsX509KeyManager manager, final Identity identity) {
+    private static void show(final AdvancedTlsX509KeyManager manager, final Identity identity) throws IOException {
+        // gRPC's native TLS signs with such a key, but accepts no such signature: no client or member could connect.
+        if (identity.key() instanceof EdECKey && OpenSsl.isAvailable()) {
+            throw new IOException(
+                    "gRPC cannot verify an Ed25519 or Ed448 key: use a certificate with an EC or RSA key");
+        }
         manager.updateIdentityCredentials(identity.chain(), identity.key());
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -18,6 +19,7 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
+import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.quorate.QuorateClient;
 import io.quorate.ring.NodeDescriptor;
@@ -374,6 +376,33 @@ class TlsTest {
     void shouldRefuseAtTheStartWhenKeyAndCertificateDoNotMatch() {
         assertTrue(refusal(new GrpcTls(null, users.certificate(), nodes.key()))
                 .contains("does not belong to the certificate"));
+    }
+
+    @Test
+    void shouldRefuseAtTheStartWhenNoPeerCouldVerifyTheKey() throws Exception {
+        assumeTrue(OpenSsl.isAvailable(), "needs gRPC's native TLS");
+        final Path file = folder.resolve("ed25519.p12");
+        final String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        final Process making = new ProcessBuilder(
+                        keytool,
+                        "-genkeypair",
+                        "-keyalg",
+                        "Ed25519",
+                        "-dname",
+                        "CN=a",
+                        "-storepass",
+                        "secret",
+                        "-keystore",
+                        file.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertTrue(making.waitFor(60, TimeUnit.SECONDS));
+        final Path password = Files.writeString(folder.resolve("ed25519-password"), "secret");
+
+        assertTrue(
+                refusal(new GrpcTls(null, file, null, password)).endsWith("use a certificate with an EC or RSA key"));
     }
 
     @Test
