@@ -118,7 +118,7 @@ public final class Identity {
         } catch (final GeneralSecurityException | RuntimeException e) {
             throw new IOException(
                     "Java cannot sign with the private key in " + keyFile + " (" + e.getMessage()
-                            + "): use RSA, EC with P-256, P-384 or P-521, or Ed25519",
+                            + "): use RSA, or EC with P-256, P-384 or P-521",
                     e);
         }
     }

@@ -87,8 +87,8 @@ public final class Pem {
             };
         } catch (final GeneralSecurityException e) {
             throw new IOException(
-                    "the private key in " + file + " is damaged, or of a kind that Java does not know: use RSA, EC with"
-                            + " a named curve such as P-256, or Ed25519",
+                    "the private key in " + file + " is damaged, or of a kind that Java does not know: use RSA, or EC"
+                            + " with a named curve such as P-256",
                     e);
         }
     }
