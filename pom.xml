@@ -32,30 +32,30 @@
   </scm>
 
   <modules>
-    <module>bom</module>
+    <module>packaging/bom</module>
     <module>proto</module>
-    <module>user-files</module>
+    <module>integrations/user-files</module>
     <module>client-core</module>
-    <module>load-target-api</module>
-    <module>redis-client</module>
-    <module>storage-node</module>
-    <module>testkit</module>
-    <module>ring-source</module>
-    <module>storage-rocksdb</module>
+    <module>load-targets/load-target-api</module>
+    <module>integrations/redis-client</module>
+    <module>server/storage-node</module>
+    <module>testing/testkit</module>
+    <module>server/ring-source</module>
+    <module>server/storage-rocksdb</module>
     <module>transport-inprocess</module>
     <module>transport-grpc</module>
-    <module>transport-redis</module>
-    <module>micrometer</module>
-    <module>opentelemetry</module>
-    <module>node-metrics</module>
+    <module>integrations/transport-redis</module>
+    <module>integrations/micrometer</module>
+    <module>integrations/opentelemetry</module>
+    <module>server/node-metrics</module>
     <module>benchmarks</module>
-    <module>load-target-redis</module>
+    <module>load-targets/load-target-redis</module>
     <module>load-generator</module>
-    <module>etcd-client</module>
-    <module>ring-etcd</module>
-    <module>load-target-etcd</module>
-    <module>load-target-hazelcast</module>
-    <module>load-target-cassandra</module>
+    <module>integrations/etcd-client</module>
+    <module>server/ring-etcd</module>
+    <module>load-targets/load-target-etcd</module>
+    <module>load-targets/load-target-hazelcast</module>
+    <module>load-targets/load-target-cassandra</module>
   </modules>
 
   <properties>
@@ -844,7 +844,7 @@
     <profile>
       <id>release</id>
       <modules>
-        <module>dist</module>
+        <module>packaging/dist</module>
       </modules>
       <properties>
         <internal.javadoc.skip>false</internal.javadoc.skip>
@@ -923,7 +923,7 @@
     <profile>
       <id>image</id>
       <modules>
-        <module>image</module>
+        <module>packaging/image</module>
       </modules>
     </profile>
 
@@ -939,7 +939,7 @@
         <its.left.out>timed,idle</its.left.out>
       </properties>
       <modules>
-        <module>load-target-cassandra/server</module>
+        <module>load-targets/load-target-cassandra/server</module>
       </modules>
       <build>
         <plugins>
@@ -963,7 +963,7 @@
     <profile>
       <id>concurrency</id>
       <modules>
-        <module>concurrency-tests</module>
+        <module>testing/concurrency-tests</module>
       </modules>
     </profile>
 

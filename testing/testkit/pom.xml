@@ -1,0 +1,151 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.quorate</groupId>
+    <artifactId>quorate-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>quorate-testkit</artifactId>
+  <name>Quorate test kit</name>
+  <description>For tests of code that uses Quorate: transport contract suite, simulation, history checkers, fakes.</description>
+
+  <properties>
+    <module.name>io.quorate.testkit</module.name>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+    <!-- Tests that take minutes and gigabytes: left out, except by the profile that is named after them. -->
+    <tests.left.out>exhaustive</tests.left.out>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-client-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-load-target-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-storage-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludedGroups>${tests.left.out}</excludedGroups>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- Minutes of simulation, for which the second compiler pays. -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>quorate.thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <test.compiler.level>4</test.compiler.level>
+      </properties>
+    </profile>
+    <!-- Every order of the messages of three operations, see OrderSearchTest; the command is in CONTRIBUTING.md. -->
+    <profile>
+      <id>exhaustive</id>
+      <properties>
+        <tests.left.out>none</tests.left.out>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <argLine>@{argLine} -Xmx6g</argLine>
+              <redirectTestOutputToFile>false</redirectTestOutputToFile>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!--
+      Runs many seeds of the simulation, and no other test:
+      mvn -Psimulation -Dquick -pl testkit -am test [-Dsimulation.seeds=N] [-Dsimulation.firstSeed=N]
+    -->
+    <profile>
+      <id>simulation</id>
+      <properties>
+        <simulation.seeds>20000</simulation.seeds>
+        <simulation.firstSeed>0</simulation.firstSeed>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <test>ManySeedsTest</test>
+              <argLine>@{argLine}</argLine>
+              <redirectTestOutputToFile>false</redirectTestOutputToFile>
+              <forkedProcessTimeoutInSeconds>18000</forkedProcessTimeoutInSeconds>
+              <systemPropertyVariables>
+                <quorate.seeds>${simulation.seeds}</quorate.seeds>
+                <quorate.firstSeed>${simulation.firstSeed}</quorate.firstSeed>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>
