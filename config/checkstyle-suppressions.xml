@@ -10,6 +10,9 @@
   <!-- The packages of the program call only each other: a sentence for each method will do. -->
   <suppress checks="[.]JavadocMethod" files="[\\/]io[\\/]quorate[\\/]load[\\/]cli[\\/]"/>
 
+  <!-- What is public below a module's "internal" is so only for its other packages: comments go where they say something. -->
+  <suppress checks="JavadocMethod|JavadocVariable" files="[\\/]io[\\/]quorate[\\/].+[\\/]internal[\\/]"/>
+
   <!-- The command line talks to a person. -->
   <suppress id="Printing" files="[\\/](benchmarks|load-generator)[\\/]src[\\/]"/>
   <suppress id="Printing" files="[\\/]src[\\/]test[\\/]"/>

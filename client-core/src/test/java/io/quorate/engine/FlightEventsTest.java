@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a flight recording with the settings that come with the library shows of a client. */
 class FlightEventsTest {
-    private static final Path SETTINGS = Path.of("..", "deploy", "jfr", "quorate.jfc");
+    private static final Path SETTINGS = Path.of("..", "packaging", "deploy", "jfr", "quorate.jfc");
 
     @TempDir
     private Path temp;

@@ -69,7 +69,7 @@ class MapTargetTest {
                 Files.readString(Path.of("src", "test", "java", "io", "quorate", "target", "MapTargetProvider.java"));
         final String shown = source.substring(source.indexOf("public final class"));
 
-        final String page = Files.readString(Path.of("..", "docs", "writing-a-target.md"));
+        final String page = Files.readString(Path.of("..", "..", "docs", "writing-a-target.md"));
         assertTrue(page.contains("```java\n" + shown + "```"), "the example differs from " + shown);
     }
 }
