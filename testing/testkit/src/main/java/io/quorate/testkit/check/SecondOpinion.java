@@ -9,26 +9,26 @@ import java.util.Set;
 /** Runs {@link SearchChecker} on small histories, and compares its answer with that of {@link ZoneChecker}. */
 final class SecondOpinion {
 
-    private static final int MOST_CLIENTS = 6;
-    private static final int MOST_OPERATIONS = 600;
-    private static final int MOST_CONFIGURATIONS = 100_000;
+    private static final int MAX_CLIENTS = 6;
+    private static final int MAX_OPERATIONS = 600;
+    private static final int MAX_CONFIGURATIONS = 100_000;
 
     private SecondOpinion() {}
 
     /** Whether the search can be expected to end. */
     static boolean isSmall(final List<Operation> operations) {
-        if (operations.size() > MOST_OPERATIONS) {
+        if (operations.size() > MAX_OPERATIONS) {
             return false;
         }
         final Set<Integer> clients = new LinkedHashSet<>();
         for (final Operation operation : operations) {
             clients.add(operation.client());
         }
-        return clients.size() <= MOST_CLIENTS;
+        return clients.size() <= MAX_CLIENTS;
     }
 
     static SearchChecker.Answer ask(final List<Operation> operations) {
-        return SearchChecker.check(operations, MOST_CONFIGURATIONS);
+        return SearchChecker.check(operations, MAX_CONFIGURATIONS);
     }
 
     /** Returns a violation if the checkers disagree. */

@@ -13,7 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the events of one key in a run: the clients' calls and results, the nodes' requests and replies, and the faults between them.
+ * Lists the events of one key in a run: the clients' calls and results, the nodes' requests and replies, and the faults
+ * between them.
  *
  * <p><b>Threads.</b> Stateless; the work is done on the calling thread.
  */
@@ -36,29 +37,31 @@ public final class EventLog {
 
     private final String key;
     private final long lastNs;
-    private final int mostLines;
+    private final int maxLines;
     private final Deque<String> lines = new ArrayDeque<>();
     private String lastWhere = "";
     private String lastTime = "";
     private long leftOut;
 
-    private EventLog(final String key, final long lastNs, final int mostLines) {
+    private EventLog(final String key, final long lastNs, final int maxLines) {
         this.key = key;
         this.lastNs = lastNs;
-        this.mostLines = mostLines;
+        this.maxLines = maxLines;
     }
 
     /**
-     * Runs a failed simulation once more, and writes down what happens until the failure shows.
+     * Runs a failed simulation again, and records its events up to the failure.
      *
-     * @param failure what to run, and what is wrong; its first violation tells the key and the time; without one every event is written down
-     * @param mostLines how many lines at most, 1 or more: the last ones
-     * @return the lines in the order of events, with the time in virtual milliseconds; before them a line that says how many were left out
+     * @param failure the failed run; its first violation selects the key and the end time; without a violation all
+     *     events are recorded
+     * @param maxLines the maximum number of lines, 1 or more; the last ones are kept
+     * @return the lines in event order, with times in virtual milliseconds; if lines were dropped, the first line says
+     *     how many
      */
-    public static List<String> of(final SimulationFailure failure, final int mostLines) {
+    public static List<String> of(final SimulationFailure failure, final int maxLines) {
         final EventLog log = failure.violations().isEmpty()
-                ? new EventLog("", Operation.NEVER, mostLines)
-                : of(failure.violations().get(0), mostLines);
+                ? new EventLog("", Operation.NEVER, maxLines)
+                : of(failure.violations().get(0), maxLines);
         SeedRun.of(failure.options().withLog(log::onEvent));
         final List<String> all = new ArrayList<>();
         if (log.leftOut > 0) {
@@ -68,13 +71,13 @@ public final class EventLog {
         return all;
     }
 
-    private static EventLog of(final Violation violation, final int mostLines) {
+    private static EventLog of(final Violation violation, final int maxLines) {
         long lastNs = violation.operations().isEmpty() ? Operation.NEVER : 0;
         for (final Operation operation : violation.operations()) {
             lastNs = Math.max(
                     lastNs, operation.returnedNs() == Operation.NEVER ? operation.invokedNs() : operation.returnedNs());
         }
-        return new EventLog(violation.key(), lastNs, mostLines);
+        return new EventLog(violation.key(), lastNs, maxLines);
     }
 
     private void onEvent(final String event) {
@@ -89,7 +92,7 @@ public final class EventLog {
         if (type == null) {
             isKept = key.isEmpty() || Arrays.asList(words).contains(key);
         } else if (type == TraceType.FAULT) {
-            // What strikes a message is told right after the message; what lasts is told of the nemesis.
+            // A message's fault is logged right after that message. Lasting faults are logged as the nemesis's.
             isKept = key.isEmpty()
                     || words[WHERE].equals(Nemesis.NAME)
                     || (lastWhere.equals(words[WHERE]) && lastTime.equals(words[0]));
@@ -102,14 +105,14 @@ public final class EventLog {
             lastWhere = type == null ? words[TYPE] : words[WHERE];
             lastTime = words[0];
             lines.add(String.format(Locale.ROOT, "%,14.6f ms  %s", timeNs / NS_PER_MS, text));
-            if (lines.size() > mostLines) {
+            if (lines.size() > maxLines) {
                 lines.removeFirst();
                 leftOut++;
             }
         }
     }
 
-    /** Null for what is written for people, and starts with a name. */
+    /** Returns null for a free-text note, which starts with a name instead of a type. */
     private static @Nullable TraceType type(final String word) {
         for (final TraceType type : TraceType.values()) {
             if (type.name().equals(word)) {

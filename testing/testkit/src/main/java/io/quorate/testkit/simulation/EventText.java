@@ -6,7 +6,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 
-/** Names messages for the log. */
+/** Describes messages for the event log. */
 final class EventText {
 
     private EventText() {}

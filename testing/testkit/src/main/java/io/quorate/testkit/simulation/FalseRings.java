@@ -8,12 +8,12 @@ import io.quorate.transport.ReplicaReply;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Plants bugs: what nodes tell of their ring is not what they serve. */
+/** For planted bugs: makes a node report a different ring than it serves. */
 final class FalseRings {
 
     private FalseRings() {}
 
-    /** A ring without the members from before a change. */
+    /** The ring without its former members. */
     static RingState withNewMembersAlone(final RingState ring) {
         return new RingState(
                 false,
@@ -34,18 +34,18 @@ final class FalseRings {
         final RingState ring = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
         final byte[] encoded = RingStateCodec.encode(change.apply(ring)).array();
         final TestReply copy = TestReply.copyOf(reply);
-        final TestReply told = TestReply.of(copy.result(), copy.version(), encoded);
+        final TestReply replaced = TestReply.of(copy.result(), copy.version(), encoded);
         return new TestReply(
-                told.result(),
-                told.version(),
+                replaced.result(),
+                replaced.version(),
                 copy.incarnationHigh(),
                 copy.incarnationLow(),
                 copy.ringEpoch(),
                 copy.nodeWallMs(),
-                told.previous(),
-                told.previousVersion(),
-                told.bytes(),
-                told.valueOffset(),
-                told.valueLength());
+                replaced.previous(),
+                replaced.previousVersion(),
+                replaced.bytes(),
+                replaced.valueOffset(),
+                replaced.valueLength());
     }
 }

@@ -14,33 +14,36 @@ public enum FaultClass {
     REORDER,
     /** A connection breaks in the middle of its calls. */
     DISCONNECT,
-    /** A node's process is killed and started again; what it had written but not synced is still there, but for a torn end. */
+    /** A node's process is killed and restarted. Unsynced writes survive, except that the last one may be torn. */
     RESTART,
     /** A node's machine loses power: each write that was not synced is kept, dropped or torn. */
     POWER_LOSS,
-    /** A node comes back with an empty store, and so does one without a disk; often while writes that it has acknowledged are on their way to others. */
+    /**
+     * A node restarts with an empty store, as a node without a disk does. Often, writes that it has acknowledged are
+     * still on their way to other replicas.
+     */
     LOST_STORE,
     /** A node comes back with the store that it had before its latest start. */
     ROLLBACK,
     /** A record cannot be read, because its checksum is wrong. */
     BIT_ROT,
-    /** A sync fails: the node stops, and starts again with what its disk kept. */
+    /** A sync fails: the node stops, and restarts with the data that its disk kept. */
     SYNC_FAILURE,
     /** A sync takes up to 200 ms instead of a few. */
     SLOW_SYNC,
-    /** A node has no room for a request. */
+    /** A node refuses a request because it is overloaded. */
     OVERLOAD,
-    /** A connection has no room for a send. */
+    /** A connection refuses a send because of back pressure. */
     BACK_PRESSURE,
-    /** A send fails before it has left, which is told inside {@code send}. */
+    /** A send fails before it leaves the client; the failure is reported inside {@code send}. */
     NOT_SENT,
-    /** Clients and nodes fall into two parts for a while, between which nothing passes. */
+    /** The network is partitioned for a while: clients and nodes form two groups that cannot reach each other. */
     PARTITION,
     /** For a while nothing passes from some clients to some nodes, while the other direction works. */
     CUT_REQUESTS,
     /** For a while nothing passes from some nodes to some clients, while the other direction works. */
     CUT_REPLIES,
-    /** For a while the way between some clients and some nodes comes and goes. */
+    /** For a while the routes between some clients and some nodes go down and up repeatedly. */
     FLAPPING,
     /** A node's process pauses for a while, then processes everything that arrived in the meantime. */
     NODE_PAUSE,
@@ -56,15 +59,21 @@ public enum FaultClass {
     CLIENT_CLOCK_JUMP,
     /** A client's wall clock is fast or slow for a while, or stands still. */
     CLIENT_CLOCK_DRIFT,
-    /** The ring gets a higher epoch with the same members, of which the nodes learn one after the other. */
+    /** The ring gets a higher epoch with the same members. The nodes learn of it one after the other. */
     EPOCH_RAISE,
-    /** A member is added, removed, replaced or given another weight, by commands that may be killed, or run twice; or the change is taken back. */
+    /**
+     * A member is added, removed, replaced or reweighted, or such a change is undone. The commands that do it may be
+     * killed, or run twice.
+     */
     MEMBER_CHANGE,
-    /** For a while another process answers at a member's address: one of another cluster, another member, or the member with an empty disk. */
+    /**
+     * For a while another process answers at a member's address: a node of another cluster, another member, or the same
+     * member with an empty disk.
+     */
     STRANGER,
     /**
-     * An operator slips, and undoes it later: nodes start on empty folders, old backups, folders of another cluster or without their options, or the
-     * ring's source goes back in time or gets another placement.
+     * An operator makes a mistake, and undoes it later. Nodes start on empty folders, old backups or another cluster's
+     * folders, or without their options; or the ring source is rolled back or gets another placement.
      */
     OPERATOR;
 

@@ -7,24 +7,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides the faults of single messages, and counts all faults. Each fault class has its own random numbers, so that disabling one does not
- * affect the others.
+ * Decides which faults hit individual messages, and counts all faults. Each fault class has its own random stream, so
+ * that disabling one class does not affect the others.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class FaultPlan {
 
-    private static final double LEAST_PROBABILITY = 0.001;
-    private static final double MOST_PROBABILITY = 0.04;
-    private static final double MOST_BREAKS = 0.005;
-    private static final long SLOWEST_NS = 200_000_000;
-    private static final long SLOW_FROM_NS = 2_000_000;
+    private static final double MIN_PROBABILITY = 0.001;
+    private static final double MAX_PROBABILITY = 0.04;
+    private static final double MAX_DISRUPTIVE_PROBABILITY = 0.005;
+    private static final long MAX_SLOW_DELAY_NS = 200_000_000;
+    private static final long MIN_SLOW_DELAY_NS = 2_000_000;
     private static final long DUPLICATE_WITHIN_NS = 5_000_000;
-    private static final long LATE_FROM_NS = 1_000_000_000;
-    private static final long LATEST_NS = 60_000_000_000L;
-    private static final long CALM_JITTER_NS = 200_000;
-    private static final long QUICKEST_MEAN_NS = 50_000;
-    private static final long SLOWEST_MEAN_NS = 2_000_000;
+    private static final long MIN_LATE_DELAY_NS = 1_000_000_000;
+    private static final long MAX_LATE_DELAY_NS = 60_000_000_000L;
+    private static final long HEALED_JITTER_NS = 200_000;
+    private static final long MIN_MEAN_DELAY_NS = 50_000;
+    private static final long MAX_MEAN_DELAY_NS = 2_000_000;
 
     private final SimulatedWorld world;
     private final SeededRandom delays;
@@ -39,16 +39,16 @@ final class FaultPlan {
         this.world = world;
         this.delays = world.random("delays");
         this.minDelayNs = minDelayNs;
-        this.meanExtraDelayNs = delays.between(QUICKEST_MEAN_NS, SLOWEST_MEAN_NS);
+        this.meanExtraDelayNs = delays.between(MIN_MEAN_DELAY_NS, MAX_MEAN_DELAY_NS);
         for (final FaultClass fault : FaultClass.values()) {
             final SeededRandom random = world.random("fault/" + fault.name());
             streams[fault.ordinal()] = random;
-            final boolean breaks = fault == FaultClass.RESTART
+            final boolean disruptive = fault == FaultClass.RESTART
                     || fault == FaultClass.POWER_LOSS
                     || fault == FaultClass.SYNC_FAILURE
                     || fault == FaultClass.DISCONNECT;
-            final double most = breaks ? MOST_BREAKS : MOST_PROBABILITY;
-            final double probability = LEAST_PROBABILITY + random.fraction() * (most - LEAST_PROBABILITY);
+            final double max = disruptive ? MAX_DISRUPTIVE_PROBABILITY : MAX_PROBABILITY;
+            final double probability = MIN_PROBABILITY + random.fraction() * (max - MIN_PROBABILITY);
             probabilities[fault.ordinal()] = faults.contains(fault) ? probability : 0;
         }
     }
@@ -63,7 +63,7 @@ final class FaultPlan {
         return strikes;
     }
 
-    /** Counts a fault that somebody else has made. */
+    /** Counts a fault that was injected elsewhere. */
     void happened(final FaultClass fault, final String where) {
         counts.merge(fault, 1L, Long::sum);
         world.trace(TraceType.FAULT, where, fault.ordinal());
@@ -73,7 +73,7 @@ final class FaultPlan {
         return probabilities[fault.ordinal()] > 0;
     }
 
-    /** The random numbers of one class of faults. */
+    /** The random stream of one fault class. */
     SeededRandom random(final FaultClass fault) {
         return streams[fault.ordinal()];
     }
@@ -89,11 +89,11 @@ final class FaultPlan {
 
     long delayNs(final String where) {
         if (healed) {
-            return minDelayNs + delays.between(0, CALM_JITTER_NS);
+            return minDelayNs + delays.between(0, HEALED_JITTER_NS);
         }
         final long usualNs = minDelayNs + delays.exponential(meanExtraDelayNs);
         return strikes(FaultClass.SLOW_MESSAGE, where)
-                ? usualNs + random(FaultClass.SLOW_MESSAGE).between(SLOW_FROM_NS, SLOWEST_NS)
+                ? usualNs + random(FaultClass.SLOW_MESSAGE).between(MIN_SLOW_DELAY_NS, MAX_SLOW_DELAY_NS)
                 : usualNs;
     }
 
@@ -102,7 +102,7 @@ final class FaultPlan {
     }
 
     long lateDelayNs() {
-        return random(FaultClass.LATE_DUPLICATE).between(LATE_FROM_NS, LATEST_NS);
+        return random(FaultClass.LATE_DUPLICATE).between(MIN_LATE_DELAY_NS, MAX_LATE_DELAY_NS);
     }
 
     Map<FaultClass, Long> counts() {

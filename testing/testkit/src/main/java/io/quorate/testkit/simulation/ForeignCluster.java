@@ -20,7 +20,10 @@ import java.util.Queue;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the folders of another cluster that has the same members and keys, and other values. Threads: the world's. */
+/**
+ * Creates the data folders of another cluster, with the same members and keys but different values. Threads: the
+ * simulation thread.
+ */
 final class ForeignCluster {
 
     private static final int MAX_STEPS = 100_000;
@@ -28,7 +31,7 @@ final class ForeignCluster {
     private static final byte[] VALUE = "foreign".getBytes(StandardCharsets.US_ASCII);
 
     private final Map<String, StorageNode> running = new TreeMap<>();
-    /** The founding takes no simulated time: what is to happen later happens next. */
+    /** Founding takes no simulated time: delayed actions simply run next. */
     private final Queue<Runnable> steps = new ArrayDeque<>();
 
     private ForeignCluster() {}
@@ -46,7 +49,7 @@ final class ForeignCluster {
         for (final SimulatedNode member : members) {
             final long timestamp = HybridLogicalClock.of(member.clock().wallMs(), 0);
             keys.forEach(key -> cluster.store(member.name(), key, timestamp));
-            // No process is left that would sync it.
+            // No process keeps running that could sync this disk later.
             final SimulatedDisk disk =
                     Objects.requireNonNull(folders.get(member.name())).disk();
             disk.syncAtOnce();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Records the clients' results as a history. Threads: the world's. */
+/** Records the clients' results as a history. Threads: the simulation thread. */
 final class HistoryRecorder {
 
     private final History history = new History();
@@ -36,7 +36,7 @@ final class HistoryRecorder {
         return history;
     }
 
-    /** What single answers showed to be wrong. */
+    /** Violations that a single result proves. */
     List<Violation> violations() {
         return violations;
     }
@@ -63,7 +63,7 @@ final class HistoryRecorder {
         final QuorateException error = view.error();
         final Operation operation;
         if (error != null) {
-            // What is sure of the last of several tries is not sure of those before it.
+            // Even if the last try surely had no effect, an earlier try may have had one.
             final boolean inDoubt =
                     kind != Operation.Kind.GET && (resumed != null || error.outcome() == Outcome.INDETERMINATE);
             operation = new Operation(
@@ -117,7 +117,10 @@ final class HistoryRecorder {
         return value;
     }
 
-    /** Without gets that said that they are unconfirmed: the only replica with their value may leave the ring, or lose its store. */
+    /**
+     * Leaves out gets that were returned as unconfirmed: the only replica with their value may leave the ring, or lose
+     * its store.
+     */
     List<Operation> confirmed(final List<Operation> operations) {
         return operations.stream()
                 .filter(operation -> !unconfirmed.contains(operation))

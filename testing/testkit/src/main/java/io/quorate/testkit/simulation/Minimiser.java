@@ -8,20 +8,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Searches for a smaller run that fails in the same way: the same seed with fewer fault classes, operations, clients and keys, and without
- * skew. A step is kept if the run still fails. The search ends when no step helps, or at its time limit.
+ * Searches for a smaller run that fails in the same way: the same seed with fewer fault classes, operations, clients
+ * and keys, and without skew. A step is kept if the run still fails. The search ends when no step helps, or at its time
+ * limit.
  *
- * <p>Each reduction changes what follows, so a smaller run may fail later, elsewhere, or not at all. The result is small, not minimal.
+ * <p>Each reduction changes what follows, so a smaller run may fail later, elsewhere, or not at all. The result is
+ * small, not minimal.
  *
  * <p><b>Threads.</b> Stateless. <b>Guarantee.</b> Given enough time the same failure gives the same result.
  */
 public final class Minimiser {
 
-    /** How long it looks, unless told otherwise. */
+    /** The default time limit of a search. */
     public static final long DEFAULT_LIMIT_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final SuiteOptions suite;
-    private final SimulationFailure wanted;
+    private final SimulationFailure original;
     private final long startNs = System.nanoTime();
     private final long limitNs;
     private final BooleanSupplier isStopped;
@@ -29,23 +31,23 @@ public final class Minimiser {
 
     private Minimiser(
             final SuiteOptions suite,
-            final SimulationFailure wanted,
+            final SimulationFailure original,
             final long limitNs,
             final BooleanSupplier isStopped) {
         this.suite = suite;
-        this.wanted = wanted;
+        this.original = original;
         this.limitNs = limitNs;
         this.isStopped = isStopped;
-        this.smallest = wanted;
+        this.smallest = original;
     }
 
     /**
-     * Looks for a smaller run.
+     * Searches for a smaller run.
      *
-     * @param suite where the failure came from
-     * @param failure what to look for again; one that is not deterministic is returned as it is
-     * @param limitNs how long to look at most, in nanoseconds; a running simulation is finished first
-     * @param isStopped asked between runs whether to end early
+     * @param suite the suite that found the failure
+     * @param failure the failure to reproduce; a non-deterministic one is returned unchanged
+     * @param limitNs the time limit in nanoseconds; a running simulation is finished first
+     * @param isStopped polled between runs; true ends the search early
      * @return the failure of the smallest run that was found
      */
     public static SimulationFailure minimise(
@@ -61,10 +63,10 @@ public final class Minimiser {
 
     private SimulationFailure search() {
         boolean gotSmaller = true;
-        while (gotSmaller && mayGoOn()) {
+        while (gotSmaller && shouldContinue()) {
             gotSmaller = false;
             for (final Size step : steps(Size.of(smallest.options()))) {
-                if (mayGoOn() && keepIfItFails(step)) {
+                if (shouldContinue() && keepIfItFails(step)) {
                     gotSmaller = true;
                     break;
                 }
@@ -73,16 +75,16 @@ public final class Minimiser {
         return smallest;
     }
 
-    private boolean mayGoOn() {
+    private boolean shouldContinue() {
         return System.nanoTime() - startNs < limitNs && !isStopped.getAsBoolean();
     }
 
     private boolean keepIfItFails(final Size size) {
         final SimulationOptions options = size.applyTo(suite.settings()
-                        .apply(SimulationOptions.builder(wanted.options().seed())))
+                        .apply(SimulationOptions.builder(original.options().seed())))
                 .build();
         final SimulationFailure failure = SeedRun.of(options).failure();
-        if (failure == null || !failure.resembles(wanted)) {
+        if (failure == null || !failure.resembles(original)) {
             return false;
         }
         smallest = failure;

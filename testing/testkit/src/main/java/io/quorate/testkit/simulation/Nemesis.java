@@ -9,23 +9,23 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects lasting faults: those of each class start one after the other at random times and last for a random time. All end when the world
- * heals.
+ * Injects lasting faults. The faults of one class follow each other, with random gaps and random durations. All end
+ * when the simulation heals.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class Nemesis {
 
-    /** Who makes the faults that last, in traces. */
+    /** The name under which lasting faults appear in traces. */
     static final String NAME = "nemesis";
 
-    private static final double QUICKEST_MEAN_GAP_NS = 200e6;
-    private static final double SLOWEST_MEAN_GAP_NS = 5e9;
-    private static final double SHORTEST_NS = 5e6;
-    private static final double LONGEST_NS = 3e9;
+    private static final double MIN_MEAN_GAP_NS = 200e6;
+    private static final double MAX_MEAN_GAP_NS = 5e9;
+    private static final double MIN_DURATION_NS = 5e6;
+    private static final double MAX_DURATION_NS = 3e9;
     private static final double SMALLEST_JUMP_NS = 1e6;
     private static final double LARGEST_JUMP_NS = 3_600e9;
-    private static final long MOST_DRIFT_PPM = 200_000;
+    private static final long MAX_DRIFT_PPM = 200_000;
     private static final long LONGEST_FLAP_NS = 100_000_000;
     private static final long LONGEST_HOLD_NS = 200_000_000;
     private static final long LATE_HOLD_NS = 600_000_000;
@@ -39,17 +39,17 @@ final class Nemesis {
     private final List<SimulatedClock> clientClocks;
     private final SimulatedNetwork peerNetwork;
     private final SimulatedRing ring;
-    private final IntSupplier mostLost;
+    private final IntSupplier maxLostStores;
     private final SimulatedOperator operator;
     /** Nodes that lack data, or will when they come back. */
-    private final Set<SimulatedNode> losing = new LinkedHashSet<>();
+    private final Set<SimulatedNode> lackingData = new LinkedHashSet<>();
 
-    /** Whether every node has voted: before, fewer may have the data than replicas. */
+    /** Whether every node has voted once. Until then, some replicas may lack the data. */
     private boolean founded;
 
-    private final Set<Runnable> undone = new LinkedHashSet<>();
+    private final Set<Runnable> activeFaults = new LinkedHashSet<>();
     private int strangers;
-    /** Whether the operator has slipped, and not all members have their votes back. No other store is lost meanwhile. */
+    /** True from an operator's slip until all members vote again. No other store is lost meanwhile. */
     private boolean hasSlipped;
     /** Whether that slip has yet to be undone. */
     private boolean isSlipping;
@@ -63,7 +63,7 @@ final class Nemesis {
             final List<SimulatedClock> clientClocks,
             final SimulatedNetwork peerNetwork,
             final SimulatedRing ring,
-            final IntSupplier mostLost,
+            final IntSupplier maxLostStores,
             final SimulatedOperator operator) {
         this.world = world;
         this.faults = faults;
@@ -73,7 +73,7 @@ final class Nemesis {
         this.clientClocks = clientClocks;
         this.peerNetwork = peerNetwork;
         this.ring = ring;
-        this.mostLost = mostLost;
+        this.maxLostStores = maxLostStores;
         this.operator = operator;
     }
 
@@ -91,20 +91,20 @@ final class Nemesis {
         plan(FaultClass.CLIENT_CLOCK_DRIFT, random -> drift(any(clientClocks, random), random));
         plan(FaultClass.EPOCH_RAISE, this::raiseEpoch);
         plan(FaultClass.MEMBER_CHANGE, this::changeMembers);
-        plan(FaultClass.STRANGER, this::replace);
+        plan(FaultClass.STRANGER, this::putStranger);
         plan(FaultClass.LOST_STORE, this::lose);
-        plan(FaultClass.ROLLBACK, this::goBack);
+        plan(FaultClass.ROLLBACK, this::rollBack);
         plan(FaultClass.OPERATOR, this::slip);
     }
 
-    /** Ends every fault that lasts; no other begins. */
+    /** Ends all active faults. */
     void heal() {
-        final List<Runnable> rest = new ArrayList<>(undone);
-        undone.clear();
+        final List<Runnable> rest = new ArrayList<>(activeFaults);
+        activeFaults.clear();
         rest.forEach(Runnable::run);
     }
 
-    /** Begins one fault, and tells how to end it; null if it cannot begin now, or is over at once. */
+    /** Begins one fault, and returns the action that ends it; null if it cannot begin now, or ends at once. */
     private interface Fault {
         @Nullable
         Runnable begin(SeededRandom random);
@@ -112,7 +112,7 @@ final class Nemesis {
 
     private void plan(final FaultClass type, final Fault fault) {
         if (faults.isOn(type)) {
-            final double meanGapNs = faults.random(type).logUniform(QUICKEST_MEAN_GAP_NS, SLOWEST_MEAN_GAP_NS);
+            final double meanGapNs = faults.random(type).logUniform(MIN_MEAN_GAP_NS, MAX_MEAN_GAP_NS);
             next(type, fault, meanGapNs);
         }
     }
@@ -129,9 +129,9 @@ final class Nemesis {
                 return;
             }
             faults.happened(type, NAME);
-            undone.add(end);
-            world.after((long) random.logUniform(SHORTEST_NS, LONGEST_NS), () -> {
-                if (undone.remove(end)) {
+            activeFaults.add(end);
+            world.after((long) random.logUniform(MIN_DURATION_NS, MAX_DURATION_NS), () -> {
+                if (activeFaults.remove(end)) {
                     end.run();
                     next(type, fault, meanGapNs);
                 }
@@ -169,7 +169,7 @@ final class Nemesis {
         return () -> routes.forEach(route -> route.cut(requests, replies, -1));
     }
 
-    /** The routes of one client, of one node, or any; each of them with an even chance, one at least. */
+    /** Picks routes of one client, of one node, or of all: each with probability one half, and at least one. */
     private List<SimulatedNetwork.Route> someRoutes(final SeededRandom random) {
         final int client = random.below(2) == 0 ? random.below(clients.size()) : -1;
         final int node = random.below(2) == 0 ? random.below(nodes.size()) : -1;
@@ -210,7 +210,7 @@ final class Nemesis {
 
     private static Runnable drift(final SimulatedClock clock, final SeededRandom random) {
         final boolean still = random.below(4) == 0;
-        clock.drift(still ? SimulatedClock.STANDS_STILL_PPM : random.between(-MOST_DRIFT_PPM, MOST_DRIFT_PPM));
+        clock.drift(still ? SimulatedClock.STANDS_STILL_PPM : random.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM));
         return () -> clock.drift(0);
     }
 
@@ -226,10 +226,8 @@ final class Nemesis {
         return strangers == 0 && ring.change(random) ? () -> {} : null;
     }
 
-    /**
-     * Somebody else answers at a member's address.
-     */
-    private @Nullable Runnable replace(final SeededRandom random) {
+    /** Lets another process answer at a member's address. */
+    private @Nullable Runnable putStranger(final SeededRandom random) {
         final SimulatedNode node = any(nodes, random);
         if (isSlipping || !node.isUp() || !ring.isSettled() || !ring.isMember(node.name())) {
             return null;
@@ -237,7 +235,7 @@ final class Nemesis {
         final boolean otherMember = random.below(2) == 0;
         final SimulatedNode other = any(nodes, random);
         final long chance = random.next();
-        // A member that is alone asks nobody whether it lacks data.
+        // A sole member has no peer that could tell it that it lacks data.
         final boolean sameCluster = random.below(2) == 0 && ring.fewestMembers() > 1;
         strangers++;
         node.replaceBy(otherMember && other != node ? other.asStranger() : node.newcomer(sameCluster, chance));
@@ -254,16 +252,17 @@ final class Nemesis {
         }
         if (random.below(2) == 0) {
             loseAmidWrites(node, random);
-        } else if (mayLackData(node)) {
+        } else if (tryReserveLoss(node)) {
             faults.happened(FaultClass.LOST_STORE, NAME);
-            node.lose((long) random.logUniform(SHORTEST_NS, LONGEST_NS));
+            node.lose((long) random.logUniform(MIN_DURATION_NS, MAX_DURATION_NS));
         }
         return null;
     }
 
     /**
-     * What one client is writing reaches a node at once, and each of the others some time later. Soon the node loses its store, and may have a new one
-     * before the others hear of the write, and before the client hears of that.
+     * Loses a store in the middle of writes. One client's writes reach the node at once, and the other nodes late. The
+     * node then loses its store, and may have a new one before the others get the write, and before the client learns
+     * of the new store.
      */
     private void loseAmidWrites(final SimulatedNode node, final SeededRandom random) {
         final int client = random.below(clients.size());
@@ -276,9 +275,9 @@ final class Nemesis {
                 network.route(client, other.number()).holdStores(untilNs);
             }
         }
-        final long downNs = (long) random.logUniform(SHORTEST_NS, LONGEST_HOLD_NS / 4.0);
+        final long downNs = (long) random.logUniform(MIN_DURATION_NS, LONGEST_HOLD_NS / 4.0);
         world.after(writingNs, () -> {
-            if (!faults.isHealed() && mayLackData(node)) {
+            if (!faults.isHealed() && tryReserveLoss(node)) {
                 faults.happened(FaultClass.LOST_STORE, NAME);
                 node.lose(downNs);
                 network.route(client, node.number()).hold(world.nowNs() + random.between(0, LONGEST_HOLD_NS));
@@ -286,30 +285,33 @@ final class Nemesis {
         });
     }
 
-    /** Only if every other node has met the store since: nobody can find it out otherwise. */
-    private @Nullable Runnable goBack(final SeededRandom random) {
+    /**
+     * Rolls a store back, but only if all other members know its latest start. Otherwise nobody could detect the
+     * rollback.
+     */
+    private @Nullable Runnable rollBack(final SeededRandom random) {
         final SimulatedNode node = any(nodes, random);
-        if (!mayLackData(node)
-                || !node.canGoBack()
+        if (!tryReserveLoss(node)
+                || !node.canRollBack()
                 || !nodes.stream()
                         .allMatch(other -> other == node || !ring.isMember(other.name()) || node.isKnownBy(other))) {
             return null;
         }
         faults.happened(FaultClass.ROLLBACK, NAME);
-        node.goBack((long) random.logUniform(SHORTEST_NS, LONGEST_NS));
+        node.rollBack((long) random.logUniform(MIN_DURATION_NS, MAX_DURATION_NS));
         return null;
     }
 
     private @Nullable Runnable slip(final SeededRandom random) {
-        review();
+        noteRegainedVotes();
         if (!founded || !operator.mayBegin()) {
             return null;
         }
         operator.backUp(random);
-        if (hasSlipped || !losing.isEmpty() || strangers > 0) {
+        if (hasSlipped || !lackingData.isEmpty() || strangers > 0) {
             return null;
         }
-        final Runnable undo = operator.slip(random, () -> !faults.isHealed() && mostLost.getAsInt() > 0);
+        final Runnable undo = operator.slip(random, () -> !faults.isHealed() && maxLostStores.getAsInt() > 0);
         if (undo == null) {
             return null;
         }
@@ -321,22 +323,25 @@ final class Nemesis {
         };
     }
 
-    /** Notes who has got a vote meanwhile. */
-    private void review() {
+    /** Notes which nodes have regained their vote. */
+    private void noteRegainedVotes() {
         if (!isSlipping) {
-            losing.removeIf(other -> other.votes() || !ring.isMember(other.name()));
+            lackingData.removeIf(other -> other.votes() || !ring.isMember(other.name()));
             founded |= nodes.stream().allMatch(SimulatedNode::votes);
             hasSlipped &= !nodes.stream().allMatch(node -> node.votes() || !ring.isMember(node.name()));
         }
     }
 
-    /** Whether a node's data may go without any acknowledged write being gone. */
-    private boolean mayLackData(final SimulatedNode node) {
-        review();
-        if (!founded || hasSlipped || !node.votes() || losing.size() >= mostLost.getAsInt()) {
+    /**
+     * Returns whether the node can lose its data without losing an acknowledged write. If so, counts it as lacking
+     * data.
+     */
+    private boolean tryReserveLoss(final SimulatedNode node) {
+        noteRegainedVotes();
+        if (!founded || hasSlipped || !node.votes() || lackingData.size() >= maxLostStores.getAsInt()) {
             return false;
         }
-        losing.add(node);
+        lackingData.add(node);
         return true;
     }
 
@@ -344,7 +349,7 @@ final class Nemesis {
         return all.get(random.below(all.size()));
     }
 
-    /** Routes that come and go. */
+    /** Routes that go down and up repeatedly. */
     private final class Flapping {
         private final List<SimulatedNetwork.Route> routes;
         private final SeededRandom random;

@@ -8,7 +8,10 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.util.IdentityHashMap;
 
-/** The machine of {@link PlantedBug#RETRY_TAKES_NEW_VERSION}: stamps again before it stores to a replica for a second time. */
+/**
+ * The machine of {@link PlantedBug#RETRY_TAKES_NEW_VERSION}: stamps again before it stores to a replica for a second
+ * time.
+ */
 final class NewVersionPerRetry implements QuorumMachine {
 
     private final QuorumMachine machine = PutMachine.LINEARIZABLE;

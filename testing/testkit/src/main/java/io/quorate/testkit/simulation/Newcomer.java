@@ -14,7 +14,7 @@ import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaListener;
 import org.jspecify.annotations.Nullable;
 
-/** A process with an empty store at a member's address, which reaches no other node. Threads: the world's. */
+/** A process with an empty store at a member's address, which reaches no other node. Threads: the simulation thread. */
 final class Newcomer implements SimulatedNode.Stranger {
 
     private final StorageNode node;
@@ -24,7 +24,7 @@ final class Newcomer implements SimulatedNode.Stranger {
         final PeerNetwork nobody = new PeerNetwork() {
             @Override
             public void call(final String member, final PeerCall call, final Callback callback) {
-                // Never answered: in the real world, a failure follows, and another try.
+                // The call is never answered. In a real cluster it would fail and be retried.
             }
 
             @Override

@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deliberate bug in the protocol, to check that a simulation finds it. Most bugs break {@code LINEARIZABLE}; some give the clients a
- * weaker level but judge them as linearizable.
+ * A deliberate bug in the protocol, to check that a simulation finds it. Most bugs break {@code LINEARIZABLE}; some
+ * give the clients a weaker level but judge them as linearizable.
  */
 public enum PlantedBug {
     /** None: the protocol as it is. */
@@ -20,39 +20,42 @@ public enum PlantedBug {
     EVENTUAL_WITH_REPAIR,
     /** Clients are {@code QUORUM} and their clocks differ by up to 50 ms either way. */
     QUORUM_WITH_SKEW,
-    /** Nodes answer before what they answer is synced, and lose power. */
+    /** Nodes reply before the data in their reply is synced, and lose power. */
     ACK_BEFORE_SYNC,
-    /** Nodes answer reads before what they show is synced, and lose power. */
+    /** Nodes answer reads with unsynced data, and lose power. */
     READ_BEFORE_SYNC,
     /** A record that cannot be read counts as absent. */
     DAMAGE_IS_ABSENT,
-    /** Nodes remember new stores, but refuse nothing because of them. */
+    /** Nodes record new stores, but do not fence requests that predate them. */
     NO_FENCE,
-    /** A new store pulls a page first, and fences the node that it came from afterwards. */
+    /** A new store pulls a page from a peer before it fences that peer. */
     FENCE_AFTER_PULL,
-    /** A client that is refused because of a new store sends again, but counts the acks from before. */
+    /** A client that is refused because of a new store resends, but still counts its earlier acks. */
     OLD_ACKS_COUNT,
     /** A store that lacks data answers reads. */
     VOTE_WHILE_JOINING,
-    /** Nodes do not tell a store that it has been started more often. */
+    /** Peers do not tell a rolled-back store that they know a later start of it. */
     ROLLBACK_NOT_NOTICED,
     /** A store does not count its starts: each looks like the first one. */
     STARTS_NOT_COUNTED,
-    /** While members change, clients have their quorums among the new ones alone. */
+    /** During a membership change, clients form quorums among the new members only. */
     NEW_MEMBERS_ALONE,
     /** Nodes serve requests of clients that do not know the latest ring. */
     EPOCH_NOT_FENCED,
-    /** A change of members ends before the new ones have their keys. */
+    /** A membership change ends before the new members have their keys. */
     MOVE_NOT_AWAITED,
     /** A member forgets the keys that it loses as soon as a change begins. */
     DROPPED_BEFORE_STABLE,
-    /** The ring's source takes what a command publishes, even if another one has published since that command looked. */
+    /**
+     * The ring source accepts a command's update even if another command has published since the first one read the
+     * ring.
+     */
     DRIVERS_UNCHECKED,
     /** A tombstone is forgotten although not all replicas have it. */
     PURGE_UNCONFIRMED,
-    /** Nodes take old versions of keys whose tombstone is gone. */
+    /** Nodes accept old versions of keys whose tombstone was purged. */
     LATE_VERSION_TAKEN,
-    /** A store votes soon, whether or not enough others have answered. */
+    /** A store votes after a short wait, whether or not enough peers have answered. */
     LOSS_ACCEPTED_UNASKED,
     /** A put takes a new version for each retry. */
     RETRY_TAKES_NEW_VERSION,
@@ -64,7 +67,7 @@ public enum PlantedBug {
     LAST_ARRIVAL_WINS_TIES,
     /** Two processes have the same writer id. */
     SHARED_WRITER_ID,
-    /** One store answers under the addresses of two members, as if it were two stores: neither it nor the client notices. */
+    /** One store answers at the addresses of two members, and neither the store nor the client notices. */
     VOTE_COUNTED_TWICE,
     /** A read that failed counts as one that found nothing. */
     ERROR_IS_ABSENT,
@@ -72,27 +75,27 @@ public enum PlantedBug {
     VALUE_BEATS_TOMBSTONE,
     /** Frames carry half of a timestamp. */
     TIMESTAMP_CUT_IN_FRAME,
-    /** Frames carry one bit of a call's id, so that an answer may be taken for that to another call. */
+    /** Frames carry one bit of the call id, so that a reply may be matched to the wrong call. */
     CALL_ID_CUT_IN_FRAME,
-    /** The ring's source does not record the founding, so that empty folders found the cluster again. */
+    /** The ring source does not record the founding, so that empty folders found the cluster again. */
     FOUNDED_TWICE,
     /** The folder of another cluster passes for an old one of this cluster. */
     HISTORY_NOT_COMPARED,
     /** Clients count a member that was started without its ring. */
     STRAY_NODE_COUNTED,
-    /** An empty store displaces the one of its member although it has too few sources to get a vote. */
+    /** An empty store displaces its member's store although it has too few sources to regain the vote. */
     FENCE_WITHOUT_SOURCES,
     /** A store joins although the others serve a later ring. */
     JOIN_BY_OLD_RING,
-    /** Nodes serve a placement that no change of members has led to. */
+    /** Nodes serve a placement that did not result from a membership change. */
     PLACEMENT_NOT_CHECKED,
     /** The cluster does not know that clients write to one replica, so that a store votes without its only copies. */
     WRITE_QUORUM_NOT_DECLARED,
-    /** A change of members ends when a majority of the replicas has been read, although clients write to one. */
+    /** A membership change ends when a majority of the replicas has been read, although clients write to one. */
     MOVE_READS_A_MAJORITY,
-    /** A restored store does not hear that tombstones have been forgotten since its backup. */
+    /** A restored store does not learn that tombstones were purged after its backup. */
     PURGE_NOT_REMEMBERED,
-    /** A backup cannot be told from the store that it was made of. */
+    /** A backup cannot be distinguished from the store that it was taken from. */
     BACKUP_PASSES_FOR_STORE;
 
     private static final int EACH_OF_THREE = 3;
@@ -101,11 +104,11 @@ public enum PlantedBug {
     private static final int LANES = 2;
     private static final int MANY_CLIENTS = 8;
     private static final int MANY_KEYS = 12;
-    private static final int MOST_KEYS = 48;
+    private static final int MAX_KEYS = 48;
     private static final int OPERATIONS = 100;
     private static final int MANY_OPERATIONS = 250;
     private static final int MORE_OPERATIONS = 400;
-    private static final int MOST_OPERATIONS = 1_000;
+    private static final int MAX_OPERATIONS = 1_000;
     private static final long SKEW_MS = 50;
 
     /** Whether histories must be linearizable even if the clients' level does not promise it. */
@@ -123,7 +126,7 @@ public enum PlantedBug {
         return this != WRITE_QUORUM_NOT_DECLARED && this != MOVE_READS_A_MAJORITY;
     }
 
-    /** Whether the ring's source keeps no history. It would also make up for what the bugs of rollbacks break. */
+    /** Whether the ring source keeps no history. For the rollback bugs, a history would mask the bug. */
     boolean losesHistoryRecord() {
         return this == FOUNDED_TWICE
                 || this == ROLLBACK_NOT_NOTICED
@@ -131,7 +134,7 @@ public enum PlantedBug {
                 || this == PURGE_NOT_REMEMBERED;
     }
 
-    /** Whether nodes take any ring. They would also refuse those of a change that ends too early. */
+    /** Whether nodes accept any ring. Their check would also mask the bugs that end a change too early. */
     boolean ignoresPlacement() {
         return this == PLACEMENT_NOT_CHECKED || this == MOVE_NOT_AWAITED || this == DRIVERS_UNCHECKED;
     }
@@ -185,7 +188,7 @@ public enum PlantedBug {
                 faults.add(FaultClass.SLOW_SYNC);
             }
             case READ_BEFORE_SYNC -> {
-                // Many readers, so that one sees what is not synced; many keys, so that it is not overwritten at once.
+                // Many readers, so that one sees unsynced data; many keys, so that it is not overwritten at once.
                 options.load(MANY_CLIENTS, LANES, MANY_KEYS, MORE_OPERATIONS);
                 faults.retainAll(EnumSet.of(FaultClass.DROP));
                 faults.add(FaultClass.POWER_LOSS);
@@ -193,8 +196,8 @@ public enum PlantedBug {
             }
             case DAMAGE_IS_ABSENT -> faults.add(FaultClass.BIT_ROT);
             case NO_FENCE, FENCE_AFTER_PULL, OLD_ACKS_COUNT -> {
-                // So many keys that a write under way is still the latest when it arrives.
-                options.load(FOUR, LANES, this == FENCE_AFTER_PULL ? MOST_KEYS : MANY_KEYS, MOST_OPERATIONS)
+                // Enough keys that a write in flight is still the latest when it arrives.
+                options.load(FOUR, LANES, this == FENCE_AFTER_PULL ? MAX_KEYS : MANY_KEYS, MAX_OPERATIONS)
                         .spareNodes(0);
                 faults.clear();
                 faults.add(FaultClass.LOST_STORE);
@@ -216,7 +219,7 @@ public enum PlantedBug {
             }
             case PURGE_UNCONFIRMED -> {
                 // Many keys, so that a delete which one replica has missed stays the latest version.
-                options.load(FOUR, LANES, MOST_KEYS, MANY_OPERATIONS).endsTombstones();
+                options.load(FOUR, LANES, MAX_KEYS, MANY_OPERATIONS).endsTombstones();
                 faults.retainAll(EnumSet.of(FaultClass.DROP, FaultClass.PARTITION, FaultClass.CUT_REQUESTS));
                 faults.addAll(EnumSet.of(FaultClass.FLAPPING, FaultClass.NODE_PAUSE, FaultClass.RESTART));
             }
@@ -249,12 +252,12 @@ public enum PlantedBug {
     private void prepareSlips(final SimulationOptions.Builder options, final Set<FaultClass> faults) {
         if (slip() != null) {
             // Many keys, so that a write is still the latest when the slip is made.
-            options.load(FOUR, LANES, MOST_KEYS, MORE_OPERATIONS).spareNodes(0);
+            options.load(FOUR, LANES, MAX_KEYS, MORE_OPERATIONS).spareNodes(0);
             faults.add(FaultClass.OPERATOR);
         }
         switch (this) {
             case JOIN_BY_OLD_RING -> {
-                // One answer decides a get, so that any key that the store lacks shows.
+                // One reply decides a get, so that every key missing from the store is noticed.
                 options.quorums(EACH_OF_THREE, 1, EACH_OF_THREE).spareNodes(2);
                 faults.add(FaultClass.MEMBER_CHANGE);
             }
@@ -265,7 +268,7 @@ public enum PlantedBug {
                         .maxSkewMs(0);
             case MOVE_READS_A_MAJORITY -> {
                 options.quorums(EACH_OF_THREE, EACH_OF_THREE, 1)
-                        .load(FOUR, LANES, MOST_KEYS, MORE_OPERATIONS)
+                        .load(FOUR, LANES, MAX_KEYS, MORE_OPERATIONS)
                         .consistency(Consistency.QUORUM)
                         .maxSkewMs(0)
                         .spareNodes(2);
@@ -273,7 +276,7 @@ public enum PlantedBug {
             }
             case PURGE_NOT_REMEMBERED -> options.endsTombstones().maxSkewMs(0);
             default -> {
-                // The same for all others.
+                // The other bugs need no further options.
             }
         }
     }

@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one seed, and judges it by what its options promise.
+ * Runs one seed, and checks the guarantees that its options imply.
  *
- * @param report what came out, null when the run did not come to its end
- * @param failure what is wrong, null when nothing is
+ * @param report the results, or null if the run did not finish
+ * @param failure the failure, or null if the run passed
  */
 record SeedRun(@Nullable SimulationReport report, @Nullable SimulationFailure failure) {
 
@@ -37,7 +37,7 @@ record SeedRun(@Nullable SimulationReport report, @Nullable SimulationFailure fa
                                 report.history()));
     }
 
-    /** Runs it again; what differs, null when nothing does. */
+    /** Runs the seed again; returns a failure if the two runs differ, else null. */
     static @Nullable SimulationFailure differs(final SimulationReport first) {
         final SimulationReport again = Simulation.run(first.options());
         if (first.eventHash() == again.eventHash()
@@ -55,10 +55,10 @@ record SeedRun(@Nullable SimulationReport report, @Nullable SimulationFailure fa
     }
 
     /**
-     * Whether histories must be linearizable. If not, gets may be stale and writes reordered, as far as the level allows; all other checks
-     * still apply.
+     * Whether histories must be linearizable. If not, gets may be stale and writes reordered, as far as the level
+     * allows; all other checks still apply.
      */
-    static boolean isJudged(final SimulationOptions options) {
+    static boolean mustBeLinearizable(final SimulationOptions options) {
         if (options.plantedBug() != PlantedBug.NONE) {
             return true;
         }
@@ -77,7 +77,7 @@ record SeedRun(@Nullable SimulationReport report, @Nullable SimulationFailure fa
     }
 
     private static List<Violation> broken(final SimulationReport report) {
-        if (isJudged(report.options())) {
+        if (mustBeLinearizable(report.options())) {
             return report.violations();
         }
         final List<Violation> broken = new ArrayList<>();

@@ -18,25 +18,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated process with a real client engine, which runs its share of a {@link Workload}. Threads: the world's. */
+/**
+ * A simulated process with a real client engine, which runs its share of a {@link Workload}. Threads: the simulation
+ * thread.
+ */
 final class SimulatedClient {
 
     /** The environment and transport of an engine; a client that fails to start tries again with new ones. */
     record Parts(SimulatedEnv env, SimulatedTransport transport) {}
 
-    /** Told when a client has made all its operations. */
+    /** Called when a client has finished all its operations. */
     interface DoneListener {
         void onDone();
     }
 
-    /** Goes on when an operation is decided. */
+    /** Called when an operation is decided. */
     interface Continuation {
         void decided(boolean failed);
     }
 
-    private static final double RESUMED = 0.5;
+    private static final double RESUME_PROBABILITY = 0.5;
     private static final double MEAN_RESUME_NS = 50e6;
-    private static final long START_AGAIN_NS = 500_000_000;
+    private static final long START_RETRY_NS = 500_000_000;
     private static final byte[] NO_VALUE = new byte[0];
 
     /** One operation in flight, from its invocation to its decision. */
@@ -50,7 +53,7 @@ final class SimulatedClient {
         private final Continuation then;
         private long deadlineNs;
         private long pausedBeforeNs;
-        /** Of a write that was sent again because its outcome was not known: the version that it keeps. */
+        /** The version of a write that was resent because its outcome was unknown. */
         private @Nullable Version resumed;
 
         private boolean decided;
@@ -69,10 +72,10 @@ final class SimulatedClient {
             this.invokedNs = world.stampNs();
             this.timeoutNs = timeoutNs;
             this.then = then;
-            begins();
+            startTry();
         }
 
-        private void begins() {
+        private void startTry() {
             deadlineNs = world.nowNs() + timeoutNs;
             pausedBeforeNs = process.pausedNs();
             decided = false;
@@ -126,7 +129,7 @@ final class SimulatedClient {
         return engine != null;
     }
 
-    /** Starts an engine, as often as it takes, and then all lanes. */
+    /** Starts an engine, retrying until that succeeds, and then starts all lanes. */
     void start() {
         final Parts parts = newParts.get();
         final QuorumEngine starting =
@@ -137,8 +140,8 @@ final class SimulatedClient {
                 started = parts;
                 startLanes();
             } else {
-                // Not from inside the engine's own callback: it would close what it is still using.
-                process.after(START_AGAIN_NS, () -> {
+                // Closing the engine inside its own callback would close resources that it is still using.
+                process.after(START_RETRY_NS, () -> {
                     starting.close(0);
                     start();
                 });
@@ -236,9 +239,9 @@ final class SimulatedClient {
                 throw new IllegalStateException(pending.kind + " of " + name + " on " + pending.key
                         + " was sent before, and is now said not to be applied: " + error);
             }
-            final Version open = versionToResume(error);
-            if (open != null) {
-                resumeSoon(pending, open);
+            final Version unresolved = versionToResume(error);
+            if (unresolved != null) {
+                resumeSoon(pending, unresolved);
                 return;
             }
             final Operation operation = recorder.returned(
@@ -252,24 +255,24 @@ final class SimulatedClient {
                     view);
             world.note(() -> name + " is told " + operation);
         } catch (final RuntimeException e) {
-            // The engine would log it and go on.
+            // The engine would only log the exception and continue.
             world.fail(e);
         }
         pending.then.decided(view.error() != null);
     }
 
-    /** Of a write whose outcome is not known its version, if this client decides to send it again. */
+    /** Returns the version of a write with an unknown outcome if this client chooses to resend it, else null. */
     private @Nullable Version versionToResume(final @Nullable QuorateException error) {
-        return error != null && error.outcome() == Outcome.INDETERMINATE && random.chance(RESUMED)
+        return error != null && error.outcome() == Outcome.INDETERMINATE && random.chance(RESUME_PROBABILITY)
                 ? error.version()
                 : null;
     }
 
-    /** Sends a write again under its version, as part of the same operation: until then nobody knows how that ends. */
+    /** Resends a write with its original version. In the history, all tries form one operation. */
     private void resumeSoon(final Pending pending, final Version version) {
         process.after(random.exponential(MEAN_RESUME_NS), () -> {
             pending.resumed = version;
-            pending.begins();
+            pending.startTry();
             world.trace(TraceType.RESUME_WRITE, name, version.timestamp());
             final String value = pending.value;
             engine().resume(
@@ -291,7 +294,7 @@ final class SimulatedClient {
         };
     }
 
-    /** Returns what is left although nothing is in flight; empty if all is well. */
+    /** Describes resources still in use although the client is idle; empty if there are none. */
     String leftovers() {
         final QuorumEngine running = engine();
         final int inFlight = running.metrics().gauges().inFlight();
@@ -307,7 +310,7 @@ final class SimulatedClient {
                         + " handler faults" + (process.isPaused() ? ", and is paused" : "");
     }
 
-    /** How often its timer has been woken since it started. */
+    /** How often the client's timer has fired since it started. */
     long wakeCount() {
         return parts().env().wakeCount();
     }

@@ -1,6 +1,6 @@
 package io.quorate.testkit.simulation;
 
-/** The wall clock of a machine: off by a constant, and for a while by more. Threads: the world's. */
+/** A machine's wall clock, with a constant skew and temporary jumps and drift. Threads: the simulation thread. */
 final class SimulatedClock {
 
     /** Drift of a clock that stands still. */
@@ -23,10 +23,6 @@ final class SimulatedClock {
         this.skewNs = skewNs;
     }
 
-    String name() {
-        return name;
-    }
-
     long wallMs() {
         final long driftNs = (long) ((world.nowNs() - driftSinceNs) * (driftPpm * PER_MILLION));
         return (START_WALL_NS + world.nowNs() + skewNs + jumpNs + driftNs) / NS_PER_MS;
@@ -38,7 +34,7 @@ final class SimulatedClock {
         world.trace(TraceType.CLOCK, name, byNs);
     }
 
-    /** Makes the clock fast, or slow. Time that was gained so far is lost again. */
+    /** Makes the clock run fast or slow. The drift accumulated so far is discarded. */
     void drift(final long ppm) {
         driftPpm = ppm;
         driftSinceNs = world.nowNs();

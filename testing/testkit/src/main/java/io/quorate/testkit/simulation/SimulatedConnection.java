@@ -16,14 +16,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection over a {@link SimulatedNetwork}. It meets the SPI's contract whatever the network does, but uses all the freedom that the
- * contract leaves. Threads: the world's.
+ * A connection over a {@link SimulatedNetwork}. It meets the SPI's contract whatever the network does, but uses all the
+ * freedom that the contract leaves. Threads: the simulation thread.
  */
 final class SimulatedConnection implements ReplicaConnection {
 
     private static final long DIAL_TIMEOUT_NS = 300_000_000;
     private static final long NS_PER_US = 1_000;
-    /** Some nodes are too old to have streams, or a proxy on the way lets none pass. */
+    /** One connection in this many has no streams, as with an old node or a proxy that blocks them. */
     private static final int UNARY_ONE_OF = 8;
     /** With {@link PlantedBug#CALL_ID_CUT_IN_FRAME}, how many calls in flight can be told apart. */
     private static final long CALL_IDS = 2;
@@ -111,7 +111,7 @@ final class SimulatedConnection implements ReplicaConnection {
         listener.onState(descriptor, ReplicaListener.CONNECTED, null);
     }
 
-    /** The node or something on the way has gone; this side learns it after a while. */
+    /** The node or the route has failed; the client notices after a delay. */
     void breakSoon(final String cause) {
         final int dial = dials;
         client.after(faults.delayNs(replies.name()), () -> {
@@ -152,8 +152,7 @@ final class SimulatedConnection implements ReplicaConnection {
             call.fail(ReplicaListener.NOT_SENT, ReplicaListener.CODE_DISCONNECTED, "lost before it left, by seed");
             return ACCEPTED;
         }
-        // Once for all copies of the message: that a node had no room may only be told of a send that it has never
-        // served, nor will.
+        // Decided once for all copies of the message: OVERLOADED promises that the node never applies the send.
         final boolean overloaded = faults.strikes(FaultClass.OVERLOAD, requests.name());
         final long expiresNs = env.worldNs(deadlineNs);
         final SimulatedWire.Message<TestRequest> message =
@@ -169,7 +168,7 @@ final class SimulatedConnection implements ReplicaConnection {
         return ACCEPTED;
     }
 
-    /** At the node. */
+    /** Runs at the node. */
     private void serve(final long callId, final TestRequest request, final boolean overloaded) {
         final boolean diverted = storeOf != node && request.kind() != ReplicaRequest.RING_STATE;
         final SimulatedNode server = diverted ? storeOf : node;
@@ -182,7 +181,7 @@ final class SimulatedConnection implements ReplicaConnection {
 
     @Override
     public void flush() {
-        // Nothing is collected.
+        // Nothing is buffered.
     }
 
     /** {@inheritDoc} The node ignores the hint: the callback comes when it would have come anyway. */
@@ -213,7 +212,7 @@ final class SimulatedConnection implements ReplicaConnection {
         listener.onState(descriptor, ReplicaListener.CLOSED, null);
     }
 
-    /** Sends of operations that have not ended; questions for the ring are asked forever. */
+    /** Counts the open sends of operations. Ring refreshes are left out, because they never stop. */
     int openCalls() {
         int operations = 0;
         for (final Call call : open.values()) {
@@ -227,7 +226,7 @@ final class SimulatedConnection implements ReplicaConnection {
         calls.forEach(call -> call.fail(ReplicaListener.MAYBE_APPLIED, code, cause));
     }
 
-    /** The call that an answer belongs to; null if it has ended, as it has when an answer comes again. */
+    /** Returns the call that a reply belongs to; null if the call has ended, as it has for a duplicate reply. */
     private @Nullable Call callOf(final long callId) {
         if (bug != PlantedBug.CALL_ID_CUT_IN_FRAME || !wire.hasStreams()) {
             return open.get(callId);
@@ -240,7 +239,7 @@ final class SimulatedConnection implements ReplicaConnection {
         return null;
     }
 
-    /** What comes back from the node. */
+    /** Receives the node's replies and failures. */
     private final class Answers implements SimulatedWire.AnswerSink {
         @Override
         public void onReply(final long callId, final ReplicaReply reply) {
@@ -257,7 +256,7 @@ final class SimulatedConnection implements ReplicaConnection {
                 final TestRequest again = call.request.withRoster(node.rosterNumber());
                 network.transmit(requests, () -> serve(callId, again, false));
             } else if (call != null) {
-                // What one copy was refused, because of the node's clock, ring or room, another one may be granted.
+                // The node may refuse one copy (clock, ring or overload) and still apply another.
                 call.fail(call.copies > 1 ? ReplicaListener.MAYBE_APPLIED : fate, code, detail);
             }
         }

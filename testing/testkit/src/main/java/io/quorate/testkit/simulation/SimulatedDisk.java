@@ -8,22 +8,23 @@ import java.util.List;
 /**
  * An append-only file on a disk with slow syncs. It outlives the process that writes it.
  *
- * <p>What was written is read back at once while the machine is up. A sync covers what was written before it began. When the power is
- * lost each write that no sync has covered is kept, dropped (its place holds zeros) or torn (its beginning is there), by seed.
+ * <p>While the machine is up, written data can be read back at once. A sync covers all writes made before it began. On
+ * a power loss, the seed decides for each unsynced write whether it is kept, dropped (zeros remain) or torn (a prefix
+ * remains).
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedDisk {
 
-    private static final int FIRST_BYTES = 1 << 12;
-    private static final long QUICKEST_MEAN_SYNC_NS = 50_000;
-    private static final long SLOWEST_MEAN_SYNC_NS = 3_000_000;
-    private static final long CALM_SYNC_NS = 50_000;
+    private static final int INITIAL_CAPACITY = 1 << 12;
+    private static final long MIN_MEAN_SYNC_NS = 50_000;
+    private static final long MAX_MEAN_SYNC_NS = 3_000_000;
+    private static final long HEALED_SYNC_NS = 50_000;
     private static final long SLOW_SYNC_FROM_NS = 10_000_000;
     private static final long SLOW_SYNC_TO_NS = 200_000_000;
-    private static final int WAYS_TO_GO = 3;
+    private static final int WRITE_OUTCOMES = 3;
 
-    /** Somebody who waits until all before a position is synced. */
+    /** An action that waits until the file is synced up to a position. */
     private record Waiter(int position, Runnable then) {}
 
     private final FaultPlan faults;
@@ -33,11 +34,11 @@ final class SimulatedDisk {
     private final double meanSyncNs;
     private final List<Integer> unsyncedEnds = new ArrayList<>();
     private List<Waiter> waiters = new ArrayList<>();
-    private byte[] bytes = new byte[FIRST_BYTES];
+    private byte[] bytes = new byte[INITIAL_CAPACITY];
     private int length;
     private int synced;
     private boolean syncing;
-    private int life;
+    private int crashCount;
 
     SimulatedDisk(
             final SimulatedWorld world,
@@ -48,10 +49,10 @@ final class SimulatedDisk {
         this.process = process;
         this.onSyncFailure = onSyncFailure;
         this.random = world.random(process.name() + "/disk");
-        this.meanSyncNs = random.between(QUICKEST_MEAN_SYNC_NS, SLOWEST_MEAN_SYNC_NS);
+        this.meanSyncNs = random.between(MIN_MEAN_SYNC_NS, MAX_MEAN_SYNC_NS);
     }
 
-    /** Writes, and begins a sync unless one is in flight; returns the position behind what was written. */
+    /** Appends bytes, and begins a sync unless one is running. Returns the position after the written bytes. */
     int append(final byte[] written) {
         if (bytes.length - length < written.length) {
             bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + written.length));
@@ -63,7 +64,7 @@ final class SimulatedDisk {
         return length;
     }
 
-    /** Does something once everything before a position is synced, possibly at once. */
+    /** Runs an action once the file is synced up to a position, possibly at once. */
     void whenSynced(final int position, final Runnable then) {
         if (position <= synced) {
             then.run();
@@ -76,33 +77,33 @@ final class SimulatedDisk {
         return position <= synced;
     }
 
-    /** Everything written so far that is still there. */
+    /** Returns the file's contents, synced or not. */
     byte[] read() {
         return Arrays.copyOf(bytes, length);
     }
 
-    /** Begins with what another disk has synced. */
+    /** Replaces the contents with the synced part of another disk. */
     void copySynced(final SimulatedDisk other) {
-        bytes = Arrays.copyOf(other.bytes, Math.max(FIRST_BYTES, other.synced));
+        bytes = Arrays.copyOf(other.bytes, Math.max(INITIAL_CAPACITY, other.synced));
         truncate(other.synced);
     }
 
-    /** Ends the process that wrote in good order. */
+    /** Simulates a clean shutdown of the writer. */
     void syncAtOnce() {
         truncate(length);
         crash(false);
     }
 
-    /** Cuts off a torn end, and syncs the rest: the end of a recovery. */
+    /** Cuts off a torn tail and syncs the rest, as the last step of a recovery. */
     void truncate(final int newLength) {
         length = newLength;
         synced = newLength;
         unsyncedEnds.clear();
     }
 
-    /** The process that wrote has gone; with the power goes what was not synced, else only the end of the last write. */
+    /** The writer has crashed. A power loss can damage any unsynced write; otherwise only the last one is at risk. */
     void crash(final boolean powerLost) {
-        life++;
+        crashCount++;
         syncing = false;
         waiters = new ArrayList<>();
         int start = synced;
@@ -110,12 +111,12 @@ final class SimulatedDisk {
         for (int i = 0; i < unsyncedEnds.size(); i++) {
             final int end = unsyncedEnds.get(i);
             final boolean last = i == unsyncedEnds.size() - 1;
-            final int left = powerLost || (last && random.below(2) == 0) ? remains(end - start) : end - start;
+            final int left = powerLost || (last && random.below(2) == 0) ? survivingBytes(end - start) : end - start;
             Arrays.fill(bytes, start + left, end, (byte) 0);
             kept = left == 0 ? kept : end;
             start = end;
         }
-        // Whether the file's length was known to survive is left to chance too.
+        // Whether the file's length survives is random too.
         length = random.below(2) == 0 ? kept : length;
         unsyncedEnds.clear();
     }
@@ -125,8 +126,8 @@ final class SimulatedDisk {
         return length - synced;
     }
 
-    private int remains(final int written) {
-        return switch (random.below(WAYS_TO_GO)) {
+    private int survivingBytes(final int written) {
+        return switch (random.below(WRITE_OUTCOMES)) {
             case 0 -> 0;
             case 1 -> random.below(written);
             default -> written;
@@ -139,12 +140,12 @@ final class SimulatedDisk {
         }
         syncing = true;
         final int covered = length;
-        final int writtenIn = life;
-        final long usualNs = faults.isHealed() ? CALM_SYNC_NS : random.exponential(meanSyncNs);
+        final int crashesBefore = crashCount;
+        final long usualNs = faults.isHealed() ? HEALED_SYNC_NS : random.exponential(meanSyncNs);
         final boolean slow = faults.strikes(FaultClass.SLOW_SYNC, process.name());
         final long takesNs = slow ? usualNs + random.between(SLOW_SYNC_FROM_NS, SLOW_SYNC_TO_NS) : usualNs;
         process.after(takesNs, () -> {
-            if (writtenIn != life) {
+            if (crashesBefore != crashCount) {
                 return;
             }
             if (faults.strikes(FaultClass.SYNC_FAILURE, process.name())) {

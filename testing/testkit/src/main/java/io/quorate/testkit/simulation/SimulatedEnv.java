@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One process's view of a {@link SimulatedWorld}: its clocks, random numbers and wake-ups.
  *
- * <p>The monotonic clock starts anywhere, also shortly before it wraps. Only the earliest wanted wake-up is kept; it comes up to a
- * millisecond late, and sometimes one comes for nothing.
+ * <p>The monotonic clock starts at any value, sometimes shortly before it wraps. Only the earliest requested wake-up is
+ * kept. It comes up to a millisecond late, and some wake-ups are spurious.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedEnv implements Env {
 
@@ -65,7 +65,7 @@ final class SimulatedEnv implements Env {
         return random.next();
     }
 
-    /** The instant of the world that an instant of this process's clock means. */
+    /** Converts a time on this process's clock to simulation time. */
     long worldNs(final long atNs) {
         return atNs - originNs;
     }

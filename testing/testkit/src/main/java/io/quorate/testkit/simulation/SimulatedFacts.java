@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a simulated store remembers beside its keys, durably and at once. Threads: the world's. */
+/** The metadata of a simulated store. Every change is durable at once. Threads: the simulation thread. */
 final class SimulatedFacts implements StoreFacts {
 
     private final Map<String, String> facts = new TreeMap<>();
     private long starts;
 
-    /** An image to go back to. */
+    /** A snapshot to roll back to. */
     SimulatedFacts copy() {
         final SimulatedFacts copy = new SimulatedFacts();
         copy.facts.putAll(facts);

@@ -6,7 +6,7 @@ import io.quorate.node.HistorySource;
 import io.quorate.testkit.SeededRandom;
 import java.util.List;
 
-/** The history in the ring's source. Threads: the world's. */
+/** The cluster history that the ring source keeps. Threads: the simulation thread. */
 final class SimulatedHistory {
 
     private static final long LONGEST_WRITE_NS = 20_000_000;
@@ -28,12 +28,12 @@ final class SimulatedHistory {
         return record;
     }
 
-    /** Puts a record in force, as a restored snapshot does. */
+    /** Replaces the record, as restoring a snapshot does. */
     void restore(final HistoryRecord snapshot) {
         record = snapshot;
     }
 
-    /** The view of a node that starts now. It reads the source again only when it writes. */
+    /** Returns the view of a node that starts now. The node rereads the source only when it writes. */
     HistorySource connect() {
         return new HistorySource() {
             private HistoryRecord latest = record;

@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Carries messages: late, twice, out of order, or not at all. Threads: the world's. */
+/** Delivers messages: late, twice, out of order, or not at all. Threads: the simulation thread. */
 final class SimulatedNetwork {
 
-    /** The way between one client and one node, whichever connection uses it; each direction can be cut, by several causes at once. */
+    /**
+     * The path between one client and one node, shared by all their connections. Each direction can be cut, by several
+     * faults at once.
+     */
     static final class Route {
         private final int client;
         private final int node;
@@ -29,18 +32,18 @@ final class SimulatedNetwork {
             return node;
         }
 
-        /** Adds a cut per direction, or takes one back. */
+        /** Adds a cut (+1) or removes one (-1) in the chosen directions. */
         void cut(final boolean requests, final boolean replies, final int change) {
             requestCuts += requests ? change : 0;
             replyCuts += replies ? change : 0;
         }
 
-        /** Lets requests arrive only from an instant on, also those that are on their way. */
+        /** Holds back all requests until the given time, including those in flight. */
         void hold(final long untilNs) {
             heldUntilNs = Math.max(heldUntilNs, untilNs);
         }
 
-        /** The same for stores alone: others may overtake them, as they do large ones. */
+        /** Holds back only store requests. Other requests may overtake them, as they overtake large ones. */
         void holdStores(final long untilNs) {
             storesHeldUntilNs = Math.max(storesHeldUntilNs, untilNs);
         }
@@ -95,17 +98,17 @@ final class SimulatedNetwork {
         return routes.get(client * nodeCount + node);
     }
 
-    /** All routes, those of one client together. */
+    /** All routes, grouped by client. */
     List<Route> routes() {
         return Collections.unmodifiableList(routes);
     }
 
-    /** Delivers a message never, once or several times; returns how often. */
+    /** Delivers a message zero or more times; returns the number of copies. */
     int transmit(final Link link, final Runnable delivery) {
         return transmit(link, false, delivery);
     }
 
-    /** The same, and tells whether the message is a store. */
+    /** As above, for a message that may be a store request. */
     int transmit(final Link link, final boolean isStore, final Runnable delivery) {
         if (link.isCut() || faults.strikes(FaultClass.DROP, link.name)) {
             return 0;

@@ -30,36 +30,41 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A real storage node in a simulated process, which can crash and restart with what its disk kept. Threads: the world's. */
+/**
+ * A real storage node in a simulated process, which can crash and restart from its disk. Threads: the simulation
+ * thread.
+ */
 final class SimulatedNode {
 
-    /** How a request ended at the node: with a reply, or with a fate. */
+    /** The result of a request at the node: a reply, or a failure with its fate. */
     record Answer(
             @Nullable TestReply reply,
             int fate,
             int code,
             @Nullable String detail) {
 
-        /** The same answer by another node, as if it were its own. */
+        /** Returns the answer of {@code server} as if {@code other} had given it. */
         Answer by(final SimulatedNode server, final SimulatedNode other) {
-            return server == other || reply == null ? this : new Answer(other.asItsOwn(reply), fate, code, detail);
+            return server == other || reply == null
+                    ? this
+                    : new Answer(other.withOwnIncarnation(reply), fate, code, detail);
         }
     }
 
-    /** Takes answers of a node. */
+    /** Receives a node's answers. */
     interface AnswerSink {
         void onAnswer(Answer answer);
     }
 
-    /** Whoever answers at a member's address in its place: a separate process, or another member. */
+    /** Answers at a member's address instead of the member: a separate process, or another member. */
     interface Stranger {
         void serve(TestRequest request, boolean overloaded, AnswerSink sink);
     }
 
-    /** With which options an operator starts a node. */
+    /** The options that an operator starts a node with. */
     enum Options {
         RIGHT,
-        /** Without its read quorum and its grace for tombstones. */
+        /** Without its read quorum and its tombstone grace period. */
         DEFAULTS,
         /** Without its ring too, so that it is a cluster of its own. */
         NO_RING
@@ -67,13 +72,13 @@ final class SimulatedNode {
 
     private static final double SHORTEST_DOWN_NS = 5e6;
     private static final double LONGEST_DOWN_NS = 2e9;
-    private static final long SLOWEST_MEAN_SERVICE_NS = 30_000_000;
-    private static final long UNASKED_AFTER_NS = 20_000_000;
-    private static final double SHORTEST_KEPT_NS = 1e6;
-    private static final double LONGEST_KEPT_NS = 10e9;
-    private static final double SHORTEST_UNREPAIRED_NS = 500e6;
-    private static final double LONGEST_UNREPAIRED_NS = 60e9;
-    private static final int MANY = 1_000_000;
+    private static final long SLOW_MEAN_SERVICE_NS = 30_000_000;
+    private static final long ACCEPT_LOSS_AFTER_NS = 20_000_000;
+    private static final double MIN_RECLAIM_DELAY_NS = 1e6;
+    private static final double MAX_RECLAIM_DELAY_NS = 10e9;
+    private static final double MIN_REPAIR_INTERVAL_NS = 500e6;
+    private static final double MAX_REPAIR_INTERVAL_NS = 60e9;
+    private static final int SCAN_LIMIT = 1_000_000;
 
     private final SimulatedWorld world;
     private final FaultPlan faults;
@@ -93,17 +98,17 @@ final class SimulatedNode {
     private Options options = Options.RIGHT;
     private NodeConfig config;
     private @Nullable SimulatedRing source;
-    /** Whether it is down because it is no member, or its folder does not fit the ring. */
-    private boolean waits;
+    /** Whether the node stays down because it is not a member, or its folder does not fit the ring. */
+    private boolean staysDown;
 
     private StorageEngine engine;
     private StorageNode node;
-    /** Another process that answers at this address at the moment, and its name. */
+    /** The process that currently answers at this address instead of the node, if any. */
     private @Nullable Stranger stranger;
 
     private boolean up = true;
     private boolean slow;
-    private int life;
+    private int crashCount;
     private int unanswered;
     private long servedData;
 
@@ -136,8 +141,8 @@ final class SimulatedNode {
         this.syncOptions = new SyncOptions(
                 bug.declaresWriteQuorum() ? readQuorum : 0,
                 SyncOptions.DEFAULT_BYTES_PER_SECOND,
-                bug == PlantedBug.LOSS_ACCEPTED_UNASKED ? UNASKED_AFTER_NS : SyncOptions.NEVER,
-                (long) upkeep.logUniform(SHORTEST_KEPT_NS, LONGEST_KEPT_NS),
+                bug == PlantedBug.LOSS_ACCEPTED_UNASKED ? ACCEPT_LOSS_AFTER_NS : SyncOptions.NEVER,
+                (long) upkeep.logUniform(MIN_RECLAIM_DELAY_NS, MAX_RECLAIM_DELAY_NS),
                 repairEveryNs(upkeep));
         this.storage = new SimulatedStorage(
                 world,
@@ -153,19 +158,19 @@ final class SimulatedNode {
 
     private long repairEveryNs(final SeededRandom random) {
         if (config.tombstoneGraceMs() != NodeConfig.KEEP_TOMBSTONES) {
-            return (long) random.logUniform(SHORTEST_UNREPAIRED_NS, LONGEST_KEPT_NS / 2);
+            return (long) random.logUniform(MIN_REPAIR_INTERVAL_NS, MAX_RECLAIM_DELAY_NS / 2);
         }
-        // Otherwise they would hide what a bug breaks.
+        // No background repair with a planted bug: it would hide the damage.
         return bug != PlantedBug.NONE || random.below(2) == 0
                 ? SyncOptions.NEVER
-                : (long) random.logUniform(SHORTEST_UNREPAIRED_NS, LONGEST_UNREPAIRED_NS);
+                : (long) random.logUniform(MIN_REPAIR_INTERVAL_NS, MAX_REPAIR_INTERVAL_NS);
     }
 
     private StorageNode open() {
         final StorageNode opened = new StorageNode(config, engine, env);
-        final int openedIn = life;
+        final int crashesBefore = crashCount;
         final SimulatedPeers peers =
-                new SimulatedPeers(peerNetwork, nodes, this, bug, () -> openedIn == life && node == opened);
+                new SimulatedPeers(peerNetwork, nodes, this, bug, () -> crashesBefore == crashCount && node == opened);
         final SyncOptions given = options == Options.RIGHT
                 ? syncOptions
                 : SyncOptions.DEFAULT.withUpkeep(syncOptions.reclaimAfterNs(), syncOptions.repairEveryNs());
@@ -183,16 +188,16 @@ final class SimulatedNode {
         return new SimulatedEnv(world, name(), process, clock, new SeededRandom(number));
     }
 
-    /** Answers another node; null if it is down, or somebody else is at its address. */
+    /** Answers a peer; null if the node is down, or a stranger has its address. */
     @Nullable
     PeerAnswer answer(final PeerCall call) {
         return up && stranger == null ? node.answer(call) : null;
     }
 
-    /** Everything that it holds in a range, for a bug. */
+    /** For a planted bug: returns all entries in the call's range. */
     List<PeerEntry> entries(final PeerCall call) {
         final List<PeerEntry> entries = new ArrayList<>();
-        node.scan(call.start(), call.end(), MANY, true, (key, entry) -> {
+        node.scan(call.start(), call.end(), SCAN_LIMIT, true, (key, entry) -> {
             final byte[] value = new byte[entry.valueLength()];
             entry.bytes().get(entry.valueOffset(), value);
             entries.add(new PeerEntry(
@@ -202,7 +207,7 @@ final class SimulatedNode {
         return entries;
     }
 
-    /** The number that requests must carry. */
+    /** The roster number that requests must carry. */
     int rosterNumber() {
         final Roster roster = node.ringState().roster();
         return roster == null ? 0 : roster.number();
@@ -257,7 +262,7 @@ final class SimulatedNode {
         return storage;
     }
 
-    /** What it started with when the cluster was new. */
+    /** The node's configuration when the cluster was new. */
     NodeConfig firstConfig() {
         return firstConfig;
     }
@@ -266,7 +271,7 @@ final class SimulatedNode {
         return options != Options.NO_RING;
     }
 
-    /** Why it has no vote, or null if it has one. */
+    /** Why the node has no vote, or null if it has one. */
     @Nullable
     String problem() {
         return up ? node.notReady() : "it is down";
@@ -276,47 +281,50 @@ final class SimulatedNode {
         return up;
     }
 
-    /** Whether somebody accepts connections at its address. */
+    /** Whether any process accepts connections at the node's address. */
     boolean isListening() {
         return up || stranger != null;
     }
 
-    /** Lets somebody else answer at its address from now on, or the member itself again. Every connection breaks. */
+    /** Gives the node's address to a stranger, or with null back to the node. All connections break. */
     void replaceBy(final @Nullable Stranger newStranger) {
         stranger = newStranger;
         world.trace(TraceType.STRANGER, name(), newStranger == null ? 0 : 1);
         connections.forEach(connection -> connection.breakSoon("the process at the other end has changed"));
     }
 
-    /** A process with an empty store that believes to be this member; of this cluster, or of another one. It reaches no other node. */
-    Stranger newcomer(final boolean ofThisCluster, final long chance) {
+    /**
+     * Returns a process with an empty store that claims to be this member, of this cluster or of another one. It
+     * reaches no other node.
+     */
+    Stranger newcomer(final boolean ofThisCluster, final long seed) {
         final NodeConfig present = config.withRing(node.ringState());
         return new Newcomer(
                 ofThisCluster ? present : present.withPlacement(config.placement(), !config.linearizablePuts()),
                 process,
-                new SimulatedEnv(world, name() + "/stranger", process, clock, new SeededRandom(chance)));
+                new SimulatedEnv(world, name() + "/stranger", process, clock, new SeededRandom(seed)));
     }
 
-    /** This member, where it answers at another one's address. */
+    /** Returns this member as a stranger at another member's address. */
     Stranger asStranger() {
         return this::serveHere;
     }
 
-    /** From now on it learns its ring here. */
+    /** Sets the node's ring source. */
     void follow(final SimulatedRing newSource) {
         source = newSource;
     }
 
-    /** Tells it of a ring. */
+    /** Tells the node about a ring. */
     void learn(final RingState ring) {
-        if (waits) {
+        if (staysDown) {
             comeUp();
         } else if (up && followsRing() && ring.epoch() > node.ringState().epoch()) {
             world.trace(TraceType.EPOCH, name(), ring.epoch());
             serve(ring.reportedBy(name()));
             if (bug == PlantedBug.DROPPED_BEFORE_STABLE && engine instanceof SimulatedStore store) {
                 final RingSnapshot present = RingSnapshot.build(ring.nodes(), config.placement(), ring.epoch());
-                store.dropWhatIsNotOf(present, name());
+                store.dropUnownedKeys(present, name());
             }
         }
     }
@@ -345,12 +353,12 @@ final class SimulatedNode {
         connections.add(connection);
     }
 
-    /** Makes it take its time for every request from now on, or no more. */
+    /** Turns slow service on or off. */
     void slow(final boolean newSlow) {
         slow = newSlow;
     }
 
-    /** A request has arrived at its address. */
+    /** Handles a request that arrives at the node's address. */
     void serve(final TestRequest request, final boolean overloaded, final AnswerSink sink) {
         if (stranger != null) {
             stranger.serve(request, overloaded, sink);
@@ -359,31 +367,31 @@ final class SimulatedNode {
         }
     }
 
-    /** Nobody answers when the node is down. */
+    /** A node that is down does not answer. */
     private void serveHere(final TestRequest request, final boolean overloaded, final AnswerSink sink) {
         if (!up) {
             return;
         }
         final boolean killed = faults.strikes(FaultClass.RESTART, name());
         final boolean powerLost = faults.strikes(FaultClass.POWER_LOSS, name());
-        // A crash finds a request that has not been looked at, or one that has been served and is not synced.
+        // The crash comes either before the request is handled, or after it is handled but before it is synced.
         final SeededRandom crashes = faults.random(powerLost ? FaultClass.POWER_LOSS : FaultClass.RESTART);
         final boolean untouched = (killed || powerLost) && crashes.below(2) == 0;
         if (!untouched) {
-            serveInTime(request, overloaded, sink);
+            serveWithDelay(request, overloaded, sink);
         }
         if (killed || powerLost) {
             crash(powerLost, (long) crashes.logUniform(SHORTEST_DOWN_NS, LONGEST_DOWN_NS));
         }
     }
 
-    private void serveInTime(final TestRequest request, final boolean overloaded, final AnswerSink sink) {
-        final int servedIn = life;
+    private void serveWithDelay(final TestRequest request, final boolean overloaded, final AnswerSink sink) {
+        final int crashesBefore = crashCount;
         if (slow) {
-            final long takesNs = faults.random(FaultClass.SLOW_NODE).exponential(SLOWEST_MEAN_SERVICE_NS);
+            final long takesNs = faults.random(FaultClass.SLOW_NODE).exponential(SLOW_MEAN_SERVICE_NS);
             unanswered++;
             process.after(takesNs, () -> {
-                if (servedIn == life) {
+                if (crashesBefore == crashCount) {
                     unanswered--;
                     handle(request, overloaded, sink);
                 }
@@ -405,16 +413,17 @@ final class SimulatedNode {
                 request.kind() ^ request.timestamp() ^ request.bytes().hashCode());
         servedData += request.kind() == ReplicaRequest.RING_STATE ? 0 : 1;
         unanswered++;
-        final int servedIn = life;
+        final int crashesBefore = crashCount;
         final boolean votesAnyway = bug == PlantedBug.VOTE_WHILE_JOINING
                 && node.standing() == Standing.JOINING
                 && request.kind() != ReplicaRequest.RING_STATE;
         (votesAnyway ? new StorageNode(config, engine, env) : node)
-                .handle(numbered(request), new NodeReply(), new ReplySink() {
+                .handle(bypassFence(request), new NodeReply(), new ReplySink() {
                     @Override
                     public void onReply(final NodeReply reply) {
-                        final TestReply copy =
-                                request.kind() == ReplicaRequest.RING_STATE ? ringIn(reply) : TestReply.copyOf(reply);
+                        final TestReply copy = request.kind() == ReplicaRequest.RING_STATE
+                                ? ringReply(reply)
+                                : TestReply.copyOf(reply);
                         world.note(() -> name() + " serves " + EventText.of(request) + ": " + EventText.of(copy));
                         answer(new Answer(copy, 0, ReplicaListener.CODE_UNKNOWN, null));
                     }
@@ -426,7 +435,7 @@ final class SimulatedNode {
                     }
 
                     private void answer(final Answer answer) {
-                        if (servedIn != life) {
+                        if (crashesBefore != crashCount) {
                             world.fail(new IllegalStateException(name() + " answers a request from before it crashed"));
                         }
                         unanswered--;
@@ -435,19 +444,19 @@ final class SimulatedNode {
                 });
     }
 
-    /** What it tells of its ring; for a bug, something else. */
-    private TestReply ringIn(final NodeReply reply) {
+    /** Returns the node's ring reply, which some planted bugs falsify. */
+    private TestReply ringReply(final NodeReply reply) {
         if (bug == PlantedBug.STRAY_NODE_COUNTED && !followsRing()) {
             final RingState real = Objects.requireNonNull(source).ring().reportedBy(name());
-            return FalseRings.replace(reply, told -> real.withRoster(told.roster()));
+            return FalseRings.replace(reply, reported -> real.withRoster(reported.roster()));
         }
         return bug == PlantedBug.NEW_MEMBERS_ALONE
                 ? FalseRings.replace(reply, FalseRings::withNewMembersAlone)
                 : TestReply.copyOf(reply);
     }
 
-    /** The request; for a bug, with the number that the node wants. */
-    private TestRequest numbered(final TestRequest request) {
+    /** Returns the request, changed to pass the node's fence if a planted bug disables that fence. */
+    private TestRequest bypassFence(final TestRequest request) {
         return switch (bug) {
             case NO_FENCE -> request.withRoster(rosterNumber());
             case EPOCH_NOT_FENCED -> request.ringEpoch() == 0 ? request : request.withRingEpoch(epoch());
@@ -456,12 +465,15 @@ final class SimulatedNode {
         };
     }
 
-    /** Another store's reply, as if it came from this node's. */
-    private TestReply asItsOwn(final TestReply reply) {
+    /** Returns another store's reply with this store's incarnation. */
+    private TestReply withOwnIncarnation(final TestReply reply) {
         return reply.withIncarnation(node.incarnationHigh(), node.incarnationLow());
     }
 
-    /** Returns the store's version of a key, bypassing network and faults, or null. Forgotten tombstones count as if they were still there. */
+    /**
+     * Returns the store's version of a key, bypassing network and faults, or null. Forgotten tombstones count as if
+     * they were still there.
+     */
     @Nullable
     Version held(final String key) {
         final Version[] held = new Version[1];
@@ -488,16 +500,16 @@ final class SimulatedNode {
         return held[0];
     }
 
-    /** How many requests on keys it has taken so far. */
+    /** How many data requests the node has handled. */
     long servedDataCount() {
         return servedData;
     }
 
-    /** Returns what is left although nothing is in flight; empty if all is well. */
+    /** Describes unfinished work although the cluster is idle; empty if there is none. */
     String leftovers() {
-        // A node that waits to be a member has crashed before.
-        final int unsynced = waits ? 0 : storage.unsyncedBytes();
-        return unanswered + unsynced == 0 && (up || waits) && !process.isPaused()
+        // A node that waits to become a member has crashed, so unsynced bytes are expected.
+        final int unsynced = staysDown ? 0 : storage.unsyncedBytes();
+        return unanswered + unsynced == 0 && (up || staysDown) && !process.isPaused()
                 ? ""
                 : name() + " has " + unanswered + " unanswered requests and " + unsynced + " unsynced bytes, it is "
                         + (up ? "up" : "down") + (process.isPaused() ? " and paused" : "");
@@ -507,12 +519,12 @@ final class SimulatedNode {
     void comeUp() {
         final SimulatedRing following = source;
         // A node reads the source before it serves: members may have changed while it was down.
-        waits = !up && following != null && followsRing() && !following.isMember(name());
-        if (!up && !waits) {
+        staysDown = !up && following != null && followsRing() && !following.isMember(name());
+        if (!up && !staysDown) {
             config = configFor(following);
-            waits = isFolderRefused();
+            staysDown = isFolderRefused();
         }
-        if (!up && !waits) {
+        if (!up && !staysDown) {
             up = true;
             engine = storage.open();
             node = open();
@@ -539,14 +551,14 @@ final class SimulatedNode {
         }
     }
 
-    /** An operator kills it, and starts it on a folder. */
+    /** Kills the node and restarts it on a folder, as an operator would. */
     void restart(final SimulatedStorage.Folder folder, final Options newOptions, final long downNs) {
         storage.use(folder);
         options = newOptions;
         goDown(false, downNs);
     }
 
-    /** Ends it for good. */
+    /** Stops the node permanently. */
     void close() {
         up = false;
         node.close();
@@ -567,19 +579,19 @@ final class SimulatedNode {
         goDown(true, downNs);
     }
 
-    boolean canGoBack() {
-        return storage.canGoBack();
+    boolean canRollBack() {
+        return storage.canRollBack();
     }
 
-    /** Crashes, and comes back with what it had before its latest start. */
-    void goBack(final long downNs) {
-        storage.goBack();
+    /** Crashes, and comes back with the store as it was before its latest start. */
+    void rollBack(final long downNs) {
+        storage.rollBack();
         goDown(true, downNs);
     }
 
     private void goDown(final boolean powerLost, final long downNs) {
         up = false;
-        life++;
+        crashCount++;
         unanswered = 0;
         world.trace(TraceType.NODE_DOWN, name(), powerLost ? 1 : 0);
         connections.forEach(connection -> connection.breakSoon("the node went down"));

@@ -15,9 +15,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator who makes one mistake at a time, and undoes it later. None of them may cost an acknowledged write, and nobody ever accepts a loss.
+ * An operator who makes one mistake (a slip) at a time, and undoes it later. No slip may cost an acknowledged write,
+ * and the operator never accepts a data loss.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedOperator {
 
@@ -25,19 +26,19 @@ final class SimulatedOperator {
     enum Slip {
         /** Some nodes, or all, start on empty folders. */
         EMPTY_FOLDERS,
-        /** They start on backups from any earlier time. */
+        /** Nodes start on backups of any age. */
         OLD_BACKUPS,
-        /** They start on the folders of another cluster with the same members. */
+        /** Nodes start on the folders of another cluster with the same members. */
         FOREIGN_FOLDERS,
-        /** One starts without its ring, on an empty folder or on its own. */
+        /** One node starts without its ring, on an empty folder or on its own. */
         NO_RING,
-        /** The ring's source goes back to a snapshot, and some nodes restart, perhaps on new disks. */
+        /** The ring source is rolled back to a snapshot, and some nodes restart, perhaps on new disks. */
         STALE_SOURCE,
         /** The ring is created again with a higher epoch and other weights, and some nodes restart. */
         OTHER_PLACEMENT
     }
 
-    /** The ring's source at an earlier time. */
+    /** The ring source at an earlier time. */
     private record Snapshot(RingState ring, HistoryRecord history) {}
 
     private static final double SHORTEST_DOWN_NS = 1e6;
@@ -71,12 +72,12 @@ final class SimulatedOperator {
         this.haveClientsStarted = haveClientsStarted;
     }
 
-    /** Not while a client starts: one that reaches nothing but a stray node cannot know of the cluster. */
+    /** No slips while a client starts: a client that reaches only a stray node cannot know of the cluster. */
     boolean mayBegin() {
         return haveClientsStarted.getAsBoolean();
     }
 
-    /** Backs up those that have no backup yet, and now and then all. */
+    /** Backs up the voting members that have no backup yet, and occasionally all of them. */
     void backUp(final SeededRandom random) {
         final boolean renews = random.below(ONE_OF_THREE * ONE_OF_THREE) == 0;
         for (final SimulatedNode node : members()) {
@@ -94,10 +95,10 @@ final class SimulatedOperator {
     }
 
     /**
-     * Makes a mistake in a cluster in which no member lacks data.
+     * Makes a mistake. No member may lack data when this is called.
      *
-     * @param mayLoseAStore whether a store that has voted can go without any acknowledged write being gone
-     * @return how to undo it; null if this one cannot be made now
+     * @param mayLoseAStore whether a store that has voted can be lost without losing an acknowledged write
+     * @return the action that undoes the mistake, or null if the chosen one is not possible now
      */
     @Nullable
     Runnable slip(final SeededRandom random, final BooleanSupplier mayLoseAStore) {
@@ -127,12 +128,12 @@ final class SimulatedOperator {
         };
     }
 
-    /** One member, all, or each with an even chance. */
+    /** Picks one member, all members, or each member with probability one half. */
     private List<SimulatedNode> some(final SeededRandom random) {
         final List<SimulatedNode> some = new ArrayList<>(members());
-        final SimulatedNode sure = some.get(random.below(some.size()));
+        final SimulatedNode certain = some.get(random.below(some.size()));
         final int kind = random.below(ONE_OF_THREE);
-        some.removeIf(node -> node != sure && (kind == 0 || (kind == 1 && random.below(2) == 0)));
+        some.removeIf(node -> node != certain && (kind == 0 || (kind == 1 && random.below(2) == 0)));
         return some;
     }
 
@@ -172,14 +173,14 @@ final class SimulatedOperator {
         });
     }
 
-    /** What the folder's own cluster needs to find as it was. */
+    /** Summarises the parts of a folder that its own cluster needs unchanged. */
     private static String contentOf(final SimulatedStorage.Folder folder) {
         final StoreOrigin origin = StoreOrigin.of(folder.facts());
         return Arrays.hashCode(folder.disk().read()) + " " + origin.history() + " " + origin.ring() + " "
                 + folder.facts().recall("stores");
     }
 
-    /** Not with a single member: nothing tells it from the founder of a new cluster. */
+    /** Skipped with a single member, which would be indistinguishable from the founder of a new cluster. */
     private @Nullable Runnable forgetRing(
             final SimulatedNode node, final Restarts restarts, final SeededRandom random) {
         if (ring.fewestMembers() == 1) {
@@ -198,9 +199,9 @@ final class SimulatedOperator {
             return null;
         }
         final HistoryRecord present = history.record();
-        ring.goBackTo(old.ring());
+        ring.rollBackTo(old.ring());
         history.restore(old.history());
-        restartAnyhow(some, restarts, random);
+        restartOnOwnOrEmptyFolder(some, restarts, random);
         return () -> {
             history.restore(present.merge(history.record()));
             ring.endSlip(random);
@@ -210,11 +211,11 @@ final class SimulatedOperator {
     private Runnable createRingAgain(
             final List<SimulatedNode> some, final Restarts restarts, final SeededRandom random) {
         ring.createWithOtherWeights(random);
-        restartAnyhow(some.subList(0, random.below(some.size() + 1)), restarts, random);
+        restartOnOwnOrEmptyFolder(some.subList(0, random.below(some.size() + 1)), restarts, random);
         return () -> ring.endSlip(random);
     }
 
-    private static void restartAnyhow(
+    private static void restartOnOwnOrEmptyFolder(
             final List<SimulatedNode> some, final Restarts restarts, final SeededRandom random) {
         for (final SimulatedNode node : some) {
             final SimulatedStorage storage = node.storage();
@@ -223,7 +224,7 @@ final class SimulatedOperator {
         }
     }
 
-    /** The nodes of one slip, and their own folders. */
+    /** The nodes that one slip has restarted, with their original folders. */
     private static final class Restarts {
         private final SeededRandom random;
         private final BooleanSupplier mayLoseAStore;
@@ -243,7 +244,10 @@ final class SimulatedOperator {
             return own.keySet().stream().map(SimulatedNode::name).toList();
         }
 
-        /** A folder that has been rebuilt meanwhile is the member's store now. To put the old one back is to lose a store. */
+        /**
+         * Undoes the restarts. A folder that was rebuilt meanwhile has become the member's store, so putting the old
+         * folder back counts as losing a store.
+         */
         void undo() {
             own.forEach((node, folder) -> {
                 final SimulatedStorage.Folder used = node.storage().folder();

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What one life of a simulated node needs to reach the other nodes. Threads: the world's. */
+/** A simulated node's network to its peers, from one start to the next crash. Threads: the simulation thread. */
 final class SimulatedPeers implements PeerNetwork {
 
     private static final long TIMEOUT_NS = 300_000_000;
@@ -95,7 +95,7 @@ final class SimulatedPeers implements PeerNetwork {
                 sink.accept(with(before, before.remembered(), true, before.entries(), before.next()));
             }
         } else if (bug == PlantedBug.FENCE_AFTER_PULL && call.digests() != null) {
-            // Everything differs, so that everything is read.
+            // Without digests all ranges differ, so all are read.
             serve(other, PeerCallOf.fence(call), sink);
         } else if (bug == PlantedBug.FENCE_AFTER_PULL && call.limitCount() > 0) {
             final List<PeerEntry> entries = new ArrayList<>(other.entries(call));
@@ -136,9 +136,9 @@ final class SimulatedPeers implements PeerNetwork {
                 && call.from().generation() > StoreRecord.FIRST_GENERATION;
     }
 
-    /** An answer that shows the asker's own ring, or hides that tombstones have gone. */
+    /** Falsifies an answer: it reports the caller's own ring, or hides that tombstones were purged. */
     private PeerAnswer withoutWarning(final PeerAnswer answer) {
-        final ClusterHistory told = Objects.requireNonNull(answer.history());
+        final ClusterHistory history = Objects.requireNonNull(answer.history());
         final boolean hidesRing = bug == PlantedBug.JOIN_BY_OLD_RING && answer.ringEpoch() > self.epoch();
         return new PeerAnswer(
                 answer.self(),
@@ -157,11 +157,11 @@ final class SimulatedPeers implements PeerNetwork {
                 answer.tombstoneGraceMs(),
                 answer.isDamaged(),
                 hidesRing ? self.ringState().fingerprintText() : answer.fingerprint(),
-                bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(told) : told);
+                bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(history) : history);
     }
 
-    private static ClusterHistory withoutPurge(final ClusterHistory told) {
-        return new ClusterHistory(told.id(), told.origin(), told.writeQuorum(), 0, told.lossAcceptedMs());
+    private static ClusterHistory withoutPurge(final ClusterHistory history) {
+        return new ClusterHistory(history.id(), history.origin(), history.writeQuorum(), 0, history.lossAcceptedMs());
     }
 
     private static PeerAnswer with(
@@ -190,7 +190,7 @@ final class SimulatedPeers implements PeerNetwork {
                 answer.history());
     }
 
-    /** The parts of a call, one by one. */
+    /** Builds reduced copies of a call. */
     private static final class PeerCallOf {
         private static final byte[] NOWHERE = new byte[0];
 

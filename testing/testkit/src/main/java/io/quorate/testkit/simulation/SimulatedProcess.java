@@ -6,7 +6,7 @@ import java.util.Queue;
 /**
  * A process that can be paused. Timers and messages that arrive during a pause run in order when it resumes.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedProcess {
 
@@ -26,7 +26,7 @@ final class SimulatedProcess {
         return name;
     }
 
-    /** Does something in this process at an instant of the world, or later if it is paused then. */
+    /** Runs an action at the given simulation time, or after the pause if the process is paused then. */
     void at(final long worldNs, final Runnable action) {
         world.at(worldNs, () -> run(action));
     }
@@ -35,7 +35,7 @@ final class SimulatedProcess {
         at(world.nowNs() + delayNs, action);
     }
 
-    /** Does something in this process now, or when it goes on. */
+    /** Runs an action now, or when the process resumes. */
     void run(final Runnable action) {
         if (paused) {
             held.add(action);
@@ -48,7 +48,7 @@ final class SimulatedProcess {
         return paused;
     }
 
-    /** How long it has been paused in all. */
+    /** The total time spent paused. */
     long pausedNs() {
         return pausedNs + (paused ? world.nowNs() - pausedSinceNs : 0);
     }

@@ -13,38 +13,39 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the nodes learn their ring from, one after the other, and the commands that change the members. A command knows of a change only what this
- * source and the nodes say. So it can be killed anywhere, and several can run at once.
+ * The ring source, and the commands that change its members. The nodes learn each new ring one after the other. A
+ * command keeps no state of its own: it knows only what the source and the nodes report. So it can be killed at any
+ * point, and several can run at once.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedRing {
 
     private static final double SHORTEST_LEARN_NS = 1e6;
     private static final double LONGEST_LEARN_NS = 2e9;
-    private static final long SHORTEST_LOOK_NS = 5_000_000;
-    private static final long LONGEST_LOOK_NS = 300_000_000;
+    private static final long MIN_POLL_NS = 5_000_000;
+    private static final long MAX_POLL_NS = 300_000_000;
     private static final double SHORTEST_PUBLISH_NS = 1e6;
     private static final double LONGEST_PUBLISH_NS = 2e9;
-    private static final int MOST_WEIGHT = 3;
+    private static final int MAX_WEIGHT = 3;
     private static final int WRONG_WEIGHT = 4;
-    private static final int MOST_COMMANDS = 3;
+    private static final int MAX_COMMANDS = 3;
     private static final int UNDO_ONE_OF = 8;
     private static final int KILL_ONE_OF = 4;
 
     private final SimulatedWorld world;
     private final List<SimulatedNode> nodes;
-    private final int fewestAllowed;
+    private final int minMembers;
     private final PlantedBug bug;
     private RingState ring;
     private long changes;
-    /** The true ring, while an operator has put another one in force. */
-    private @Nullable RingState hidden;
+    /** The correct ring, while an operator's slip has replaced it. */
+    private @Nullable RingState correctRing;
 
     SimulatedRing(
             final SimulatedWorld world,
             final List<SimulatedNode> nodes,
-            final int fewestAllowed,
+            final int minMembers,
             final PlantedBug bug) {
         this.world = world;
         this.nodes = nodes;
@@ -52,7 +53,7 @@ final class SimulatedRing {
         // No change may leave less than a majority of the replicas, however small the quorums are.
         final int majority =
                 RingFingerprint.parse(String.valueOf(ring.fingerprintText())).replicationFactor() / 2 + 1;
-        this.fewestAllowed = Math.max(fewestAllowed, majority);
+        this.minMembers = Math.max(minMembers, majority);
         this.bug = bug;
     }
 
@@ -60,7 +61,7 @@ final class SimulatedRing {
         return ring;
     }
 
-    /** How many members there are; of those before and after a change that is under way, the fewer. */
+    /** The number of members. During a change, the smaller of the old and the new count. */
     int fewestMembers() {
         final int present = ring.nodes().size();
         return ring.former().isEmpty()
@@ -68,7 +69,7 @@ final class SimulatedRing {
                 : Math.min(present, ring.former().size());
     }
 
-    /** How many changes of members have ended. */
+    /** How many membership changes have finished. */
     long changeCount() {
         return changes;
     }
@@ -81,21 +82,21 @@ final class SimulatedRing {
         return members.stream().anyMatch(member -> member.name().equals(name));
     }
 
-    /** Whether every node that is up serves the ring in force, and no change is under way. */
+    /** Whether every running node serves the current ring, and no change is under way. */
     boolean isSettled() {
-        return hidden == null
+        return correctRing == null
                 && ring.former().isEmpty()
                 && nodes.stream().allMatch(node -> !node.isUp() || node.epoch() == ring.epoch());
     }
 
-    /** Puts a ring in force, unless another one has come since its maker looked. The nodes learn of it one after the other. */
+    /** Publishes a ring, unless another one was published since the command read the source. */
     private boolean publish(final RingState successor, final SeededRandom random) {
         final long epoch = ring.epoch() + 1;
         // Commands refuse a source that the nodes contradict.
-        if (hidden != null || (successor.epoch() != epoch && bug != PlantedBug.DRIVERS_UNCHECKED)) {
+        if (correctRing != null || (successor.epoch() != epoch && bug != PlantedBug.DRIVERS_UNCHECKED)) {
             return false;
         }
-        putInForce(withEpoch(successor, epoch), random);
+        makeCurrent(withEpoch(successor, epoch), random);
         return true;
     }
 
@@ -103,29 +104,29 @@ final class SimulatedRing {
         return new RingState(false, epoch, null, state.members(), state.former(), state.fingerprintText(), 0, null);
     }
 
-    /** The source shows an earlier ring. Running nodes take no notice. */
-    void goBackTo(final RingState earlier) {
-        hidden = ring;
+    /** Rolls the source back to an earlier ring. Running nodes do not notice. */
+    void rollBackTo(final RingState earlier) {
+        correctRing = ring;
         ring = earlier;
     }
 
-    /** The ring is created again by hand, with a higher epoch and one weight that is wrong. */
+    /** Recreates the ring by hand, with a higher epoch and one wrong weight. */
     void createWithOtherWeights(final SeededRandom random) {
         final List<NodeDescriptor> members = new ArrayList<>(ring.nodes());
         final int which = random.below(members.size());
         members.set(which, members.get(which).withWeight(members.get(which).weight() + WRONG_WEIGHT));
-        hidden = ring;
-        putInForce(MemberChange.finish(MemberChange.begin(ring, members, 0), 0), random);
+        correctRing = ring;
+        makeCurrent(MemberChange.finish(MemberChange.begin(ring, members, 0), 0), random);
     }
 
-    /** Puts the true ring in force again; with a higher epoch if the wrong one had a higher one. */
+    /** Restores the correct ring. If the wrong ring had a higher epoch, the correct one gets a higher one still. */
     void endSlip(final SeededRandom random) {
-        final RingState right = Objects.requireNonNull(hidden);
-        hidden = null;
-        putInForce(ring.epoch() > right.epoch() ? withEpoch(right, ring.epoch() + 1) : right, random);
+        final RingState right = Objects.requireNonNull(correctRing);
+        correctRing = null;
+        makeCurrent(ring.epoch() > right.epoch() ? withEpoch(right, ring.epoch() + 1) : right, random);
     }
 
-    private void putInForce(final RingState next, final SeededRandom random) {
+    private void makeCurrent(final RingState next, final SeededRandom random) {
         ring = next;
         world.trace(TraceType.EPOCH, "ring", next.epoch());
         world.note(() -> "the ring of epoch " + next.epoch() + " has members " + names(next.nodes()) + ", before "
@@ -146,9 +147,12 @@ final class SimulatedRing {
         publish(MemberChange.undo(ring, 0), random);
     }
 
-    /** Begins to change the members, unless another change is under way. Some nodes and clients may not know of the last one yet. */
+    /**
+     * Begins a membership change, unless one is under way. Some nodes and clients may not know of the previous change
+     * yet.
+     */
     boolean change(final SeededRandom random) {
-        if (hidden != null || !ring.former().isEmpty()) {
+        if (correctRing != null || !ring.former().isEmpty()) {
             return false;
         }
         final List<NodeDescriptor> members = new ArrayList<>(ring.nodes());
@@ -167,10 +171,10 @@ final class SimulatedRing {
             } else {
                 members.set(which, joins);
             }
-        } else if (kind == 2 && members.size() > fewestAllowed) {
+        } else if (kind == 2 && members.size() > minMembers) {
             members.remove(which);
         } else {
-            members.set(which, members.get(which).withWeight(1 + random.below(MOST_WEIGHT)));
+            members.set(which, members.get(which).withWeight(1 + random.below(MAX_WEIGHT)));
         }
         if (members.equals(ring.nodes())) {
             return false;
@@ -178,32 +182,32 @@ final class SimulatedRing {
         final RingState changing = MemberChange.begin(ring, members, 0);
         afterPause(random, () -> {
             if (publish(changing, random)) {
-                final int commands = 1 + random.below(MOST_COMMANDS);
+                final int commands = 1 + random.below(MAX_COMMANDS);
                 for (int i = 0; i < commands; i++) {
-                    look(random, random.below(UNDO_ONE_OF) == 0);
+                    readSource(random, random.below(UNDO_ONE_OF) == 0);
                 }
             }
         });
         return true;
     }
 
-    /** Between a look at the ring and what follows from it, much can happen. */
+    /** Delays a command between reading the ring and acting on it, so that other events can intervene. */
     private void afterPause(final SeededRandom random, final Runnable action) {
         world.after((long) random.logUniform(SHORTEST_PUBLISH_NS, LONGEST_PUBLISH_NS), action);
     }
 
-    /** A command reads the source, if it has not been killed. */
-    private void look(final SeededRandom random, final boolean undoes) {
-        world.after(random.between(SHORTEST_LOOK_NS, LONGEST_LOOK_NS), () -> {
+    /** A command's first step: it reads the source. */
+    private void readSource(final SeededRandom random, final boolean undoes) {
+        world.after(random.between(MIN_POLL_NS, MAX_POLL_NS), () -> {
             final RingState seen = ring;
-            if (hidden == null && !seen.former().isEmpty()) {
-                ask(seen, undoes, random);
+            if (correctRing == null && !seen.former().isEmpty()) {
+                askNodes(seen, undoes, random);
             }
         });
     }
 
-    /** Then it asks the nodes, and publishes what follows from their answers. */
-    private void ask(final RingState seen, final boolean undoes, final SeededRandom random) {
+    /** A command's second step: it asks the nodes, and publishes the next ring if their answers allow it. */
+    private void askNodes(final RingState seen, final boolean undoes, final SeededRandom random) {
         final Map<String, RingState> served = new TreeMap<>();
         for (final SimulatedNode node : nodes) {
             if (node.isUp() && node.followsRing()) {
@@ -214,13 +218,13 @@ final class SimulatedRing {
         world.note(() -> "the change of epoch " + seen.epoch() + " waits for " + waiting);
         final boolean ends = undoes || bug == PlantedBug.MOVE_NOT_AWAITED || waiting.isEmpty();
         afterPause(random, () -> {
-            // Somebody starts a killed command again, sooner or later, which then looks anew.
+            // A killed command is restarted sooner or later, and reads the source again.
             final boolean isKilled = random.below(KILL_ONE_OF) == 0;
             if (ends && !isKilled) {
                 final RingState next = undoes ? MemberChange.undo(seen, 0) : MemberChange.finish(seen, 0);
                 changes += publish(next, random) && !undoes ? 1 : 0;
             } else {
-                look(random, undoes);
+                readSource(random, undoes);
             }
         });
     }

@@ -6,10 +6,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage of a simulated node. If nodes crash, or a rule is broken on purpose, it is a {@link SimulatedStore} with a persistent disk
- * and identity. Otherwise it is a {@link MemoryEngine} in half of the cases, because that is what users run.
+ * The storage of a simulated node. If nodes can crash, or a planted bug needs it, the engine is a
+ * {@link SimulatedStore} with a persistent disk and identity. Otherwise half of the runs use a {@link MemoryEngine},
+ * because users run that.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedStorage {
 
@@ -26,7 +27,7 @@ final class SimulatedStorage {
     private final boolean endsTombstones;
     private @Nullable SimulatedDisk disk;
     private SimulatedFacts facts = new SimulatedFacts();
-    /** What the store was before its latest start. */
+    /** The facts from before the store's latest start. */
     private SimulatedFacts earlierFacts = new SimulatedFacts();
 
     private int earlierLength;
@@ -60,7 +61,7 @@ final class SimulatedStorage {
         lose();
     }
 
-    /** Opens the store: empty the first time, then with what crashes have left. */
+    /** Opens the store: empty the first time, later with the data that survived. */
     StorageEngine open() {
         final SimulatedDisk opened = disk;
         if (opened == null) {
@@ -79,11 +80,11 @@ final class SimulatedStorage {
                 faults,
                 process.name(),
                 bug,
-                // Otherwise only others forget them, while the replicas keep theirs.
+                // Without purging, only nodes that are not replicas drop tombstones; the replicas keep theirs.
                 endsTombstones ? world::tombstoneForgotten : (key, version) -> {});
     }
 
-    /** Bytes that a crash may take. */
+    /** Bytes that a crash may lose. */
     int unsyncedBytes() {
         return disk == null ? 0 : disk.unsyncedBytes();
     }
@@ -95,7 +96,7 @@ final class SimulatedStorage {
         disk.crash(powerLost);
     }
 
-    /** Makes it empty, as a new disk is. */
+    /** Replaces the store with an empty one, as on a new disk. */
     void lose() {
         if (disk != null) {
             disk.crash(false);
@@ -119,7 +120,7 @@ final class SimulatedStorage {
         return newFolder(new SimulatedFacts());
     }
 
-    /** A copy of a folder, as a backup makes it; for a bug, as a plain copy does. */
+    /** Backs up a folder. With the planted bug it is a plain copy, which keeps the store's identity. */
     Folder backupOf(final Folder folder) {
         final Folder backup = bug == PlantedBug.BACKUP_PASSES_FOR_STORE
                 ? new Folder(newDisk(), folder.facts().copy(), folder.incarnationHigh(), folder.incarnationLow())
@@ -136,7 +137,7 @@ final class SimulatedStorage {
         return new SimulatedDisk(world, faults, process, onSyncFailure);
     }
 
-    /** The process has ended, and the next one starts on this folder. */
+    /** Ends the process, and selects the folder for its next start. */
     void use(final Folder folder) {
         crash(false);
         disk = folder.disk();
@@ -160,12 +161,12 @@ final class SimulatedStorage {
                 (key, version) -> {});
     }
 
-    boolean canGoBack() {
+    boolean canRollBack() {
         return disk != null && earlierFacts.bootCount() > 0;
     }
 
-    /** Makes it what it was before its latest start, as an old image of the disk does. */
-    void goBack() {
+    /** Rolls the store back to its state before its latest start, as restoring an old disk image does. */
+    void rollBack() {
         if (disk != null) {
             disk.crash(false);
             disk.truncate(earlierLength);

@@ -22,13 +22,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A durable engine on a {@link SimulatedDisk}: every store that changes something is a record of a log, and whatever is answered, to a
- * read as well as to a store, waits until the record that it shows is synced.
+ * A durable engine on a {@link SimulatedDisk}. Every change is a log record. A reply, to a read or to a store, waits
+ * until the record that it reports is synced.
  *
- * <p>Each record carries its length and a checksum. Recovery reads them from the beginning up to the first one that is not whole, and cuts
- * off the rest: all of it was never synced, because a sync covers everything before it.
+ * <p>Each record carries its length and a checksum. Recovery reads up to the first damaged record and cuts off the
+ * rest. None of that was synced, because a sync covers everything before it.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedStore implements StorageEngine {
 
@@ -39,7 +39,10 @@ final class SimulatedStore implements StorageEngine {
     private static final byte VALUE = 0;
     private static final byte[] NO_VALUE = new byte[0];
 
-    /** What a key holds, where its record ends in the log, and what it held before as long as that may be all that is synced; never compared. */
+    /**
+     * A key's value and the end of its record in the log. {@code before} is the previous entry, kept while it may be
+     * the last synced one. Entries are never compared.
+     */
     @SuppressWarnings("ArrayRecordComponent")
     private record Entry(
             Version version,
@@ -51,7 +54,7 @@ final class SimulatedStore implements StorageEngine {
             return tombstone ? ReplicaReply.TOMBSTONE : ReplicaReply.VALUE;
         }
 
-        Entry alone() {
+        Entry withoutPrevious() {
             return new Entry(version, tombstone, value, logEnd, null);
         }
     }
@@ -66,7 +69,7 @@ final class SimulatedStore implements StorageEngine {
     private final long incarnationLow;
     private final BiConsumer<String, Version> onForgottenTombstone;
 
-    /** Opens what the disk holds. */
+    /** Opens the store, and recovers it from the disk. */
     SimulatedStore(
             final SimulatedDisk disk,
             final SimulatedFacts facts,
@@ -90,12 +93,12 @@ final class SimulatedStore implements StorageEngine {
     @Override
     public void read(final ReplicaRequest request, final NodeReply reply) {
         final Entry entry = entries.get(keyOf(request));
-        final boolean rotten = entry != null && faults.strikes(FaultClass.BIT_ROT, name);
-        if (rotten && bug != PlantedBug.DAMAGE_IS_ABSENT) {
+        final boolean damaged = entry != null && faults.strikes(FaultClass.BIT_ROT, name);
+        if (damaged && bug != PlantedBug.DAMAGE_IS_ABSENT) {
             reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the record is damaged");
             return;
         }
-        if (entry == null || rotten) {
+        if (entry == null || damaged) {
             reply.setHeld(ReplicaReply.ABSENT, 0, 0);
             reply.complete();
             return;
@@ -149,7 +152,7 @@ final class SimulatedStore implements StorageEngine {
         if (value.length > 0) {
             request.bytes().get(request.valueOffset(), value);
         }
-        final Entry before = held != null && disk.isSynced(held.logEnd()) ? held.alone() : held;
+        final Entry before = held != null && disk.isSynced(held.logEnd()) ? held.withoutPrevious() : held;
         final int logEnd = disk.append(encode(key, version, tombstone ? TOMBSTONE : VALUE, value));
         final Entry stored = new Entry(version, tombstone, value, logEnd, before);
         entries.put(key, stored);
@@ -171,8 +174,8 @@ final class SimulatedStore implements StorageEngine {
         disk.whenSynced(disk.append(encode(key, version, FORGOTTEN, NO_VALUE)), reply::complete);
     }
 
-    /** For a bug: forgets all keys of which a member is no replica, until the next start. */
-    void dropWhatIsNotOf(final RingSnapshot ring, final String member) {
+    /** For a planted bug: drops all keys that the member does not replicate, until the next start. */
+    void dropUnownedKeys(final RingSnapshot ring, final String member) {
         final int self = ring.indexOf(member);
         entries.keySet().removeIf(key -> {
             final int slot = ring.slotOf(ring.hash(key, 0, key.length));
@@ -222,7 +225,7 @@ final class SimulatedStore implements StorageEngine {
             log.get(key);
             final byte[] value = new byte[at - log.position()];
             log.get(value);
-            // What is in the log had replaced what was there before it.
+            // Only writes that won were logged, so the last record of a key counts.
             if (type == FORGOTTEN) {
                 entries.remove(key);
             } else {
@@ -233,7 +236,7 @@ final class SimulatedStore implements StorageEngine {
         disk.truncate(at);
     }
 
-    /** How long the payload of a whole record is, 0 where there is none. */
+    /** Returns the payload length of the record at a position, or 0 if there is no intact record. */
     private static int payloadAt(final byte[] bytes, final int at) {
         final int room = bytes.length - at - LENGTH_AND_CHECKSUM;
         if (room < FIXED_BYTES) {
@@ -286,7 +289,7 @@ final class SimulatedStore implements StorageEngine {
         return null;
     }
 
-    /** The latest that a crash cannot take back, or null. */
+    /** Returns the latest synced entry, or null. */
     private @Nullable Entry syncedOf(final Entry latest) {
         Entry entry = latest;
         while (entry != null && !disk.isSynced(entry.logEnd())) {

@@ -7,7 +7,7 @@ import io.quorate.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One client's transport into a simulated network. Threads: the world's, on which everything runs and nothing may block. */
+/** One client's transport into a simulated network. Threads: the simulation thread, which must never block. */
 final class SimulatedTransport implements Transport {
 
     private final SimulatedWorld world;
@@ -68,13 +68,16 @@ final class SimulatedTransport implements Transport {
         throw new IllegalArgumentException("no simulated node listens at " + address);
     }
 
-    /** Whose store is behind a node; with {@link PlantedBug#VOTE_COUNTED_TWICE} one store is behind two, another pair for each client. */
+    /**
+     * Returns the node whose store serves a node's requests. With {@link PlantedBug#VOTE_COUNTED_TWICE} two nodes share
+     * one store, a different pair for each client.
+     */
     private SimulatedNode storeBehind(final SimulatedNode node) {
         final boolean diverted = bug == PlantedBug.VOTE_COUNTED_TWICE && node.number() == clientNumber % nodes.size();
         return diverted ? nodes.get((node.number() + 1) % nodes.size()) : node;
     }
 
-    /** Sends of operations that have not ended. */
+    /** Counts the open sends of operations. */
     int openCalls() {
         return connections.stream().mapToInt(SimulatedConnection::openCalls).sum();
     }

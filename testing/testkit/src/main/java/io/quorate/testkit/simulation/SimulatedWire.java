@@ -15,18 +15,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the messages of one connection: as frames, byte for byte as on a stream to a node; or as objects, like unary calls, if a message
- * does not fit into a frame or the node has no streams. The receiver knows only what it reads.
+ * Encodes the messages of one connection. They travel as frames, byte for byte as on a real stream. If a message does
+ * not fit into a frame, or the node has no streams, it travels as an object, like a unary call. The receiver knows only
+ * what it decodes.
  *
- * <p>A frame carries one message, because each has faults of its own; that of a request also carries the cancels since the last one.
+ * <p>A frame carries one message, because faults hit each message separately. A request's frame also carries the
+ * cancels since the previous request.
  *
- * <p><b>Threads.</b> The world's.
+ * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedWire {
     private static final byte GARBAGE = (byte) 0xA5;
-    private static final int MOST_CANCELS = 64;
+    private static final int MAX_CANCELS = 64;
     private static final int CANCEL_BYTES = 16;
-    /** The upper half of a timestamp in an entry of a request. */
+    /** The offset of the timestamp's upper half in a request entry. */
     private static final int TIMESTAMP_HIGH_AT = 36;
 
     private final boolean streams;
@@ -35,15 +37,15 @@ final class SimulatedWire {
     private final RequestFrameReader requestReader = new RequestFrameReader();
     private final ReplyFrameReader replyReader = new ReplyFrameReader();
 
-    /** A message in flight, which may arrive several times: a frame, or else what it says. */
+    /** A message in flight, which may arrive several times. If it has no frame, the receiver gets its content. */
     record Message<T>(@Nullable ByteBuffer frame, long callId, T content) {}
 
-    /** Takes a request at the node. */
+    /** Receives a request at the node. */
     interface RequestSink {
         void onRequest(long callId, TestRequest request);
     }
 
-    /** Takes an answer at the client; a reply is valid during the call only. */
+    /** Receives an answer at the client. A reply is valid only during the call. */
     interface AnswerSink {
         void onReply(long callId, ReplicaReply reply);
 
@@ -61,14 +63,14 @@ final class SimulatedWire {
 
     // ---- at the client
 
-    /** The node is told with the next request. */
+    /** Queues a cancel, which travels with the next request. */
     void cancel(final long callId) {
-        if (streams && cancels.size() < MOST_CANCELS) {
+        if (streams && cancels.size() < MAX_CANCELS) {
             cancels.add(callId);
         }
     }
 
-    /** What was to be told on a connection that broke is not told on the next one. */
+    /** Drops the queued cancels of a broken connection. */
     void reset() {
         cancels.clear();
     }
@@ -108,8 +110,8 @@ final class SimulatedWire {
             if (reply == null) {
                 sink.onFailure(message.callId(), answer.fate(), answer.code(), answer.detail());
             } else {
-                // A copy: it may arrive again.
-                show(message.callId(), TestReply.copyOf(reply), sink);
+                // Pass a copy, because the message may arrive again.
+                deliver(message.callId(), TestReply.copyOf(reply), sink);
             }
             return;
         }
@@ -125,18 +127,18 @@ final class SimulatedWire {
                 sink.onReply(replyReader.callId(), replyReader);
             }
         }
-        // Whoever keeps the flyweight's bytes beyond the callback is found out.
+        // Exposes code that keeps the flyweight's bytes after the callback.
         Arrays.fill(frame, GARBAGE);
     }
 
-    private static void show(final long callId, final TestReply reply, final AnswerSink sink) {
+    private static void deliver(final long callId, final TestReply reply, final AnswerSink sink) {
         sink.onReply(callId, reply);
         Arrays.fill(reply.bytes().array(), GARBAGE);
     }
 
     // ---- at the node
 
-    /** Cancels are hints, and ignored: their requests may stay in flight for long. */
+    /** Cancels are only hints, and are ignored here, so a cancelled request may stay in flight for a long time. */
     void decodeRequest(final Message<TestRequest> message, final RequestSink sink) {
         final ByteBuffer frame = message.frame();
         if (frame == null) {
@@ -165,7 +167,7 @@ final class SimulatedWire {
         final ByteBuffer to = ByteBuffer.allocate(FrameFormat.REPLY_FRAME_HEADER_BYTES + (int) entryBytes);
         final int at = FrameFormat.REPLY_FRAME_HEADER_BYTES;
         if (reply == null) {
-            // Who refuses is nothing that a client needs to know.
+            // The client does not need to know which store refused.
             ReplyFrameWriter.header(to, 0, 1, 0, 0, 0, 0);
             final int length = ReplyFrameWriter.failure(callId, answer.fate(), answer.code(), answer.detail(), to, at);
             return ByteBuffer.wrap(Arrays.copyOf(to.array(), at + length));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Virtual time, and a queue of events that run one after the other.
  *
- * <p><b>Threads.</b> One. <b>Units.</b> Nanoseconds since the start of the world. <b>Guarantee.</b> The same seed gives the same events in
- * the same order; {@link #hash()} is equal for equal runs.
+ * <p><b>Threads.</b> One, the simulation thread. <b>Units.</b> Nanoseconds since the start of the simulation.
+ * <b>Guarantee.</b> The same seed gives the same events in the same order; {@link #hash()} is equal for equal runs.
  */
 final class SimulatedWorld {
 
@@ -36,7 +36,7 @@ final class SimulatedWorld {
     private final SeededRandom seeds;
     private final SeededRandom tieBreaks;
     private final @Nullable Consumer<String> log;
-    /** The latest tombstone of each key that a store has forgotten: what an absent key stands for since. */
+    /** The latest purged tombstone of each key. Since the purge, an absent key stands for that version. */
     private final Map<String, Version> pastTombstones = new TreeMap<>();
 
     private long nowNs;
@@ -56,7 +56,7 @@ final class SimulatedWorld {
         return nowNs;
     }
 
-    /** A time for histories: never the same twice, so that of two moments one is always the earlier. */
+    /** Returns a unique time for a history, so that any two events are ordered. */
     long stampNs() {
         lastStampNs = Math.max(lastStampNs + 1, nowNs);
         return lastStampNs;
@@ -75,7 +75,7 @@ final class SimulatedWorld {
         at(nowNs + delayNs, action);
     }
 
-    /** Runs the next event; false when there is none before the given time, which is then the present. */
+    /** Runs the next event. If none is due by the given time, advances to that time and returns false. */
     boolean step(final long untilNs) {
         final Event next = events.peek();
         if (next == null || next.timeNs() > untilNs) {
@@ -106,10 +106,11 @@ final class SimulatedWorld {
     }
 
     /**
-     * The version of a key without a value, as if no tombstone had been forgotten. A late delete can bring back an earlier one.
+     * Returns the version of a key that has no value, as if no tombstone had been purged. A late delete can bring back
+     * a tombstone that is older than the purged one.
      *
-     * @param tombstone the one that is there, or null
-     * @return null if there has never been one
+     * @param tombstone the stored tombstone, or null
+     * @return null if the key never had a tombstone
      */
     @Nullable
     Version versionOfDeleted(final String key, final @Nullable Version tombstone) {
@@ -145,7 +146,7 @@ final class SimulatedWorld {
         }
     }
 
-    /** Events that are still to come. */
+    /** The number of scheduled events. */
     int pendingCount() {
         return events.size();
     }

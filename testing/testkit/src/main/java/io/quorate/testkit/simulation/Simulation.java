@@ -31,31 +31,37 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs one seed: clients use nodes over a faulty network; then all faults heal, and the guarantees are checked.
  *
- * <p><b>Threads.</b> Everything happens on the calling thread. <b>Errors.</b> Broken promises are in the report; a program that fails inside
- * is an {@link IllegalStateException} that names the options.
+ * <p><b>Threads.</b> Everything runs on the calling thread. <b>Errors.</b> Violated guarantees are in the report. An
+ * internal failure of the simulated code is an {@link IllegalStateException} that names the options.
  *
- * <p><b>What is checked.</b> Histories are linearizable in the order of versions ({@link io.quorate.testkit.check.History#checkLinearizable};
- * not for {@code EVENTUAL}). Gets are confirmed. Every operation is decided once and no later than a wake-up after its deadline. After
- * healing every client can read and write every key, which makes replicas converge; acknowledged versions are where read quorums meet them; no
- * operation, byte, send or repair is left in any client, and no unanswered request in any node; nothing happens any more but refreshes of
- * the ring; and with the clients closed nothing at all.
+ * <p><b>What is checked.</b>
+ *
+ * <ul>
+ *   <li>Histories are linearizable in version order ({@link io.quorate.testkit.check.History#checkLinearizable}; not
+ *       for {@code EVENTUAL}), and gets are confirmed.
+ *   <li>Every operation is decided once, at most one wake-up delay after its deadline.
+ *   <li>After healing, every client can read and write every key, and the replicas converge.
+ *   <li>Every read quorum meets each acknowledged version.
+ *   <li>No operation, byte, send or repair is left in a client, and no unanswered request in a node.
+ *   <li>Idle clients do nothing but refresh the ring, and closed clients do nothing at all.
+ * </ul>
  */
 public final class Simulation {
 
     private static final int PORT = 7_000;
     private static final int VNODES = 32;
     private static final long EPOCH = 1;
-    private static final long LONGEST_RUN_NS = TimeUnit.MINUTES.toNanos(30);
-    private static final long LONGEST_CALM_NS = TimeUnit.MINUTES.toNanos(3);
+    private static final long RUN_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(30);
+    private static final long STEP_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(3);
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long FINAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     /** The first put after a clock was set back may be refused: that is how the client learns of it. */
     private static final int FINAL_PUT_TRIES = 2;
 
-    /** Two refreshes of the ring and more. */
+    /** Longer than two ring refreshes. */
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(75);
 
-    private static final long MOST_QUIET_WAKES = 60;
+    private static final long MAX_QUIET_WAKES = 60;
     private static final long NS_PER_MS = 1_000_000;
     private static final long TOMBSTONE_GRACE_MS = 4_000;
 
@@ -127,22 +133,25 @@ public final class Simulation {
                 new SimulatedOperator(world, nodes, ring, history, workload.keys(), bug, () -> clients.stream()
                         .allMatch(SimulatedClient::hasStarted));
         this.nemesis = new Nemesis(
-                world, faults, network, nodes, processes, clocks, peerNetwork, ring, this::mostLost, operator);
+                world, faults, network, nodes, processes, clocks, peerNetwork, ring, this::maxLostStores, operator);
     }
 
-    /** How many stores may be lost at a time: so many that those are left from which a store gets its data, and fewer than acknowledge a write. */
-    private int mostLost() {
+    /**
+     * How many stores may be lost at a time. Enough replicas must remain as sources for a rebuild, and fewer than W may
+     * be lost.
+     */
+    private int maxLostStores() {
         final int replicas = Math.min(options.replicationFactor(), ring.fewestMembers());
         final int sources = Math.min(Math.max(options.readQuorum(), (replicas + 1) / 2), replicas - 1);
         return replicas == 1 ? 0 : Math.min(options.writeQuorum() - 1, replicas - sources);
     }
 
     /**
-     * Runs a simulation from beginning to end.
+     * Runs a simulation to its end.
      *
-     * @param options what to run
-     * @return what came out
-     * @throws IllegalStateException if the simulated program fails inside
+     * @param options the parameters of the run
+     * @return the results
+     * @throws IllegalStateException if the simulated code fails internally
      */
     public static SimulationReport run(final SimulationOptions options) {
         try {
@@ -155,14 +164,14 @@ public final class Simulation {
     private SimulationReport run() {
         nemesis.start();
         clients.forEach(SimulatedClient::start);
-        runUntil("every client has made its operations", LONGEST_RUN_NS, () -> clientsDone == clients.size());
+        runUntil("every client has made its operations", RUN_TIMEOUT_NS, () -> clientsDone == clients.size());
         final long busyNs = world.nowNs();
         if (heal()) {
-            // Also what a wrong clock has dated far ahead.
+            // These reads also repair versions that a wrong clock has dated far ahead.
             readEverything();
-            // Before it is written over: what was lost would not show any more.
+            // Check before the final writes, which would hide a lost write.
             checkKeys();
-            outwaitVersions();
+            awaitFutureVersions();
             writeEverything();
             readEverything();
             checkQuiet();
@@ -184,7 +193,7 @@ public final class Simulation {
                 violations);
     }
 
-    /** A change of members counts when it has ended, and has not been taken back. */
+    /** A membership change counts only if it finished and was not undone. */
     private Map<FaultClass, Long> faultCounts() {
         final Map<FaultClass, Long> counts = new EnumMap<>(FaultClass.class);
         counts.putAll(faults.counts());
@@ -192,13 +201,16 @@ public final class Simulation {
         return Collections.unmodifiableMap(counts);
     }
 
-    /** Ends all faults; messages in flight, including duplicates from a minute ago, still arrive. Returns whether the cluster has recovered. */
+    /**
+     * Ends all faults; messages in flight, including duplicates from a minute ago, still arrive. Returns whether the
+     * cluster has recovered.
+     */
     private boolean heal() {
         world.trace(TraceType.HEAL, "world", 0);
         faults.heal();
         nemesis.heal();
         nodes.forEach(SimulatedNode::comeUp);
-        if (!comesTrue(LONGEST_CALM_NS, ring::isSettled) || !comesTrue(LONGEST_CALM_NS, this::doAllMembersVote)) {
+        if (!await(STEP_TIMEOUT_NS, ring::isSettled) || !await(STEP_TIMEOUT_NS, this::doAllMembersVote)) {
             final List<String> states = nodes.stream()
                     .filter(node -> ring.isMember(node.name()))
                     .map(node -> node.name() + " at epoch " + node.epoch() + ": "
@@ -212,7 +224,7 @@ public final class Simulation {
                     List.of()));
             return false;
         }
-        runUntil("the network is calm", LONGEST_CALM_NS, () -> network.inTransitCount() == 0);
+        runUntil("the network is calm", STEP_TIMEOUT_NS, () -> network.inTransitCount() == 0);
         world.runUntil(world.nowNs() + SETTLE_NS);
         return true;
     }
@@ -221,8 +233,11 @@ public final class Simulation {
         return nodes.stream().allMatch(node -> node.votes() || !ring.isMember(node.name()));
     }
 
-    /** What two wrong clocks have let in hides later writes until right clocks have reached it. */
-    private void outwaitVersions() {
+    /**
+     * If a client's and a node's clock were both wrong, a version from the future may be stored. It hides later writes
+     * until the correct clocks reach it, so wait for that.
+     */
+    private void awaitFutureVersions() {
         long aheadMs = 0;
         for (final String key : workload.keys()) {
             for (final Version version : held(key)) {
@@ -237,12 +252,12 @@ public final class Simulation {
         world.runUntil(world.nowNs() + aheadMs * NS_PER_MS);
     }
 
-    /** Every client can write every key: that its clock was wrong once must not keep it from that. */
+    /** Every client must be able to write every key, even if its clock was wrong earlier. */
     private void writeEverything() {
         for (final SimulatedClient client : clients) {
             for (final String key : workload.keys()) {
                 finalPut(client, key, FINAL_PUT_TRIES);
-                runUntil("the last puts have returned", LONGEST_CALM_NS, () -> finalOperations == 0);
+                runUntil("the last puts have returned", STEP_TIMEOUT_NS, () -> finalOperations == 0);
             }
         }
     }
@@ -261,8 +276,8 @@ public final class Simulation {
     }
 
     /**
-     * Every client reads every key twice, which must be enough for read repair to bring the replicas together. All that a client's first get may
-     * learn of a node is that its roster number has changed.
+     * Every client reads every key twice, which must be enough for read repair to make the replicas converge. Once is
+     * not enough: a client's first get may only learn that a node's roster number has changed.
      */
     private void readEverything() {
         for (int round = 0; round < 2; round++) {
@@ -270,15 +285,15 @@ public final class Simulation {
                 for (final String key : workload.keys()) {
                     finalOperations++;
                     client.get(key, FINAL_TIMEOUT_NS, failed -> finalOperations--);
-                    runUntil("the last gets have returned", LONGEST_CALM_NS, () -> finalOperations == 0);
+                    runUntil("the last gets have returned", STEP_TIMEOUT_NS, () -> finalOperations == 0);
                 }
             }
-            // A get returns before its last replies are there, and only they may tell of the new number.
+            // A get returns before its last replies arrive, and only those may carry the new roster number.
             world.runUntil(world.nowNs() + SETTLE_NS);
         }
     }
 
-    /** Nothing is left but what happens forever: that clients ask for the ring now and then. */
+    /** Checks that the only remaining activity is the clients' periodic ring refresh. */
     private void checkQuiet() {
         final long[] servedBefore =
                 nodes.stream().mapToLong(SimulatedNode::servedDataCount).toArray();
@@ -294,18 +309,18 @@ public final class Simulation {
             final SimulatedClient client = clients.get(i);
             final long wakes = client.wakeCount() - wakesBefore[i];
             leftBehind(
-                    wakes <= MOST_QUIET_WAKES
+                    wakes <= MAX_QUIET_WAKES
                             ? ""
                             : client.name() + " was woken " + wakes + " times although it has nothing to do");
             leftBehind(client.leftovers());
         }
     }
 
-    /** With the clients goes everything that was still to happen. */
+    /** Closes clients and nodes, and checks that no event stays scheduled. */
     private void closeEverything() {
         clients.forEach(SimulatedClient::close);
         nodes.forEach(SimulatedNode::close);
-        world.runUntil(world.nowNs() + LONGEST_CALM_NS);
+        world.runUntil(world.nowNs() + STEP_TIMEOUT_NS);
         final int pending = world.pendingCount();
         leftBehind(pending == 0 ? "" : pending + " events are still to happen although every client is closed");
     }
@@ -326,7 +341,7 @@ public final class Simulation {
         }
     }
 
-    /** To be called when every client has just read every key. */
+    /** Call this right after every client has read every key. */
     private void checkKeys() {
         final Map<String, List<Operation>> byKey = recorder.history().byKey();
         for (final String key : workload.keys()) {
@@ -370,14 +385,14 @@ public final class Simulation {
         throw new IllegalStateException("no simulated node is " + member);
     }
 
-    private void runUntil(final String goal, final long longestNs, final BooleanSupplier reached) {
-        if (!comesTrue(longestNs, reached)) {
-            throw new IllegalStateException("it did not come true within " + longestNs + " virtual ns that " + goal);
+    private void runUntil(final String goal, final long timeoutNs, final BooleanSupplier reached) {
+        if (!await(timeoutNs, reached)) {
+            throw new IllegalStateException("it did not come true within " + timeoutNs + " virtual ns that " + goal);
         }
     }
 
-    private boolean comesTrue(final long longestNs, final BooleanSupplier reached) {
-        final long latestNs = world.nowNs() + longestNs;
+    private boolean await(final long timeoutNs, final BooleanSupplier reached) {
+        final long latestNs = world.nowNs() + timeoutNs;
         while (!reached.getAsBoolean()) {
             if (!world.step(latestNs)) {
                 return false;
@@ -410,9 +425,9 @@ public final class Simulation {
                 process,
                 () -> {
                     final String name = process.name() + '/' + ++starts[0];
-                    final String chance = bug.sharesVersions() ? "clients" : name;
+                    final String randomStream = bug.sharesVersions() ? "clients" : name;
                     final SimulatedEnv env =
-                            new SimulatedEnv(world, name, process, clock, world.random(chance + "/random"));
+                            new SimulatedEnv(world, name, process, clock, world.random(randomStream + "/random"));
                     return new SimulatedClient.Parts(
                             env, new SimulatedTransport(world, network, faults, env, process, number, bug, nodes));
                 },

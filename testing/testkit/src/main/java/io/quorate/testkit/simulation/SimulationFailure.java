@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The failure of one seed.
  *
- * @param options what was run
- * @param kind what kind of failure it is
- * @param problem in words, for people; of violations how many there are
- * @param violations those that were found, empty unless the kind is {@link Kind#VIOLATION}
- * @param history what the clients saw, null when the run did not come to its end
+ * @param options the parameters of the run
+ * @param kind the kind of failure
+ * @param problem a description for people; for violations, their number
+ * @param violations the violations found; empty unless the kind is {@link Kind#VIOLATION}
+ * @param history the operations as the clients saw them, or null if the run did not finish
  */
 public record SimulationFailure(
         SimulationOptions options,
@@ -23,11 +23,11 @@ public record SimulationFailure(
 
     /** How a seed can fail. */
     public enum Kind {
-        /** A promise was broken. */
+        /** A guarantee was violated. */
         VIOLATION,
-        /** The simulated program failed inside, was late with an answer, or did not come to an end. */
+        /** The simulated code failed internally, answered after a deadline, or did not finish. */
         CRASH,
-        /** The same seed gave other events when it was run again. */
+        /** The same seed produced different events in a second run. */
         NOT_DETERMINISTIC
     }
 

@@ -12,25 +12,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parameters of a simulation; the seed decides whatever is not set.
  *
- * <p><b>Threads.</b> Immutable. <b>Errors.</b> Values out of range are refused with an {@link IllegalArgumentException} that names them.
- * <b>Guarantee.</b> Equal options give equal runs; the log changes nothing.
+ * <p><b>Threads.</b> Immutable. <b>Errors.</b> Values out of range are refused with an {@link IllegalArgumentException}
+ * that names them. <b>Guarantee.</b> Equal options give equal runs; the log does not affect a run.
  *
- * @param seed of everything that is left to chance
+ * @param seed the seed of all random choices
  * @param replicationFactor N
  * @param readQuorum R, 1 to N
- * @param writeQuorum W, 1 to N; the claim of the package needs R+W&gt;N
- * @param nodeCount nodes, N or more
- * @param clientCount clients with an engine of their own
- * @param lanesPerClient operations that each client has in flight
- * @param keyCount keys
- * @param operationsPerLane how many operations each lane makes, one after the other
- * @param consistency what the clients are asked to promise
- * @param minDelayNs shortest time that a message takes
+ * @param writeQuorum W, 1 to N; linearizability needs R+W&gt;N
+ * @param nodeCount the number of nodes, N or more
+ * @param clientCount the number of clients, each with its own engine
+ * @param lanesPerClient how many operations each client has in flight
+ * @param keyCount the number of keys
+ * @param operationsPerLane how many operations each lane runs, one after the other
+ * @param consistency the clients' consistency level
+ * @param minDelayNs the minimum latency of a message
  * @param maxSkewMs how far a client's wall clock may be off, either way
- * @param faults what may go wrong
- * @param endsTombstones whether deleted keys are forgotten after some seconds; only with clocks that are nearly right
- * @param plantedBug what is broken on purpose
- * @param log shown every event as text, null for nobody
+ * @param faults the enabled fault classes
+ * @param endsTombstones whether tombstones are purged after a few seconds; needs clocks that are nearly right
+ * @param plantedBug the deliberate bug, or {@link PlantedBug#NONE}
+ * @param log receives every event as text; may be null
  */
 public record SimulationOptions(
         long seed,
@@ -50,7 +50,7 @@ public record SimulationOptions(
         PlantedBug plantedBug,
         @Nullable Consumer<String> log) {
 
-    /** Half a tick of the wall clock: with it no operation is shorter than a tick. */
+    /** Half a tick of the wall clock. With this minimum latency, no operation is shorter than a tick. */
     public static final long HALF_TICK_NS = 500_000;
 
     private static final double FASTEST_NS = 10_000;
@@ -135,7 +135,7 @@ public record SimulationOptions(
     }
 
     /**
-     * Draws everything from a seed, to be run as it is.
+     * Draws all options from a seed.
      *
      * @param seed any number
      * @return the options
@@ -145,22 +145,24 @@ public record SimulationOptions(
     }
 
     /**
-     * Draws everything from a seed, to be changed: a cluster of N in {1, 3, 5} and up to two nodes more, any R and W with R+W&gt;N, 2 to 5
-     * clients, few keys; every class of faults in one seed of four, each with probability one half in the others; QUORUM, no planted
-     * bug. Clocks agree and messages are no faster than they tick, and no fault sets clients' clocks apart, unless the level becomes
-     * LINEARIZABLE: that is given clocks that differ by up to 4 s, and messages from 10 µs.
+     * Returns a builder whose defaults are drawn from a seed: N in {1, 3, 5}, up to two spare nodes, any R and W with
+     * R+W&gt;N, 2 to 5 clients and a few keys. One seed in four enables all fault classes; the others enable each class
+     * with probability one half. The level is QUORUM, and no bug is planted.
+     *
+     * <p>The clients' clocks agree, no fault changes them, and a message takes at least half a tick. If the level is
+     * set to LINEARIZABLE, clocks are off by up to 4 s, and messages can be as fast as 10 µs.
      *
      * @param seed any number
-     * @return the drawn options
+     * @return the builder
      */
     public static Builder builder(final long seed) {
         return new Builder(seed);
     }
 
     /**
-     * The same run, watched.
+     * Returns the same options with a log.
      *
-     * @param newLog shown every event as text
+     * @param newLog receives every event as text
      * @return a copy
      */
     public SimulationOptions withLog(final Consumer<String> newLog) {
@@ -200,7 +202,7 @@ public record SimulationOptions(
         }
     }
 
-    /** Options in the making. Threads: not thread-safe. */
+    /** Builds {@link SimulationOptions}. Threads: not thread-safe. */
     public static final class Builder {
 
         private final long seed;
@@ -245,7 +247,7 @@ public record SimulationOptions(
         }
 
         /**
-         * Sets the quorums; there are as many spare nodes as before.
+         * Sets the quorums. The number of spare nodes stays the same.
          *
          * @param newReplicationFactor N
          * @param newReadQuorum R
@@ -292,9 +294,9 @@ public record SimulationOptions(
         }
 
         /**
-         * Sets the level of consistency.
+         * Sets the consistency level.
          *
-         * @param newConsistency what the clients are asked to promise
+         * @param newConsistency the clients' consistency level
          * @return this
          */
         public Builder consistency(final Consistency newConsistency) {
@@ -303,9 +305,10 @@ public record SimulationOptions(
         }
 
         /**
-         * Sets the speed of the network.
+         * Sets the network's latency.
          *
-         * @param newMinDelayNs shortest time that a message takes; the claim of the package needs {@link #HALF_TICK_NS}
+         * @param newMinDelayNs the minimum latency of a message; {@code QUORUM} needs {@link #HALF_TICK_NS} to be
+         *     linearizable
          * @return this
          */
         public Builder minDelayNs(final long newMinDelayNs) {
@@ -314,9 +317,10 @@ public record SimulationOptions(
         }
 
         /**
-         * Sets how clocks differ.
+         * Sets the clock skew.
          *
-         * @param newMaxSkewMs how far a client's wall clock may be off, either way; the claim of the package needs 0
+         * @param newMaxSkewMs how far a client's wall clock may be off, either way; {@code QUORUM} needs 0 to be
+         *     linearizable
          * @return this
          */
         public Builder maxSkewMs(final long newMaxSkewMs) {
@@ -325,7 +329,7 @@ public record SimulationOptions(
         }
 
         /**
-         * Sets what may go wrong.
+         * Sets the enabled faults.
          *
          * @param newFaults classes of faults
          * @return this
@@ -336,7 +340,7 @@ public record SimulationOptions(
         }
 
         /**
-         * Lets deleted keys be forgotten after some seconds, and leaves out faults of clocks.
+         * Purges tombstones after a few seconds, and disables clock faults.
          *
          * @return this
          */
@@ -345,7 +349,7 @@ public record SimulationOptions(
             return this;
         }
 
-        private Set<FaultClass> rightClocks(final Set<FaultClass> wanted) {
+        private Set<FaultClass> withoutExcludedClockFaults(final Set<FaultClass> wanted) {
             final Set<FaultClass> left = EnumSet.noneOf(FaultClass.class);
             left.addAll(wanted);
             left.removeIf(fault -> endsTombstones && fault.setsClocksApart());
@@ -353,7 +357,7 @@ public record SimulationOptions(
         }
 
         /**
-         * Plants a bug, and sets quorums, load, level, clocks and faults as it needs them.
+         * Plants a bug, and sets the quorums, load, level, clocks and faults that expose it.
          *
          * @param newPlantedBug the bug
          * @return this
@@ -365,9 +369,9 @@ public record SimulationOptions(
         }
 
         /**
-         * Sets who is shown every event as text.
+         * Sets the log, which receives every event as text.
          *
-         * @param newLog the listener, null for nobody
+         * @param newLog the log, or null for none
          * @return this
          */
         public Builder log(final @Nullable Consumer<String> newLog) {
@@ -394,7 +398,7 @@ public record SimulationOptions(
                     consistency,
                     minDelayNs != null ? minDelayNs : linearizable ? drawnMinDelayNs : HALF_TICK_NS,
                     maxSkewMs != null ? maxSkewMs : linearizable && !endsTombstones ? drawnMaxSkewMs : 0,
-                    rightClocks(faults != null ? faults : usual),
+                    withoutExcludedClockFaults(faults != null ? faults : usual),
                     endsTombstones,
                     plantedBug,
                     log);

@@ -9,15 +9,16 @@ import java.util.Map;
 /**
  * The results of one simulation.
  *
- * @param options what was run
- * @param eventHash equal for equal runs
+ * @param options the parameters of the run
+ * @param eventHash a hash of all events; equal runs have equal hashes
  * @param eventCount how many events were run
- * @param virtualNs how much time has passed in the simulated world
- * @param busyNs how much of it until the clients had made their operations; the rest is calm
- * @param faultCounts what went wrong on purpose, how often
- * @param history what the clients saw
- * @param linearizability what was checked of it, {@link LinearizabilityCheck#NONE} where it need not be linearizable
- * @param violations what was wrong, empty when all promises were kept
+ * @param virtualNs the simulated duration
+ * @param busyNs the simulated time until the clients finished their operations; the rest is recovery and checks
+ * @param faultCounts how often each fault was injected
+ * @param history the operations as the clients saw them
+ * @param linearizability the result of the check, or {@link LinearizabilityCheck#NONE} if the history need not be
+ *     linearizable
+ * @param violations the violations found; empty if all guarantees held
  */
 public record SimulationReport(
         SimulationOptions options,
@@ -35,7 +36,7 @@ public record SimulationReport(
         violations = List.copyOf(violations);
     }
 
-    /** {@return whether every promise was kept} */
+    /** {@return whether all guarantees held} */
     public boolean passed() {
         return violations.isEmpty();
     }

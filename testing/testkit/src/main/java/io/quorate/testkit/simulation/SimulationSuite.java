@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs many seeds in parallel, and sums up the results. One seed in twenty runs twice, to check that it produces the same events.
+ * Runs many seeds in parallel, and sums up the results. One seed in twenty runs twice, to check that it produces the
+ * same events.
  *
  * <p>In a test:
  *
@@ -17,12 +18,13 @@ import org.jspecify.annotations.Nullable;
  * assertTrue(report.passed(), () -> report.failures().toString());
  * }</pre>
  *
- * <p><b>Threads.</b> {@link #run} blocks, and may be called once; {@link #stop} may be called by any thread. <b>Errors.</b> A simulated program that
- * fails is a failure of its seed; settings that are not valid are thrown as they come.
+ * <p><b>Threads.</b> {@link #run} blocks, and may be called once; {@link #stop} may be called by any thread.
+ * <b>Errors.</b> An internal failure of the simulated code is a failure of its seed. Exceptions from invalid settings
+ * are rethrown.
  */
 public final class SimulationSuite {
 
-    /** One seed of so many is run twice. */
+    /** One seed in this many is run twice. */
     public static final int REPEATED_ONE_OF = 20;
 
     private static final ThreadMXBean CPU = ManagementFactory.getThreadMXBean();
@@ -39,7 +41,7 @@ public final class SimulationSuite {
      * Prepares a suite.
      *
      * @param options what to run
-     * @param listener who wants to know how it gets on
+     * @param listener receives the progress
      */
     public SimulationSuite(final SuiteOptions options, final SuiteListener listener) {
         this.options = options;
@@ -50,7 +52,7 @@ public final class SimulationSuite {
     /**
      * Runs the seeds.
      *
-     * @return what came out
+     * @return the results
      * @throws InterruptedException if the thread is interrupted; running seeds finish first
      */
     public SuiteReport run() throws InterruptedException {
@@ -87,7 +89,7 @@ public final class SimulationSuite {
         }
     }
 
-    /** Begins no further seed; {@link #run} returns when those in flight have ended. */
+    /** Starts no more seeds; {@link #run} returns when the running ones have finished. */
     public void stop() {
         synchronized (lock) {
             stopped = true;
@@ -112,7 +114,10 @@ public final class SimulationSuite {
         }
     }
 
-    /** Which seed is next, -1 for none. Seeds below one that fails are always run, so that the lowest failure does not depend on threads. */
+    /**
+     * Returns the index of the next seed, or -1 to stop. Seeds below a failing one always run, so that the lowest
+     * failure does not depend on thread timing.
+     */
     private long next() {
         synchronized (lock) {
             final boolean isOver = stopped
@@ -126,11 +131,11 @@ public final class SimulationSuite {
     private void runSeed(final long index) {
         final SeedRun run = SeedRun.of(options.of(options.firstSeed() + index));
         final SimulationReport report = run.report();
-        final Staleness figures = new Staleness();
+        final Staleness staleness = new Staleness();
         SimulationFailure failure = run.failure();
         final boolean isRepeated = report != null && index % REPEATED_ONE_OF == 0;
         if (report != null) {
-            figures.add(report.history());
+            staleness.add(report.history());
             if (isRepeated) {
                 final SimulationFailure difference = SeedRun.differs(report);
                 failure = difference == null ? failure : difference;
@@ -139,7 +144,7 @@ public final class SimulationSuite {
         synchronized (lock) {
             totals.countSeed();
             if (report != null) {
-                totals.add(report, figures);
+                totals.add(report, staleness);
                 if (isRepeated) {
                     totals.addRepetition(report.virtualNs());
                 }

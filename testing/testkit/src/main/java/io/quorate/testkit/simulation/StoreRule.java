@@ -3,7 +3,7 @@ package io.quorate.testkit.simulation;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 
-/** When a store replaces what a node holds: the newest version wins, or something that breaks the protocol. */
+/** Decides whether a write replaces the stored version. All rules but {@code NEWEST_WINS} are planted bugs. */
 enum StoreRule {
     NEWEST_WINS,
     REPAIR_WINS,

@@ -1,15 +1,18 @@
 package io.quorate.testkit.simulation;
 
-/** Receives the progress of a {@link SimulationSuite}. Threads: any thread of the suite, one at a time; slow calls delay the suite. */
+/**
+ * Receives the progress of a {@link SimulationSuite}. Threads: any thread of the suite, one at a time; slow calls delay
+ * the suite.
+ */
 public interface SuiteListener {
 
-    /** Listens to nothing. */
+    /** Ignores all events. */
     SuiteListener NONE = new SuiteListener() {};
 
     /**
      * A seed was run.
      *
-     * @param seeds how many until now
+     * @param seeds how many seeds have run so far
      * @param failures how many of them failed
      */
     default void onSeed(final long seeds, final long failures) {}
@@ -17,7 +20,7 @@ public interface SuiteListener {
     /**
      * A seed failed.
      *
-     * @param failure what is wrong
+     * @param failure the failure
      */
     default void onFailure(final SimulationFailure failure) {}
 }

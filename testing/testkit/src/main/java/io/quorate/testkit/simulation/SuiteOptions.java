@@ -5,13 +5,13 @@ import java.util.function.UnaryOperator;
 /**
  * The options of a {@link SimulationSuite}.
  *
- * <p><b>Threads.</b> Immutable, as far as the settings are: they are applied by several threads at a time.
+ * <p><b>Threads.</b> Immutable, provided that {@code settings} is: several threads apply it at once.
  *
- * @param firstSeed the first seed; the others follow one by one, past the largest number on to the smallest
+ * @param firstSeed the first seed; the others follow in order, wrapping around after the largest {@code long}
  * @param seedCount how many seeds, at least 1
  * @param threads how many simulations run at a time, 1 to 1,024
- * @param keepGoing whether to run all seeds although some fail; otherwise none is begun after a failure
- * @param settings what is the same for all seeds; whatever they leave alone is drawn from the seed
+ * @param keepGoing whether to run all seeds although some fail; otherwise no seed starts after a failure
+ * @param settings sets the options common to all seeds; the rest are drawn from each seed
  */
 public record SuiteOptions(
         long firstSeed,
@@ -20,7 +20,7 @@ public record SuiteOptions(
         boolean keepGoing,
         UnaryOperator<SimulationOptions.Builder> settings) {
 
-    /** Most simulations that run at a time. */
+    /** The maximum number of simulations that run at a time. */
     public static final int MAX_THREADS = 1_024;
 
     /** Checks the ranges. */
@@ -34,7 +34,7 @@ public record SuiteOptions(
     }
 
     /**
-     * All that is drawn from each seed, one thread per processor, until the first failure.
+     * Returns options that draw everything from each seed, use one thread per processor, and stop at the first failure.
      *
      * @param firstSeed the first seed
      * @param seedCount how many seeds, at least 1
@@ -53,7 +53,7 @@ public record SuiteOptions(
      * The options of one seed.
      *
      * @param seed any
-     * @return what is to be run
+     * @return the options of that seed's run
      */
     public SimulationOptions of(final long seed) {
         return settings.apply(SimulationOptions.builder(seed)).build();

@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The results of a {@link SimulationSuite}.
+ * The results of a {@link SimulationSuite}. Totals count a repeated seed once, unless they say otherwise.
  *
- * @param options what was to be run
+ * @param options the suite's options
  * @param seeds how many different seeds were run
- * @param judgedSeeds of how many of them it was checked that histories are linearizable; the others promise less
- * @param realNs how long it took
- * @param cpuNs how much processor time it took, on all threads together; 0 if this JVM cannot tell
- * @param virtualNs how much time has passed in the simulated worlds, each seed counted once
- * @param repeatedNs how much more in runs that repeated a seed
- * @param events how many events were run, each seed counted once
- * @param operations what the clients did, by how it ended, each seed counted once
- * @param faults what went wrong on purpose, how often, each seed counted once
+ * @param judgedSeeds how many of them had to be linearizable; the others have weaker guarantees
+ * @param realNs the elapsed real time
+ * @param cpuNs the processor time of all threads, including repeats; 0 if this JVM cannot measure it
+ * @param virtualNs the total simulated time
+ * @param repeatedNs the additional simulated time of the repeats
+ * @param events how many events were run
+ * @param operations the number of client operations, by outcome
+ * @param faults how often each fault was injected
  * @param repeated how many seeds were run twice
- * @param keys how many histories of a key were checked
- * @param searched how many of them got a second opinion
- * @param searchesGivenUp how many of those came to no answer
- * @param staleness how far histories are from linearizable
+ * @param keys how many per-key histories were checked
+ * @param searched how many of those were also checked by search, as a second opinion
+ * @param searchesGivenUp how many of those searches gave up without a result
+ * @param staleness how far the histories are from linearizable
  * @param failureCount how many seeds failed
- * @param failures the failures of the lowest seeds, in order, at most {@link #MOST_FAILURES}; where the suite ended with the first failure, it
- *     is the same every time
+ * @param failures the failures of the lowest seeds, in order, at most {@link #MOST_FAILURES}; if the suite stops at the
+ *     first failure, the lowest one is the same in every run
  * @param interrupted whether {@link SimulationSuite#stop} was called before the end
  */
 public record SuiteReport(
@@ -50,7 +50,7 @@ public record SuiteReport(
         List<SimulationFailure> failures,
         boolean interrupted) {
 
-    /** Most failures that are kept. */
+    /** The maximum number of failures in a report. */
     public static final int MOST_FAILURES = 20;
 
     /** Copies the collections. */

@@ -9,7 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Adds up what seeds bring. Threads: guarded by its owner. */
+/** Adds up the results of the seeds. Threads: guarded by its owner. */
 final class SuiteTotals {
 
     private final SuiteOptions options;
@@ -44,13 +44,13 @@ final class SuiteTotals {
         return failureCount;
     }
 
-    /** A seed is over, whether or not anything came out. */
+    /** Counts a finished seed, whether or not it produced a report. */
     void countSeed() {
         seeds++;
     }
 
     void add(final SimulationReport report, final Staleness figures) {
-        judgedSeeds += SeedRun.isJudged(report.options()) ? 1 : 0;
+        judgedSeeds += SeedRun.mustBeLinearizable(report.options()) ? 1 : 0;
         virtualNs += report.virtualNs();
         events += report.eventCount();
         report.faultCounts().forEach((fault, count) -> faults.merge(fault, count, Long::sum));
@@ -74,7 +74,7 @@ final class SuiteTotals {
     void add(final SimulationFailure failure) {
         failureCount++;
         failures.add(failure);
-        // Seeds in the order in which they were handed out, also beyond the largest number.
+        // Sort in the order in which the seeds were handed out, even if they wrapped around.
         failures.sort(Comparator.comparing(one -> one.options().seed() - options.firstSeed(), Long::compareUnsigned));
         if (failures.size() > SuiteReport.MOST_FAILURES) {
             failures.remove(failures.size() - 1);

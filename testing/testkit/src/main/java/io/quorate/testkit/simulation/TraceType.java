@@ -1,6 +1,6 @@
 package io.quorate.testkit.simulation;
 
-/** What happens in a simulated world, for its hash and its log. */
+/** The types of traced events, which go into a run's hash and log. */
 enum TraceType {
     WAKE,
     DIAL,

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Chooses the clients' operations, keys and values, by seed. Threads: the world's. */
+/** Chooses the clients' operations, keys and values, by seed. Threads: the simulation thread. */
 final class Workload {
 
     private static final char FILLER = '.';
@@ -54,7 +54,7 @@ final class Workload {
         return operationsPerLane;
     }
 
-    /** Every other operation is on the first key. */
+    /** Half of the operations go to the first key; the rest are spread over all keys. */
     String key(final SeededRandom random) {
         return random.chance(HOT_KEY) ? keys.get(0) : keys.get(random.below(keys.size()));
     }
@@ -75,11 +75,11 @@ final class Workload {
         return TIMEOUTS_NS[random.below(TIMEOUTS_NS.length)];
     }
 
-    /** A name for a value that no other has; its bytes are the name and some filling. */
+    /** Returns a unique name for a new value. The value's bytes are that name plus padding. */
     String newValue(final String writer, final SeededRandom random) {
         final String name = writer + '-' + ++values;
-        final int most = random.chance(LONG_VALUE) ? LONGEST_VALUE_BYTES : USUAL_VALUE_BYTES;
-        valueBytes.put(name, Math.max(name.length(), random.below(most + 1)));
+        final int maxBytes = random.chance(LONG_VALUE) ? LONGEST_VALUE_BYTES : USUAL_VALUE_BYTES;
+        valueBytes.put(name, Math.max(name.length(), random.below(maxBytes + 1)));
         return name;
     }
 
@@ -91,7 +91,7 @@ final class Workload {
         return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The name of a value, or something that nobody wrote if a single byte differs from what was encoded. */
+    /** Returns the name of a value. If any byte is wrong, returns a name that no client has written. */
     String decode(final byte[] bytes) {
         final String text = new String(bytes, StandardCharsets.ISO_8859_1);
         final int end = text.indexOf(FILLER);

@@ -13,7 +13,7 @@ import java.util.PriorityQueue;
 /** Makes histories of one key by seed. */
 final class RandomHistories {
 
-    private static final int MOST_OPERATIONS = 7;
+    private static final int MAX_OPERATIONS = 7;
     private static final int TIMES = 12;
     private static final int STATES = 4;
 
@@ -38,7 +38,7 @@ final class RandomHistories {
     /** A few operations at any times with any answers. */
     static List<Operation> chaotic(final SeededRandom random) {
         final List<Operation> history = new ArrayList<>();
-        final int operations = 2 + random.below(MOST_OPERATIONS - 1);
+        final int operations = 2 + random.below(MAX_OPERATIONS - 1);
         final int writes = 1 + random.below(Math.min(STATES, operations));
         for (int i = 0; i < operations; i++) {
             final long from = random.below(TIMES);

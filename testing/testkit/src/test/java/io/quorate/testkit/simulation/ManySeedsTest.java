@@ -16,8 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Far more seeds than a build has time for, by {@code mvn -Psimulation -pl testkit -am verify}; {@code -Dsimulation.seeds=N} says how many,
- * {@code -Dsimulation.firstSeed=N} which. One of twenty is run twice, one of a hundred in another JVM too.
+ * Runs far more seeds than a normal build has time for: {@code mvn -Psimulation -pl :quorate-testkit -am verify}.
+ * {@code -Dsimulation.seeds=N} sets their number, {@code -Dsimulation.firstSeed=N} the first one. One seed in twenty is
+ * run twice, and one in a hundred also in another JVM.
  */
 @EnabledIfSystemProperty(named = "quorate.seeds", matches = "\\d+")
 @ExtendWith(QuietLogs.class)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every way to break the protocol is found, as a history that is wrong; prints how many seeds each took. */
+/** Every planted bug must show up as an incorrect history. Prints how many seeds each one took. */
 @ExtendWith(QuietLogs.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
@@ -24,7 +24,7 @@ class PlantedBugTest {
 
     private static final int SEEDS = 200;
 
-    /** What says that a history is wrong, and not only that replicas have not come together. */
+    /** The rules that prove a history wrong, as opposed to replicas that merely have not converged. */
     private static final Set<Rule> OF_HISTORIES = EnumSet.of(
             Rule.NOT_LINEARIZABLE, Rule.VERSION_ORDER, Rule.LOST_WRITE, Rule.PHANTOM_READ, Rule.VERSION_MISMATCH);
 
@@ -33,7 +33,7 @@ class PlantedBugTest {
     void shouldFindBug(final PlantedBug bug) {
         for (long seed = 0; seed < SEEDS; seed++) {
             final Set<Rule> rules = rulesBroken(seed, bug);
-            // That one loses no write, but the votes of intact stores.
+            // This bug loses no write, but it costs intact stores their votes.
             if (bug == PlantedBug.FENCE_WITHOUT_SOURCES
                     ? rules.contains(Rule.NOT_READABLE)
                     : rules.stream().anyMatch(OF_HISTORIES::contains)) {
@@ -45,7 +45,7 @@ class PlantedBugTest {
         fail(bug + ": not found within " + SEEDS + " seeds");
     }
 
-    /** What is found is the bug, and not what it needs to show: the same faults, clocks and quorums without it are survived. */
+    /** The bug causes the failure, not its setup: without the bug, the same faults, clocks and quorums pass. */
     @ParameterizedTest
     @EnumSource(
             value = PlantedBug.class,

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Orders that differ from JVM to JVM (identity hashes, {@code Set.of}) would not show within one. */
+/** Finds iteration orders that differ between JVMs (identity hashes, {@code Set.of}), which one JVM cannot show. */
 @ExtendWith(QuietLogs.class)
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
@@ -76,7 +76,7 @@ class SecondJvmTest {
         final Path output = directory.resolve("hashes");
         final Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        // It ends before the better compiler would pay off.
+                        // The JVM exits before the optimising compiler would pay off.
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -33,7 +33,7 @@ final class SeedRuns {
     private long virtualNs;
     private long busyNs;
 
-    /** @param rerunEvery every so many seeds one is run twice, and must give the same hash */
+    /** @param rerunEvery one seed in this many is run twice, and must give the same hash */
     SeedRuns(final LongFunction<SimulationOptions> options, final long rerunEvery) {
         this.options = options;
         this.rerunEvery = rerunEvery;

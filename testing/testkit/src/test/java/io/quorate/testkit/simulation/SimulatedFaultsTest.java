@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The parts that make trouble, each by itself. */
+/** Tests each source of faults on its own. */
 class SimulatedFaultsTest {
 
     private final SimulatedWorld world = new SimulatedWorld(1, null);

@@ -24,7 +24,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What crashes leave of a log: everything answered, nothing that nobody wrote, and never a part of a record. */
+/** After a crash the log holds every acknowledged write, nothing that was not written, and no partial record. */
 class SimulatedStoreTest {
 
     private static final byte[] KEY = "k".getBytes(StandardCharsets.US_ASCII);
@@ -69,7 +69,7 @@ class SimulatedStoreTest {
             node = open(false);
         }
 
-        /** Where the answer will be. */
+        /** Returns the list that will receive the reply. */
         List<TestReply> ask(final TestRequest request) {
             final List<TestReply> replies = new ArrayList<>();
             node.handle(request, new NodeReply(), new ReplySink() {
@@ -158,7 +158,7 @@ class SimulatedStoreTest {
                 assertTrue(recovered == null || recovered.compareTo(newest) <= 0, why);
                 assertEquals(1, found.incarnationHigh());
                 assertEquals(2, found.incarnationLow());
-                // What was recovered is as good as synced from now on.
+                // Recovered records count as synced.
                 answered = recovered;
             }
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A message says the same whichever form it takes, and as often as it arrives. */
+/** A message has the same content as a frame and as an object, however often it arrives. */
 class SimulatedWireTest {
     private static final byte[] KEY = {1, 2, 3};
     private static final Version VERSION = new Version(-5, -6);
@@ -89,7 +89,7 @@ class SimulatedWireTest {
         assertEquals(List.of("1 3 6 no room", "2 3 6 null"), answers);
     }
 
-    /** Whoever keeps the bytes of a reply finds others there. */
+    /** A reply's bytes are overwritten after its callback. */
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void shouldSpoilReplyWhenItWasShown(final boolean streams) {
@@ -162,7 +162,7 @@ class SimulatedWireTest {
         return entries;
     }
 
-    /** Everything that a reply says, but not where in its buffer. */
+    /** All fields of a reply, without their offsets in the buffer. */
     private static String describe(final TestReply reply) {
         return reply.result() + " " + reply.version() + " " + reply.incarnationHigh() + " " + reply.incarnationLow()
                 + " " + reply.ringEpoch() + " " + reply.nodeWallMs() + " " + reply.previous() + " "

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulationTest {
 
     private static final int SEEDS = 300;
-    /** All of them, as in {@code .ci/run}, or enough to notice what breaks. */
+    /** The full number of seeds, as in {@code .ci/run}, or just enough to notice a regression. */
     private static final int PROMISE_SEEDS = Boolean.getBoolean("quorate.thorough") ? SEEDS : SEEDS / 10;
 
     private static final int TWICE_EVERY = 20;
@@ -63,7 +63,10 @@ class SimulationTest {
         assertEquals(expected, runs.faults().keySet(), "each class of faults happens in some seed");
     }
 
-    /** In these seeds two members could not ask those that knew them from the start, began to join, and waited for each other. */
+    /**
+     * In these seeds two members could not reach the peers that had known them from the start. Both began to join, and
+     * waited for each other.
+     */
     @Test
     void shouldGiveEveryMemberItsVoteWhenANewClusterIsPartitioned() {
         for (final long seed : new long[] {13, 39}) {
@@ -83,7 +86,7 @@ class SimulationTest {
         }
     }
 
-    /** A refresh of the ring is no leftover, and a wrong disk or a stranger no more after healing. */
+    /** A ring refresh does not count as leftover work, and wrong disks and strangers are gone after healing. */
     @Test
     void shouldKeepPromisesOnSeedsThatFailedOnce() {
         final long[] linearizable = {96, 799};
@@ -255,7 +258,10 @@ class SimulationTest {
         assertTrue(!rules.contains(Rule.LOST_WRITE), "versions that were acknowledged stay: " + rules);
     }
 
-    /** The second limit of the claim: a client whose clock is behind writes below what it should replace. */
+    /**
+     * The second limit of the claim: a client whose clock is behind writes a lower version than the one it should
+     * replace.
+     */
     @Test
     void shouldFindWritesOutOfOrderWhenClocksDiffer() {
         final Set<Rule> rules =
@@ -283,7 +289,10 @@ class SimulationTest {
         }
     }
 
-    /** What the runs are worth: operations succeed, fail and stay in doubt, and gets find values, tombstones and nothing. */
+    /**
+     * The runs cover all outcomes: operations succeed, fail and stay in doubt, and gets find values, tombstones and
+     * nothing.
+     */
     @Test
     void shouldReachEveryKindOfOutcome() {
         final Set<String> reached = new TreeSet<>();

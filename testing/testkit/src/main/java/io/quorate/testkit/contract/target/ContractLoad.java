@@ -30,7 +30,7 @@ final class ContractLoad {
     private static final int IN_FLIGHT = 16;
     private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(180);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final int MOST_FAULTS = 10;
+    private static final int MAX_FAULTS = 10;
 
     private final List<Lane> lanes = new ArrayList<>();
     private final BlockingQueue<Lane> idle = new LinkedBlockingQueue<>();
@@ -106,7 +106,7 @@ final class ContractLoad {
     }
 
     private void fault(final String fault) {
-        if (faults.size() < MOST_FAULTS) {
+        if (faults.size() < MAX_FAULTS) {
             faults.add(fault);
         }
     }

@@ -22,7 +22,7 @@ public final class ServerProcess implements TargetServer {
     private static final long POLL_MS = 20;
     private static final int DIAL_MS = 1_000;
     private static final long STOP_S = 10;
-    private static final int MOST_LOG = 4_000;
+    private static final int MAX_LOG_CHARS = 4_000;
 
     private final int port;
     private final List<String> command;
@@ -103,7 +103,7 @@ public final class ServerProcess implements TargetServer {
 
     private String said() throws IOException {
         final String all = Files.readString(log);
-        return all.substring(Math.max(0, all.length() - MOST_LOG));
+        return all.substring(Math.max(0, all.length() - MAX_LOG_CHARS));
     }
 
     @Override
