@@ -12,7 +12,7 @@ final class Consistency {
 
     private static final String VIOLATIONS = "violations";
 
-    /** What the members of run.json are called in the report; the others keep their names. */
+    /** Labels for members of run.json; other members are shown by name. */
     private static final Map<String, String> LABELS = Map.ofEntries(
             Map.entry("reads", "reads checked"),
             Map.entry("stale", "stale reads"),
@@ -22,13 +22,15 @@ final class Consistency {
             Map.entry("staleAgeMaxNs", "age of stale values, max, ns"),
             Map.entry("tooShort", "values too short to identify their writer"),
             Map.entry("foreign", "values from before the load"),
-            Map.entry("overruns", "reads judged by a bound only"),
-            Map.entry("hiddenWrites", "writes hidden by newer versions of others"),
-            Map.entry("overtaken", "reads of such newer versions"));
+            Map.entry("overruns", "reads checked only against an upper bound"),
+            Map.entry("hiddenWrites", "writes that lost to another writer's newer version"),
+            Map.entry("overtaken", "reads that returned another writer's newer version"));
 
     private Consistency() {}
 
-    /** Adds a member {@code consistency} if answers were checked: how many violations, and what else is told. */
+    /**
+     * If reads were checked, adds a member {@code consistency} with the violation count and the check's other figures.
+     */
     static void add(final JsonObject run, final JsonObject data) {
         final JsonObject check = Members.object(run, "check");
         if (check != null) {
@@ -46,7 +48,7 @@ final class Consistency {
         return Members.pairs(named);
     }
 
-    /** Whole numbers with separators, anything else as it is. */
+    /** Adds thousands separators to whole numbers; leaves other values unchanged. */
     private static JsonElement grouped(final JsonElement value) {
         final boolean isWhole = value.isJsonPrimitive()
                 && value.getAsJsonPrimitive().isNumber()

@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 /**
  * Writes the report of a run as one HTML file: verdict, percentiles, timeline, nodes, environment.
  *
- * <p>The file needs no network, and its security policy forbids access. It leaves out missing data and says so.
+ * <p>The file needs no network, and its security policy forbids access. Where data is missing, the report says so.
  *
  * <p><b>Threads.</b> Any; one per folder at a time.
  */
@@ -21,10 +21,10 @@ public final class HtmlReport {
     private HtmlReport() {}
 
     /**
-     * Writes the report of a run into its folder, over the one that is there.
+     * Writes the report of a run into its folder, replacing an existing one.
      *
      * @param runFolder holds {@code run.json} and {@code hist.hlog}
-     * @throws IOException if it is no run folder, or a file cannot be read or written
+     * @throws IOException if it is not a run folder, or a file cannot be read or written
      */
     public static void write(final Path runFolder) throws IOException {
         final RecordedRun run = RecordedRun.read(runFolder);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonLines {
 
     private static final String TIME = "t_s";
-    private static final int MOST = 500;
+    private static final int MAX_EVENTS = 500;
 
     private JsonLines() {}
 
@@ -21,22 +21,22 @@ final class JsonLines {
         final JsonArray events = new JsonArray();
         for (final String line : lines) {
             final JsonObject event = event(line);
-            if (event != null && events.size() < MOST) {
+            if (event != null && events.size() < MAX_EVENTS) {
                 events.add(event);
             }
         }
         return events;
     }
 
-    /** The lines of any such file, each as pairs of name and text, and how many there are beyond {@code most}. */
-    static JsonObject any(final List<String> lines, final int most) {
+    /** Returns the first {@code maxShown} objects as pairs of name and text, and the total number of objects. */
+    static JsonObject firstObjects(final List<String> lines, final int maxShown) {
         final JsonArray shown = new JsonArray();
         int count = 0;
         for (final String line : lines) {
             final JsonObject object = object(line);
             if (object != null) {
                 count++;
-                if (shown.size() < most) {
+                if (shown.size() < maxShown) {
                     shown.add(Members.pairs(object));
                 }
             }
@@ -66,7 +66,7 @@ final class JsonLines {
             read.remove(name);
         }
         read.remove(TIME);
-        // The same once more.
+        // This only repeats the event's time.
         read.remove("epochMs");
         event.add("more", Members.pairs(read));
         return event;

@@ -37,7 +37,7 @@ final class Members {
         return member == null ? null : text(member);
     }
 
-    /** Numbers as they are written, lists by commas, objects by their members. */
+    /** Formats a value as text: numbers as written, and the items of lists and objects separated by commas. */
     static @Nullable String text(final JsonElement value) {
         if (value.isJsonNull()) {
             return null;
@@ -73,7 +73,7 @@ final class Members {
                 || (value.isJsonObject() && value.getAsJsonObject().isEmpty());
     }
 
-    /** Pairs of name and text; without lists and objects that are empty. */
+    /** Returns pairs of name and text, without empty lists and objects. */
     static JsonArray pairs(final @Nullable JsonObject members) {
         final JsonArray pairs = new JsonArray();
         if (members != null) {

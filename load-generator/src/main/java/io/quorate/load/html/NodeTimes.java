@@ -11,16 +11,19 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times of each node, of the reply that decided the quorum, and from there to the last reply (the straggler). */
+/**
+ * The service times of each node, the time until the reply that decided the quorum, and the time from then to the last
+ * reply (the straggler).
+ */
 final class NodeTimes {
 
-    /** All lines of all nodes together have about this many points, so that many nodes do not make a huge file. */
-    private static final int MOST_POINTS = 24_000;
+    /** The approximate limit for the points of all nodes together, so that many nodes do not make a huge file. */
+    private static final int MAX_POINTS = 24_000;
 
-    private static final int MOST_BINS = 300;
-    private static final int FEWEST_BINS = 60;
+    private static final int MAX_BINS = 300;
+    private static final int MIN_BINS = 60;
     private static final Pattern NODE = Pattern.compile("node\\.(.+)\\.st\\.([a-z-]+)");
-    private static final Pattern WHOLE = Pattern.compile("(quorum|straggler)\\.([a-z-]+)");
+    private static final Pattern QUORUM = Pattern.compile("(quorum|straggler)\\.([a-z-]+)");
     private static final List<String> COUNTS = List.of(
             "replies",
             "failures",
@@ -48,10 +51,10 @@ final class NodeTimes {
         }
         final JsonArray quorums = new JsonArray();
         for (final String tag : run.tags()) {
-            final Matcher whole = WHOLE.matcher(tag);
-            if (whole.matches()) {
-                final JsonObject row = row(run, tag, whole.group(2));
-                row.addProperty("kind", whole.group(1));
+            final Matcher quorum = QUORUM.matcher(tag);
+            if (quorum.matches()) {
+                final JsonObject row = row(run, tag, quorum.group(2));
+                row.addProperty("kind", quorum.group(1));
                 quorums.add(row);
             }
         }
@@ -71,16 +74,16 @@ final class NodeTimes {
     }
 
     private static JsonObject course(final RecordedRun run, final List<String> tags, final long originMs) {
-        final int most = Math.max(FEWEST_BINS, Math.min(MOST_BINS, MOST_POINTS / Math.max(1, tags.size())));
-        final List<Interval> measured = Course.measured(run.intervals());
-        final TimeBins bins = TimeBins.of(measured, most);
-        final Map<String, TimeLine> lines = new TreeMap<>();
+        final int maxBins = Math.max(MIN_BINS, Math.min(MAX_BINS, MAX_POINTS / Math.max(1, tags.size())));
+        final List<Interval> measured = OverTime.measured(run.intervals());
+        final TimeBins bins = TimeBins.of(measured, maxBins);
+        final Map<String, PercentileSeries> lines = new TreeMap<>();
         if (bins.count() > 0) {
-            tags.forEach(tag -> lines.put(tag, new TimeLine(bins)));
+            tags.forEach(tag -> lines.put(tag, new PercentileSeries(bins)));
             for (final Interval interval : measured) {
                 final int bin = bins.at((interval.startMs() + interval.endMs()) / 2);
                 for (final String tag : interval.tags()) {
-                    final TimeLine line = lines.get(tag);
+                    final PercentileSeries line = lines.get(tag);
                     if (line != null) {
                         line.add(bin, interval.times(tag));
                     }
@@ -97,27 +100,27 @@ final class NodeTimes {
                 series.add(json);
             }
         });
-        final JsonObject json = Course.edges(bins, originMs);
+        final JsonObject json = OverTime.edges(bins, originMs);
         json.add("series", series);
         return json;
     }
 
-    /** What run.json says of each node. */
+    /** Returns each node's counters from run.json. */
     private static JsonArray facts(final JsonObject run) {
         final JsonArray facts = new JsonArray();
         final JsonObject replicas = Members.object(run, "replicas");
         for (final JsonObject node : Members.objects(replicas, "nodes")) {
             final String name = Members.text(node, "name");
             if (name != null) {
-                final JsonObject known = new JsonObject();
-                known.addProperty("name", name);
+                final JsonObject counters = new JsonObject();
+                counters.addProperty("name", name);
                 for (final String member : COUNTS) {
                     final Number number = Members.number(node, member);
                     if (number != null) {
-                        known.addProperty(member, number);
+                        counters.addProperty(member, number);
                     }
                 }
-                facts.add(known);
+                facts.add(counters);
             }
         }
         return facts;

@@ -13,23 +13,23 @@ final class Objectives {
 
     static JsonArray of(final JsonObject run) {
         final JsonArray objectives = new JsonArray();
-        for (final JsonObject told : Members.objects(run, "objectives")) {
-            final String text = Members.text(told, "text");
+        for (final JsonObject recorded : Members.objects(run, "objectives")) {
+            final String text = Members.text(recorded, "text");
             if (text != null) {
-                objectives.add(objective(told, text));
+                objectives.add(objective(recorded, text));
             }
         }
         return objectives;
     }
 
-    private static JsonObject objective(final JsonObject told, final String text) {
+    private static JsonObject objective(final JsonObject recorded, final String text) {
         final JsonObject objective = new JsonObject();
         objective.addProperty("text", text);
-        objective.addProperty("passed", "true".equals(Members.text(told, "passed")));
-        if ("0".equals(Members.text(told, "total"))) {
+        objective.addProperty("passed", "true".equals(Members.text(recorded, "passed")));
+        if ("0".equals(Members.text(recorded, "total"))) {
             objective.addProperty("judged", false);
         }
-        final String measured = Members.text(told, "measured");
+        final String measured = Members.text(recorded, "measured");
         if (measured != null) {
             objective.addProperty("measured", measured);
         }
@@ -40,13 +40,13 @@ final class Objectives {
         return objective;
     }
 
-    /** Returns null if it is not a percentile. */
+    /** Returns the objective's point in the percentile chart, or null if it does not limit a percentile. */
     private static @Nullable JsonObject place(final String text) {
         final Objective objective;
         try {
             objective = Objective.parse(text).get(0);
         } catch (final IllegalArgumentException e) {
-            // Of a later version, which knows more objectives.
+            // The run was recorded by a newer version that has more kinds of objectives.
             return null;
         }
         if (objective.kind() != Objective.Kind.TIME || objective.allowedShare() == 0) {

@@ -8,18 +8,20 @@ import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /**
- * The times of one operation type, as in the printed summary: unfinished operations count with their time so far, and failures have their
- * own times.
+ * The times of one operation type, as in the printed summary. Unfinished operations count with their elapsed time, and
+ * failures are kept apart.
  *
- * @param type name of the type
- * @param response response times of what succeeded or did not end
- * @param service service times of what succeeded or did not end
- * @param shortestOpenNs the shortest response time of what did not end, {@link Long#MAX_VALUE} if everything ended
- * @param shortestOpenServiceNs the shortest service time of what was sent and did not end, likewise
+ * @param type the name of the operation type
+ * @param response response times of successful, unfinished and unsent operations
+ * @param service service times of successful and unfinished operations
+ * @param shortestOpenNs the shortest response time of an unfinished or unsent operation, or {@link Long#MAX_VALUE} if
+ *     there is none
+ * @param shortestOpenServiceNs the shortest service time of an unfinished operation, or {@link Long#MAX_VALUE} if there
+ *     is none
  * @param succeeded how many succeeded
- * @param unfinished how many were sent and did not end
+ * @param unfinished how many were sent and did not finish
  * @param unsent how many were due and never sent
- * @param failures response times of what failed, by cause
+ * @param failures response times of failed operations, by cause
  */
 record OperationTimes(
         String type,

@@ -12,14 +12,15 @@ import java.util.TreeSet;
 import org.HdrHistogram.Histogram;
 
 /**
- * Curves of times over {@code 1/(1-p)}, which spreads out the percentiles that matter; every curve at the same places.
+ * Latency curves over {@code x = 1/(1-p)}, an axis that spreads out the high percentiles. All curves share the same x
+ * values.
  *
- * <p>A curve ends at its number of times, with the longest. Places where fewer than ten times lie beyond are those above a tenth of that
- * number, which is a place of its own.
+ * <p>A curve of n samples ends at x = n, with the maximum. Above x = n/10, fewer than ten samples lie beyond the
+ * percentile; that boundary is one of the x values too.
  */
 final class PercentileCurve {
 
-    private static final int PLACES_PER_DECADE = 32;
+    private static final int POINTS_PER_DECADE = 32;
 
     private record Curve(String type, String kind, Histogram times) {}
 
@@ -32,11 +33,11 @@ final class PercentileCurve {
     }
 
     JsonObject json() {
-        final NavigableSet<Double> places = places();
+        final NavigableSet<Double> xValues = xValues();
         final JsonArray series = new JsonArray();
         for (final Curve curve : curves) {
             final JsonArray ns = new JsonArray();
-            for (final double place : places) {
+            for (final double place : xValues) {
                 ns.add(at(curve.times, place));
             }
             final JsonObject json = new JsonObject();
@@ -47,27 +48,27 @@ final class PercentileCurve {
             series.add(json);
         }
         final JsonArray x = new JsonArray();
-        places.forEach(x::add);
+        xValues.forEach(x::add);
         final JsonObject json = new JsonObject();
         json.add("x", x);
         json.add("series", series);
         return json;
     }
 
-    private NavigableSet<Double> places() {
-        final NavigableSet<Double> places = new TreeSet<>();
-        long most = 0;
+    private NavigableSet<Double> xValues() {
+        final NavigableSet<Double> xValues = new TreeSet<>();
+        long maxCount = 0;
         for (final Curve curve : curves) {
             final long count = curve.times.getTotalCount();
-            most = Math.max(most, count);
-            places.add((double) count);
-            places.add(Math.max(1, count / (double) TimesJson.NEEDED_BEYOND));
+            maxCount = Math.max(maxCount, count);
+            xValues.add((double) count);
+            xValues.add(Math.max(1, count / (double) TimesJson.MIN_SAMPLES_BEYOND));
         }
-        for (int i = 0; Math.pow(10, i / (double) PLACES_PER_DECADE) < most; i++) {
-            // Rounded, which is no less exact here and shorter as text.
-            places.add(Math.round(Math.pow(10, i / (double) PLACES_PER_DECADE) * 1e3) / 1e3);
+        for (int i = 0; Math.pow(10, i / (double) POINTS_PER_DECADE) < maxCount; i++) {
+            // Rounding shortens the JSON, and costs no accuracy here.
+            xValues.add(Math.round(Math.pow(10, i / (double) POINTS_PER_DECADE) * 1e3) / 1e3);
         }
-        return places;
+        return xValues;
     }
 
     private static JsonElement at(final Histogram times, final double place) {

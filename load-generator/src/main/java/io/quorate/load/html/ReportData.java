@@ -14,18 +14,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of the report, as JSON. All times come from the histograms in {@code hist.hlog}, at full resolution; everything else comes from
- * {@code run.json}.
+ * The data of the report, as JSON. All times come from the histograms in {@code hist.hlog}, at full resolution;
+ * everything else comes from {@code run.json}.
  *
- * <p><b>Units.</b> Nanoseconds; seconds since the start of the run. <b>Errors.</b> Nothing that is missing is one.
+ * <p><b>Units.</b> Nanoseconds; seconds since the start of the run. <b>Errors.</b> Missing data is not an error.
  */
 final class ReportData {
 
-    private static final int MOST_VIOLATIONS = 50;
+    private static final int MAX_VIOLATIONS = 50;
     /** Option values that mean an open loop. */
-    private static final Set<String> OPEN = Set.of("", "0", "false", "off");
+    private static final Set<String> OPEN_LOOP = Set.of("", "0", "false", "off");
 
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/._-]+");
+    private static final Pattern SHELL_SAFE = Pattern.compile("[A-Za-z0-9/._-]+");
 
     private ReportData() {}
 
@@ -55,11 +55,11 @@ final class ReportData {
                 "quorate run --config " + quoted(folder.resolve("run.json").toString()));
         data.add("objectives", Objectives.of(json));
         Consistency.add(json, data);
-        data.add("violations", JsonLines.any(files.lines("violations.jsonl"), MOST_VIOLATIONS));
+        data.add("violations", JsonLines.firstObjects(files.lines("violations.jsonl"), MAX_VIOLATIONS));
         data.add("problems", Members.array(json, "problems"));
         data.add("config", Members.pairs(Members.object(json, "config")));
         operations(run, data);
-        data.add("course", Course.of(run.intervals()).json(originMs));
+        data.add("course", OverTime.of(run.intervals()).json(originMs));
         data.add("timeline", TimelineFile.read(files.lines("timeline.csv")));
         data.add("events", JsonLines.events(files.lines("events.jsonl")));
         data.add("nodes", NodeTimes.of(run, originMs));
@@ -80,13 +80,13 @@ final class ReportData {
         final JsonObject config = Members.object(run, "config");
         final JsonObject loop = new JsonObject();
         final String closed = Members.text(config, "closed");
-        loop.addProperty("closed", closed != null && !OPEN.contains(closed));
+        loop.addProperty("closed", closed != null && !OPEN_LOOP.contains(closed));
         return loop;
     }
 
-    /** For a shell. */
+    /** Quotes a path for a shell. */
     private static String quoted(final String path) {
-        return PLAIN.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
+        return SHELL_SAFE.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 
     private static void operations(final RecordedRun run, final JsonObject data) {
@@ -128,9 +128,9 @@ final class ReportData {
         operation.addProperty("unsent", times.unsent());
         operation.add("response", TimesJson.of(times.response(), times.shortestOpenNs()));
         operation.add("service", TimesJson.of(times.service(), times.shortestOpenServiceNs()));
-        final JsonObject told = told(run, times.type());
+        final JsonObject summary = summaryOf(run, times.type());
         for (final String name : new String[] {"ratePerSecond", "absent"}) {
-            final Number number = Members.number(told, name);
+            final Number number = Members.number(summary, name);
             if (number != null) {
                 operation.addProperty(name, number);
             }
@@ -140,7 +140,7 @@ final class ReportData {
             final JsonObject failure = new JsonObject();
             failure.addProperty("cause", cause);
             failure.add("response", TimesJson.of(failed, Long.MAX_VALUE));
-            for (final JsonObject each : Members.objects(told, "failures")) {
+            for (final JsonObject each : Members.objects(summary, "failures")) {
                 final String example = Members.text(each, "example");
                 if (cause.equals(Members.text(each, "cause")) && example != null) {
                     failure.addProperty("example", example);
@@ -152,8 +152,8 @@ final class ReportData {
         return operation;
     }
 
-    /** What run.json says of a type; nothing if the run was cut off. */
-    private static JsonObject told(final JsonObject run, final String type) {
+    /** Returns the summary of an operation type from run.json; empty if the run was killed. */
+    private static JsonObject summaryOf(final JsonObject run, final String type) {
         for (final JsonObject operation : Members.objects(run, "operations")) {
             if (type.equals(Members.text(operation, "type"))) {
                 return operation;
@@ -162,14 +162,14 @@ final class ReportData {
         return new JsonObject();
     }
 
-    /** The start of the run, or of its first interval if it cannot be read. */
+    /** Returns the start of the run, or of its first interval if the start cannot be parsed. */
     private static long originMs(final RecordedRun run) {
         final String startedAt = Members.text(run.json(), "startedAt");
         if (startedAt != null) {
             try {
                 return Instant.parse(startedAt).toEpochMilli();
             } catch (final DateTimeException e) {
-                // Told by the intervals, if there are any.
+                // Fall back to the intervals.
             }
         }
         return run.intervals().stream().mapToLong(Interval::startMs).min().orElse(0);

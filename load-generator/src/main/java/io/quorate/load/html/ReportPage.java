@@ -15,19 +15,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts template, styles, scripts and data together.
+ * Assembles the page from template, styles, scripts and data.
  *
- * <p><b>Guarantee.</b> The policy of the page allows the scripts and styles that are in it, by their hashes, and nothing else. Data cannot end
- * the element that it stands in.
+ * <p><b>Guarantee.</b> The page's content security policy allows only its own scripts and styles, by their hashes. Data
+ * cannot close the element that contains it.
  */
 final class ReportPage {
 
-    /** The folder of the chart library in its package is named by its version. */
+    /** The chart library's version, which is part of its path in the WebJar. */
     static final String UPLOT_VERSION = "1.6.30";
 
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/" + UPLOT_VERSION + "/";
-    private static final Pattern PLACE = Pattern.compile("\\{\\{([a-z-]+)}}");
-    /** Escapes {@code <}, {@code >} and {@code &}, also by default. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z-]+)}}");
+    /** Gson escapes {@code <}, {@code >} and {@code &} by default, which the guarantee relies on. */
     private static final Gson GSON = new GsonBuilder().create();
 
     private ReportPage() {}
@@ -53,20 +53,20 @@ final class ReportPage {
         return filled(resource("report.html"), parts);
     }
 
-    /** In one pass, so that nothing in a part is taken for a place. */
+    /** Fills the template in one pass, so that text inside a part is never taken for a placeholder. */
     private static String filled(final String template, final Map<String, String> parts) {
         final StringBuilder page = new StringBuilder();
-        final Matcher place = PLACE.matcher(template);
-        while (place.find()) {
-            final String part = parts.get(place.group(1));
+        final Matcher placeholder = PLACEHOLDER.matcher(template);
+        while (placeholder.find()) {
+            final String part = parts.get(placeholder.group(1));
             if (part == null) {
                 throw new IllegalStateException(
-                        "the template has a place for " + place.group(1) + ", and nothing is put there");
+                        "the template's placeholder " + placeholder.group(1) + " has no value");
             }
-            place.appendReplacement(page, "");
+            placeholder.appendReplacement(page, "");
             page.append(part);
         }
-        return place.appendTail(page).toString();
+        return placeholder.appendTail(page).toString();
     }
 
     private static String resource(final String name) throws IOException {
@@ -74,7 +74,7 @@ final class ReportPage {
             if (in == null) {
                 throw new IOException("there is no " + name + " in this program");
             }
-            // A browser reads a line end of two characters as one, and hashes what it has read.
+            // A browser turns CRLF into LF before it hashes a script or style.
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
         }
     }

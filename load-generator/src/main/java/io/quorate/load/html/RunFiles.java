@@ -35,10 +35,10 @@ final class RunFiles {
     }
 
     /**
-     * Lists the folder's files by name, without the report itself. Subfolders show their total size; files known to the run also show their
-     * hash.
+     * Lists the folder's files by name, without the report itself. Subfolders show their total size; files known to the
+     * run also show their hash.
      */
-    JsonArray json(final @Nullable JsonObject told) throws IOException {
+    JsonArray json(final @Nullable JsonObject digests) throws IOException {
         final JsonArray files = new JsonArray();
         for (final Path path : sorted(folder)) {
             final String name = path.getFileName().toString();
@@ -58,7 +58,7 @@ final class RunFiles {
             } else {
                 file.addProperty("name", name);
                 file.addProperty("bytes", Files.size(path));
-                final String hash = Members.text(Members.object(told, name), HASH);
+                final String hash = Members.text(Members.object(digests, name), HASH);
                 if (hash != null) {
                     file.addProperty(HASH, hash);
                 }

@@ -6,17 +6,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a tag of operations says, for example {@code rt.get.ok}.
+ * A parsed histogram tag of operations, for example {@code rt.get.ok}.
  *
- * @param isResponse whether it is response times, else service times
- * @param type name of the type of operation
- * @param outcome name of the outcome
+ * @param isResponse true for response times, false for service times
+ * @param type the name of the operation type
+ * @param outcome the name of the outcome
  */
 record TagName(boolean isResponse, String type, String outcome) {
 
     private static final Pattern FORM = Pattern.compile("(rt|st)\\.([a-z]+)\\.([a-z-]+)");
 
-    /** Null for a tag of something else. */
+    /** Returns null if the tag does not describe operations. */
     static @Nullable TagName of(final String tag) {
         final Matcher matcher = FORM.matcher(tag);
         return matcher.matches()

@@ -4,19 +4,19 @@ import io.quorate.load.recorded.Interval;
 import java.util.List;
 
 /**
- * Divides a run into equal parts of whole seconds; the last part takes the remainder.
+ * Divides a run into equal bins of whole seconds; the last bin takes the remainder.
  *
- * @param startMs when the first one starts, as the clock of the run's machine says
- * @param endMs when the last one ends
- * @param widthMs length of each
- * @param count how many there are
+ * @param startMs the start of the first bin, by the wall clock of the run's machine
+ * @param endMs the end of the last bin
+ * @param widthMs the width of a bin
+ * @param count the number of bins
  */
 record TimeBins(long startMs, long endMs, long widthMs, int count) {
 
     private static final long SECOND_MS = 1_000;
 
-    /** As many as there are seconds, but no more than {@code most}. */
-    static TimeBins of(final List<Interval> intervals, final int most) {
+    /** One bin per second, or wider bins if there would be more than {@code maxBins}. */
+    static TimeBins of(final List<Interval> intervals, final int maxBins) {
         long startMs = Long.MAX_VALUE;
         long endMs = Long.MIN_VALUE;
         for (final Interval interval : intervals) {
@@ -27,12 +27,12 @@ record TimeBins(long startMs, long endMs, long widthMs, int count) {
             return new TimeBins(0, 0, SECOND_MS, 0);
         }
         final long spanMs = endMs - startMs;
-        final long widthMs = SECOND_MS * Math.max(1, ceilDiv(spanMs, SECOND_MS * most));
-        // A last part of less than half the length would show rates that are chance.
+        final long widthMs = SECOND_MS * Math.max(1, ceilDiv(spanMs, SECOND_MS * maxBins));
+        // A remainder of less than half a bin joins the previous bin: its rates would be noise.
         return new TimeBins(startMs, endMs, widthMs, (int) Math.max(1, (spanMs + widthMs / 2) / widthMs));
     }
 
-    /** The one that a moment belongs to. */
+    /** Returns the bin that contains a time. */
     int at(final long ms) {
         return (int) Math.max(0, Math.min(count - 1L, (ms - startMs) / widthMs));
     }

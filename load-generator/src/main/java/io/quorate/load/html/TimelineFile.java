@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code timeline.csv}, the generator's state per second, by column name. Every column except {@code elapsed_s} is optional, and
- * unreadable rows are skipped. Percentiles are ignored, because they come from the histograms.
+ * Reads {@code timeline.csv}, the generator's state per second, by column name. Every column except {@code elapsed_s}
+ * is optional, and unreadable rows are skipped. Percentiles are ignored, because they come from the histograms.
  *
  * <p>If there are more rows than a chart can show, they are combined: counts are added, and states take the maximum.
  */
@@ -20,12 +20,12 @@ final class TimelineFile {
 
     private static final String ELAPSED = "elapsed_s";
     private static final String PHASE = "phase";
-    /** Also how long the collector of garbage ran. */
+    /** Columns that are added up when rows are combined. That includes the garbage collection time. */
     private static final Set<String> COUNTED = Set.of("offered", "sent", "succeeded", "failed", "unfinished", "gc_ms");
 
     private static final Set<String> STATES = Set.of("in_flight", "queue");
     private static final Pattern GENERATOR = Pattern.compile("(hiccup|gc|cpu|steal|lateness)(_[a-z0-9_]*)?");
-    private static final int MOST_ROWS = 600;
+    private static final int MAX_ROWS = 600;
 
     private record Row(double elapsedS, String phase, Map<String, Double> values) {}
 
@@ -71,7 +71,7 @@ final class TimelineFile {
         return new Row(elapsedS, phase, values);
     }
 
-    /** Not a number if it is none that a chart can show. */
+    /** Returns NaN unless the cell holds a finite number. */
     private static double number(final String cell) {
         try {
             final double number = Double.parseDouble(cell);
@@ -82,7 +82,7 @@ final class TimelineFile {
     }
 
     private static JsonObject json(final List<String> names, final List<Row> rows) {
-        final int perRow = Math.max(1, (rows.size() + MOST_ROWS - 1) / MOST_ROWS);
+        final int perRow = Math.max(1, (rows.size() + MAX_ROWS - 1) / MAX_ROWS);
         final JsonArray elapsed = new JsonArray();
         final JsonArray phases = new JsonArray();
         final Map<String, JsonArray> columns = new LinkedHashMap<>();

@@ -8,15 +8,18 @@ import org.HdrHistogram.Histogram;
 final class TimesJson {
 
     static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
-    /** With fewer times than that beyond a percentile, chance decides it. */
-    static final int NEEDED_BEYOND = 10;
+    /** A percentile with fewer samples than this beyond it is mostly noise. */
+    static final int MIN_SAMPLES_BEYOND = 10;
 
     private static final String LOWER_BOUND = ">=";
-    private static final String BY_CHANCE = "~";
+    private static final String FEW_SAMPLES = "~";
 
     private TimesJson() {}
 
-    /** {@code shortestOpenNs} is the shortest time of what had not ended, {@link Long#MAX_VALUE} if everything had. */
+    /**
+     * {@code shortestOpenNs} is the shortest time of an unfinished operation, or {@link Long#MAX_VALUE} if there is
+     * none.
+     */
     static JsonObject of(final Histogram times, final long shortestOpenNs) {
         final long total = times.getTotalCount();
         final JsonArray ns = new JsonArray();
@@ -24,9 +27,9 @@ final class TimesJson {
         if (total > 0) {
             for (final double percentile : PERCENTILES) {
                 final long value = times.getValueAtPercentile(percentile);
-                final boolean isByChance = total * (100 - percentile) / 100 < NEEDED_BEYOND;
+                final boolean hasFewSamples = total * (100 - percentile) / 100 < MIN_SAMPLES_BEYOND;
                 ns.add(value);
-                marks.add(shortestOpenNs <= value ? LOWER_BOUND : isByChance ? BY_CHANCE : "");
+                marks.add(shortestOpenNs <= value ? LOWER_BOUND : hasFewSamples ? FEW_SAMPLES : "");
             }
             ns.add(times.getMaxValue());
             marks.add(shortestOpenNs <= times.getMaxValue() ? LOWER_BOUND : "");

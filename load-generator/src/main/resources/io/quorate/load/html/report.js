@@ -1,8 +1,8 @@
 'use strict';
 
 /*
- * Draws the report from the data in the page. Text from the run gets into the page as text content only. The body's data attributes tell a
- * test what has been drawn, and what went wrong.
+ * Draws the report from the data in the page. Text from the run is inserted only as text content, never as HTML. The
+ * body's data attributes tell tests which charts were drawn and which errors occurred.
  */
 (() => {
   const problems = [];
@@ -20,18 +20,18 @@
 
   // ---- elements
 
-  /** An element with a class; children are elements, or text. */
+  /** Creates an element with a class; children are elements or text. */
   const el = (name, cls, ...children) => {
-    const made = document.createElement(name);
+    const element = document.createElement(name);
     if (cls) {
-      made.className = cls;
+      element.className = cls;
     }
     for (const child of children) {
       if (child !== null && child !== undefined) {
-        made.append(child instanceof Node ? child : String(child));
+        element.append(child instanceof Node ? child : String(child));
       }
     }
-    return made;
+    return element;
   };
 
   const card = (title, ...children) => {
@@ -42,7 +42,7 @@
 
   const sentence = (text) => el('p', 'sentence', text);
 
-  /** Columns are {name, text}: what is text is aligned left. Cells are text or elements. */
+  /** Columns are {name, text}; text columns are aligned left. Cells are text or elements. */
   const table = (columns, rows, cls) => {
     const head = el('tr', '');
     for (const column of columns) {
@@ -75,7 +75,7 @@
     for (const [name, value] of pairs) {
       const key = el('th', '', name);
       key.scope = 'row';
-      // A class path, for example.
+      // Long values, such as a class path, are folded.
       const isLong = value.length > 300;
       body.append(el('tr', '', key, el('td', '', isLong ? folded(value.slice(0, 80) + '…', el('div', '', value)) : value)));
     }
@@ -95,13 +95,13 @@
   const whole = (value) => fixed(value, 0);
   const decimal = (value) => value.toLocaleString('en-US', {maximumFractionDigits: Math.abs(value) < 1 ? 4 : Math.abs(value) < 10 ? 2 : 1});
 
-  /** Milliseconds with as many digits as matter, as on the terminal. */
+  /** Formats nanoseconds as milliseconds, with the same precision as on the terminal. */
   const ms = (ns) => {
     const value = ns / 1e6;
     return fixed(value, value < 10 ? 3 : value < 100 ? 2 : value < 1000 ? 1 : 0);
   };
 
-  /** A round time with its unit, for axes; of milliseconds. */
+  /** Formats milliseconds as a rounded time with its unit, for axes. */
   const roundTime = (value) => {
     const number = (v) => String(Number(v.toPrecision(3)));
     return value < 1e-3 ? number(value * 1e6) + ' ns'
@@ -114,7 +114,7 @@
     : count < 1048576 ? fixed(count / 1024, 1) + ' KiB'
       : fixed(count / 1048576, 1) + ' MiB';
 
-  /** A time of the run, for data tables and the place under the cursor. */
+  /** Formats seconds since the start, for data tables and the cursor's readout. */
   const clock = (seconds) => fixed(seconds, Number.isInteger(seconds) ? 0 : 1) + ' s';
 
   const PERCENTILES = ['p50', 'p90', 'p99', 'p99.9', 'p99.99', 'max'];
@@ -151,7 +151,7 @@
     document.body.dataset.charts = charts.length;
   };
 
-  /** The next 1, 2 or 5 times a power of ten, down or up. */
+  /** Round down or up to 1, 2 or 5 times a power of ten. */
   const roundDown = (value) => {
     const power = Math.pow(10, Math.floor(Math.log10(value) + 1e-9));
     const lead = value / power;
@@ -166,8 +166,8 @@
     return lead === 2 ? down * 2.5 : down * 2;
   };
 
-  /** Ticks of a logarithmic axis: 1, 2, 5 times powers of ten, or the powers alone where those are too many. */
-  const logTicks = (min, max, most) => {
+  /** Ticks of a logarithmic axis: 1, 2 and 5 times the powers of ten, or fewer if that gives too many. */
+  const logTicks = (min, max, maxTicks) => {
     const leads = (list) => {
       const ticks = [];
       for (let power = Math.floor(Math.log10(min) - 1e-9); power <= Math.log10(max) + 1e-9; power++) {
@@ -182,7 +182,7 @@
     };
     for (const list of [[1, 2, 5], [1, 3], [1]]) {
       const ticks = leads(list);
-      if (ticks.length <= most || list.length === 1) {
+      if (ticks.length <= maxTicks || list.length === 1) {
         return ticks;
       }
     }
@@ -203,14 +203,15 @@
     return min <= max ? [min, max] : null;
   };
 
-  /** Distances of ticks on the axis of seconds. */
+  /** The allowed tick spacings of the time axis, in seconds. */
   const SECONDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14400];
 
   /**
-   * A chart with its legend and its table of data.
+   * Creates a chart with its legend and its data table.
    *
-   * spec: title, unit, label (for those who do not see it), x, range, series [{name, colour, dash, width, fill, values, format, hidden}],
-   * log (y axis), height, percentiles (x axis), yRange, markers, places, sync, at (names an x in the legend), tableFormat, rows
+   * spec: title, unit, label (for screen readers), x, range, series [{name, colour, dash, width, fill, values, format,
+   * with}], log (y axis), height, percentiles (x axis), yRange, markers, places (objectives), sync, at (formats the
+   * cursor's x for the legend), columns and rows (of the data table)
    */
   const chart = (spec) => {
     const figure = el('figure', '');
@@ -259,7 +260,7 @@
     const ticks = {stroke: () => colour('grid'), width: 1, size: 4};
     const hooks = {draw: [(u) => {
       (spec.markers || []).length > 0 && drawMarkers(u, spec.markers, spec.namesMarkers);
-      spec.places && drawPlaces(u, spec.places);
+      spec.places && drawObjectives(u, spec.places);
       if (!u.hasBeenDrawn) {
         u.hasBeenDrawn = true;
         drawn();
@@ -270,7 +271,7 @@
       at.textContent = has ? spec.at(idx) : '';
       shown.forEach((cell, i) => {
         if (cell !== null) {
-          // Beyond its tenth a curve is drawn by another series.
+          // The grey tail of a percentile curve is a separate series.
           const lists = [i].concat(spec.series[i].with || []).map((k) => spec.series[k].values);
           const list = has ? lists.find((values) => values[idx] !== null && values[idx] !== undefined) : undefined;
           cell.textContent = list === undefined ? '' : spec.series[i].format(list[idx]);
@@ -322,19 +323,19 @@
       }))),
       hooks,
     }, [spec.x].concat(spec.series.map((s) => s.values)), plot);
-    keys(plot, u, spec.x);
-    figure.append(folded('Data of this chart', table(spec.columns, spec.rows.map((cells) => ({cells, names: 1})))));
+    bindKeys(plot, u, spec.x);
+    figure.append(folded('Chart data', table(spec.columns, spec.rows.map((cells) => ({cells, names: 1})))));
     charts.push({u, plot});
     return figure;
   };
 
-  /** The whole range, unless a part of it was chosen by dragging; a double click goes back. */
+  /** Returns the whole range, unless the reader has zoomed in by dragging; a double click resets the zoom. */
   const zoomed = (u, min, max, whole) => {
     const isWhole = min === null || max === null || !u.hasBeenDrawn || (min <= u.data[0][0] && max >= u.data[0][u.data[0].length - 1]);
     return isWhole ? whole : [min, max];
   };
 
-  const keys = (plot, u, x) => {
+  const bindKeys = (plot, u, x) => {
     let at = -1;
     plot.addEventListener('keydown', (event) => {
       const step = {ArrowRight: 1, ArrowLeft: -1, PageUp: 10, PageDown: -10}[event.key];
@@ -361,7 +362,7 @@
     return nines <= 1 ? '90%' : nines === 2 ? '99%' : '99.' + '9'.repeat(nines - 2) + '%';
   };
 
-  /** A percentile in full, for tables. */
+  /** Formats a percentile with all significant digits, for tables. */
   const percentileText = (x) => {
     const digits = Math.max(0, Math.min(8, Math.ceil(Math.log10(x)) + 1));
     return Number((100 * (1 - 1 / x)).toFixed(digits)) + '%';
@@ -369,7 +370,7 @@
 
   const MARKER_ROWS = 2;
 
-  /** Lines at moments, with their names above where there is room. */
+  /** Draws a vertical line for each event, with its name above if there is room. */
   const drawMarkers = (u, markers, names) => {
     const ctx = u.ctx;
     const ratio = uPlot.pxRatio;
@@ -414,8 +415,8 @@
     ctx.restore();
   };
 
-  /** Objectives: a diamond each, filled where it was missed. */
-  const drawPlaces = (u, places) => {
+  /** Draws a diamond for each objective, filled if it was missed. */
+  const drawObjectives = (u, places) => {
     const ctx = u.ctx;
     const ratio = uPlot.pxRatio;
     ctx.save();
@@ -456,9 +457,10 @@
   const config = new Map(data.config);
 
   const VERDICTS = {
-    VALID: ['good', 'the generator did its part'],
-    SUSPECT: ['warn', 'the generator shows in the times'],
-    INVALID: ['bad', 'the generator could not hold the rate: the times say more about it than about the target'],
+    VALID: ['good', 'the load generator kept to its schedule'],
+    SUSPECT: ['warn', 'the load generator may have distorted the results'],
+    INVALID: ['bad', 'the load generator could not sustain the rate, so the latencies reflect the generator'
+      + ' more than the target'],
     NONE: ['', 'nothing was measured'],
   };
 
@@ -479,20 +481,22 @@
     section.append(strip);
     section.append(el('p', 'sentence', meaning.charAt(0).toUpperCase() + meaning.slice(1) + '.'));
     if (data.state === 'running') {
-      section.append(sentence('The run was cut off, or goes on: run.json has no summary yet. What is shown comes from the intervals in hist.hlog.'));
+      section.append(sentence('The run was killed or is still running, so run.json has no summary.'
+        + ' The figures come from the intervals in hist.hlog.'));
     } else if (data.state === 'interrupted') {
-      section.append(sentence('The run was interrupted before its time; this is what it had measured by then.'));
+      section.append(sentence('The run was interrupted. The report covers the time until then.'));
     }
     if (data.loop.closed) {
-      section.append(sentence('Closed loop: an operation starts when the one before it has ended. While the target is slow, fewer are sent, so that the'
-        + ' times do not contain what independent callers would have waited.'));
+      section.append(sentence('Closed loop: an operation starts only when the previous one has finished.'
+        + ' While the target is slow, fewer operations are sent, so the latencies leave out the time that'
+        + ' independent callers would have waited (coordinated omission).'));
     }
     const reasons = (data.verdict && data.verdict.reasons) || [];
     if (reasons.length > 0) {
       section.append(el('ul', 'reasons', ...reasons.map((reason) => el('li', '', reason))));
     }
     if (data.problems.length > 0) {
-      section.append(el('p', 'sentence', 'Not everything could be written:'), el('ul', 'reasons', ...data.problems.map((each) => el('li', '', typeof each === 'string' ? each : JSON.stringify(each)))));
+      section.append(el('p', 'sentence', 'Some results could not be written:'), el('ul', 'reasons', ...data.problems.map((each) => el('li', '', typeof each === 'string' ? each : JSON.stringify(each)))));
     }
     section.append(figures());
     if (data.config.length > 0) {
@@ -509,13 +513,13 @@
     if (count === null) {
       return badge('', 'consistency not checked');
     }
-    return count === 0 ? badge('good', 'consistency: no violation') : badge('bad', whole(count) + (count === 1 ? ' consistency violation' : ' consistency violations'));
+    return count === 0 ? badge('good', 'no consistency violations') : badge('bad', whole(count) + (count === 1 ? ' consistency violation' : ' consistency violations'));
   };
 
-  /** Null where nothing was checked. */
+  /** Returns null if reads were not checked. */
   const violationCount = () => {
-    const told = data.consistency ? data.consistency.violations : null;
-    return data.violations.count > 0 ? Math.max(told || 0, data.violations.count) : told;
+    const reported = data.consistency ? data.consistency.violations : null;
+    return data.violations.count > 0 ? Math.max(reported || 0, data.violations.count) : reported;
   };
 
   const figures = () => {
@@ -525,7 +529,7 @@
     const sum = (name) => data.operations.reduce((total, operation) => total + operation[name], 0);
     const failed = data.operations.reduce((total, operation) => total + operation.failures.reduce((n, failure) => n + failure.response.count, 0), 0);
     if (typeof load.askedPerSecond === 'number' && !data.loop.closed) {
-      add('asked per second', decimal(load.askedPerSecond));
+      add('requested per second', decimal(load.askedPerSecond));
     }
     if (typeof load.offered === 'number') {
       add('due', whole(load.offered));
@@ -589,15 +593,18 @@
     section.append(table([
       {name: 'operation', text: true}, {name: 'time', text: true}, {name: 'succeeded'}, {name: 'rate'},
       ...PERCENTILES.map((name) => ({name: name + ' ms'}))], rows));
-    section.append(el('p', 'legend', 'Response: from the intended start; service: from the actual send; both contain what did not end, with its time so far.'
-      + ' Rate: what succeeded within the load.'));
-    section.append(el('p', 'legend', '~ fewer than ten operations beyond it, so that chance decides; ≥ at least that, since operations did not end.'));
+    section.append(el('p', 'legend', 'Response time is measured from the intended start, service time from the'
+      + ' actual send. Both include unfinished operations, with their elapsed time.'
+      + ' The rate counts operations that succeeded before the load ended.'));
+    section.append(el('p', 'legend', '~ unreliable: fewer than ten operations lie beyond this percentile.'
+      + ' ≥ a lower bound: some operations did not finish.'));
     for (const operation of data.operations) {
       if (operation.absent > 0) {
-        section.append(sentence(operation.type + ': ' + whole(operation.absent) + ' found nothing.'));
+        section.append(sentence(operation.type + ': ' + whole(operation.absent) + ' found no value.'));
       }
       if (operation.unfinished > 0) {
-        section.append(sentence(operation.type + ' unfinished: ' + whole(operation.unfinished) + ' were sent and had not ended when the run did.'));
+        section.append(sentence(operation.type + ' unfinished: ' + whole(operation.unfinished)
+          + ' were still in flight when the run ended.'));
       }
       if (operation.unsent > 0) {
         section.append(sentence(operation.type + ' unsent: ' + whole(operation.unsent) + ' were due and never sent.'));
@@ -621,31 +628,31 @@
     section.append(el('h3', '', 'Failures by cause'));
     section.append(rows.length === 0 ? sentence('No operation failed.') : table([
       {name: 'operation', text: true}, {name: 'cause', text: true}, {name: 'count'}, {name: 'p50 ms'}, {name: 'p99 ms'}, {name: 'max ms'},
-      {name: 'the first said', text: true, wrap: true}], rows));
+      {name: 'first error message', text: true, wrap: true}], rows));
   };
 
   const generator = (section) => {
     const load = data.load || {};
-    const told = data.generator || {};
+    const health = data.generator || {};
     const pairs = [];
     const has = (value) => typeof value === 'number';
     const percent = (share) => fixed(100 * share, 1) + '%';
     if (load.lateness && load.lateness.count > 0) {
-      // A merged run knows of no percentiles of it.
+      // A merged run has no lateness percentiles.
       const known = [['p50', load.lateness.p50Ns], ['p99', load.lateness.p99Ns], ['max', load.lateness.maxNs]].filter(([, ns]) => has(ns));
       pairs.push(['start lateness', known.map(([name, ns]) => name + ' ' + ms(ns)).join(', ') + ' ms']);
     }
     if (has(load.capFullNs)) {
       pairs.push(['in-flight cap full', 'for ' + fixed(load.capFullNs / 1e9, 1) + ' s']);
     }
-    if (told.hiccups && told.hiccups.count > 0) {
-      pairs.push(['hiccups', 'p99.9 ' + ms(told.hiccups.p999Ns) + ', max ' + ms(told.hiccups.maxNs) + ' ms']);
+    if (health.hiccups && health.hiccups.count > 0) {
+      pairs.push(['hiccups', 'p99.9 ' + ms(health.hiccups.p999Ns) + ', max ' + ms(health.hiccups.maxNs) + ' ms']);
     }
-    if (has(told.gcPauses)) {
-      pairs.push(['garbage collection', whole(told.gcPauses) + (told.gcPauses === 1 ? ' pause' : ' pauses')
-        + (told.gcPauses > 0 && has(told.gcLongestNs) ? ', the longest ' + ms(told.gcLongestNs) + ' ms' : '')]);
+    if (has(health.gcPauses)) {
+      pairs.push(['garbage collection', whole(health.gcPauses) + (health.gcPauses === 1 ? ' pause' : ' pauses')
+        + (health.gcPauses > 0 && has(health.gcLongestNs) ? ', the longest ' + ms(health.gcLongestNs) + ' ms' : '')]);
     }
-    const shares = [['this program', told.cpuShare], ['machine busy', told.busyShare], ['steal', told.stealShare]].filter(([, share]) => has(share));
+    const shares = [['load generator', health.cpuShare], ['machine busy', health.busyShare], ['steal', health.stealShare]].filter(([, share]) => has(share));
     if (shares.length > 0) {
       pairs.push(['processors', shares.map(([name, share]) => name + ' ' + percent(share)).join(', ')]);
     }
@@ -670,13 +677,13 @@
     name: isPhase(event) ? detail(event) : [event.event, event.node].filter(Boolean).join(' ') || 'event',
   }));
 
-  /** When the warm-up was over, as far as that is known: what ends before it is not recorded. */
+  /** The end of the warm-up, if known. Operations that finish before it are not recorded. */
   const loadStart = () => {
     const event = data.events.find((each) => isPhase(each) && detail(each) === 'load');
     return event === undefined ? -Infinity : event.t;
   };
 
-  /** One x axis for all: from the first interval or row to the last. */
+  /** The x range that all time charts share: from the first interval or row to the last. */
   const wholeTime = () => {
     const range = extent([course.from, course.to, timeline.elapsed]);
     return range && range[0] < range[1] ? range : range && [range[0] - 0.5, range[0] + 0.5];
@@ -685,10 +692,11 @@
   const overTime = () => {
     const section = card('Over time');
     if (course.from.length === 0 && timeline.elapsed.length === 0) {
-      section.append(sentence('There is nothing to draw: hist.hlog has no interval in which an operation ended.'));
+      section.append(sentence('There is nothing to draw: hist.hlog records no finished operation.'));
       return;
     }
-    section.append(sentence('Seconds since the start of the run, warm-up included. An operation counts where it ended. Drag to look closer, double click to go back.'));
+    section.append(sentence('Time is in seconds since the start of the run, including the warm-up.'
+      + ' An operation counts in the second in which it finished. Drag to zoom in; double-click to reset.'));
     const grid = el('div', 'charts');
     section.append(grid);
     if (course.from.length > 0) {
@@ -698,7 +706,7 @@
       grid.append(responseChart(line));
     }
     if (course.from.length > 0 && course.response.length === 0) {
-      section.append(sentence('No operation succeeded, so that there are no response times to draw.'));
+      section.append(sentence('No operation succeeded, so there are no response times to draw.'));
     }
     timelineCharts(grid);
     if (grid.children.length % 2 === 1) {
@@ -707,16 +715,16 @@
     eventTable(section);
   };
 
-  /** A rate over less than that would be chance. */
-  const LEAST_SECONDS = 0.2;
+  /** A rate over a shorter time would be noise. */
+  const MIN_SECONDS = 0.2;
 
-  /** What was offered, sent or asked is known second by second only if there is a timeline. */
+  /** The offered rate is known per second only if the run has a timeline. */
   const throughput = () => {
     const x = middles(course);
     const start = loadStart();
     const seconds = course.from.map((from, i) => course.to[i] - Math.max(from, start));
-    const perSecond = (counts) => counts.map((count, i) => seconds[i] < LEAST_SECONDS ? null : count / seconds[i]);
-    const failed = course.succeeded.map((none, i) => course.failed.reduce((sum, cause) => sum + cause.counts[i], 0));
+    const perSecond = (counts) => counts.map((count, i) => seconds[i] < MIN_SECONDS ? null : count / seconds[i]);
+    const failed = course.succeeded.map((_, i) => course.failed.reduce((sum, cause) => sum + cause.counts[i], 0));
     const offered = offeredPerSecond(x);
     const series = [];
     if (offered) {
@@ -731,7 +739,7 @@
       x, range: wholeTime(), series, sync: 'time', markers, namesMarkers: true, xLabel: 'seconds',
       at: (i) => rangeText(course, i),
       columns: [{name: 'from'}, {name: 'to'}, ...series.map((s) => ({name: s.name + '/s'})), ...course.failed.map((cause) => ({name: cause.cause}))],
-      rows: x.map((none, i) => [clock(course.from[i]), clock(course.to[i]),
+      rows: x.map((_, i) => [clock(course.from[i]), clock(course.to[i]),
         ...series.map((s) => s.values[i] === null || s.values[i] === undefined ? '-' : decimal(s.values[i])),
         ...course.failed.map((cause) => whole(cause.counts[i]))]),
     });
@@ -752,7 +760,7 @@
       })};
     }
     const asked = data.load && data.load.askedPerSecond;
-    return typeof asked === 'number' && !data.loop.closed ? {name: 'asked', values: x.map(() => asked)} : null;
+    return typeof asked === 'number' && !data.loop.closed ? {name: 'requested', values: x.map(() => asked)} : null;
   };
 
   const responseChart = (line) => {
@@ -771,7 +779,7 @@
       x, range: wholeTime(), series, log: true, sync: 'time', markers, xLabel: 'seconds',
       at: (i) => rangeText(course, i) + ', ms',
       columns: [{name: 'from'}, {name: 'to'}, {name: 'p50 ms'}, {name: 'p99 ms'}, {name: 'max ms'}],
-      rows: x.map((none, i) => [clock(course.from[i]), clock(course.to[i]), ...['p50', 'p99', 'max'].map((name) => line[name][i] === null ? '-' : ms(line[name][i]))]),
+      rows: x.map((_, i) => [clock(course.from[i]), clock(course.to[i]), ...['p50', 'p99', 'max'].map((name) => line[name][i] === null ? '-' : ms(line[name][i]))]),
     });
   };
 
@@ -838,10 +846,11 @@
     const section = card('Percentiles');
     const curves = data.curves;
     if (curves.series.length === 0) {
-      section.append(sentence('No operation succeeded, so that there is no curve to draw.'));
+      section.append(sentence('No operation succeeded, so there is no curve to draw.'));
       return;
     }
-    section.append(sentence('The share of operations that took no longer. Grey: fewer than ten operations lie beyond, so that chance decides.'));
+    section.append(sentence('Each point shows the latency within which that share of operations finished.'
+      + ' Grey parts are unreliable: fewer than ten operations lie beyond them.'));
     const format = (value) => ms(value * 1e6);
     const series = [];
     const tails = [];
@@ -857,18 +866,18 @@
         with: [index],
       });
       tails.push({
-        name: curve.type + ' ' + curve.kind + ' by chance', colour: 'faint', dash, width: 1.75, format, inLegend: false,
+        name: curve.type + ' ' + curve.kind + ' tail', colour: 'faint', dash, width: 1.75, format, inLegend: false,
         values: values.map((value, i) => curves.x[i] >= limit ? value : null),
       });
     });
     series.forEach((each, i) => {
       each.with = [series.length + i];
     });
-    const most = curves.x[curves.x.length - 1];
+    const lastX = curves.x[curves.x.length - 1];
     const places = data.objectives.filter((objective) => objective.place).map((objective) => ({
       x: objective.place.x, y: objective.place.ns / 1e6, name: objective.text, state: objectiveKind(objective),
     }));
-    const end = Math.max(most, ...places.map((place) => place.x), 10);
+    const end = Math.max(lastX, ...places.map((place) => place.x), 10);
     const rows = curves.x.map((x, i) => [percentileText(x), ...curves.series.map((curve) => curve.ns[i] === null ? '-' : ms(curve.ns[i]))]);
     section.append(el('div', 'charts one', chart({
       title: 'Latency by percentile',
@@ -881,33 +890,36 @@
       rows,
     })));
     if (places.length > 0) {
-      section.append(el('p', 'legend', 'Diamonds are objectives, filled where they were missed.'));
+      section.append(el('p', 'legend', 'Diamonds mark objectives; a filled one was missed.'));
     }
   };
 
   // ---- 5 nodes
 
-  const MOST_NODE_CHARTS = 12;
+  const MAX_NODE_CHARTS = 12;
 
   const nodes = () => {
     const section = card('Nodes');
-    const told = data.nodes;
-    if (told.rows.length === 0 && told.quorums.length === 0) {
-      section.append(sentence('This run has no times by node.'));
+    const byNode = data.nodes;
+    if (byNode.rows.length === 0 && byNode.quorums.length === 0) {
+      section.append(sentence('This run has no per-node latencies.'));
       return;
     }
-    section.append(sentence('Service times as the client saw them reply by reply.'
-      + (told.quorums.length > 0 ? ' Quorum: until the reply that decided. Straggler: from then to the last reply.' : '')));
-    const names = [...new Set(told.course.series.map((line) => line.node))];
-    if (names.length > MOST_NODE_CHARTS) {
-      section.append(sentence('Charts are drawn of the first ' + MOST_NODE_CHARTS + ' of ' + names.length + ' nodes; the table has all.'));
+    section.append(sentence('Service times of the individual replies, measured at the client.'
+      + (byNode.quorums.length > 0
+        ? ' Quorum: the time until the deciding reply. Straggler: the time from then until the last reply.'
+        : '')));
+    const names = [...new Set(byNode.course.series.map((line) => line.node))];
+    if (names.length > MAX_NODE_CHARTS) {
+      section.append(sentence('Charts show the first ' + MAX_NODE_CHARTS + ' of ' + names.length
+        + ' nodes; the table lists all of them.'));
     }
     const grid = el('div', 'charts small');
     section.append(grid);
-    const all = told.course.series.flatMap((line) => [toMs(line.p50), toMs(line.p99)]);
+    const all = byNode.course.series.flatMap((line) => [toMs(line.p50), toMs(line.p99)]);
     const yRange = extent(all);
     if (yRange !== null) {
-      names.slice(0, MOST_NODE_CHARTS).forEach((name) => grid.append(nodeChart(name, yRange)));
+      names.slice(0, MAX_NODE_CHARTS).forEach((name) => grid.append(nodeChart(name, yRange)));
     }
     nodeTable(section);
   };
@@ -923,32 +935,32 @@
     ]);
     return chart({
       title: nodeName(node),
-      unit: 'logarithmic, the same for all nodes',
+      unit: 'logarithmic, same scale for all nodes',
       label: 'Median and 99th percentile of the service time of node ' + node + '.',
       x, range: wholeTime() || span(edges), series, log: true, yRange, height: 190, sync: 'time', markers, xLabel: 'seconds',
       at: (i) => rangeText(edges, i) + ', ms',
       columns: [{name: 'from'}, {name: 'to'}, ...lines.flatMap((line) => [{name: line.type + ' p50 ms'}, {name: line.type + ' p99 ms'}])],
-      rows: x.map((none, i) => [clock(edges.from[i]), clock(edges.to[i]),
+      rows: x.map((_, i) => [clock(edges.from[i]), clock(edges.to[i]),
         ...lines.flatMap((line) => [line.p50[i], line.p99[i]]).map((ns) => ns === null ? '-' : ms(ns))]),
     });
   };
 
   const nodeTable = (section) => {
-    const told = data.nodes;
+    const byNode = data.nodes;
     const row = (name, what, each) => ({
       names: 2,
       cells: [name, what, whole(each.times.count), ...[0, 2, 5].map((i) => timeCells(each.times)[i])],
     });
     section.append(table([
       {name: 'node', text: true}, {name: 'request', text: true}, {name: 'replies'}, {name: 'p50 ms'}, {name: 'p99 ms'}, {name: 'max ms'}],
-    told.rows.map((each) => row(nodeName(each.node), each.type, each)).concat(told.quorums.map((each) => row(each.kind, each.type, each)))));
-    if (told.facts.length > 0) {
+    byNode.rows.map((each) => row(nodeName(each.node), each.type, each)).concat(byNode.quorums.map((each) => row(each.kind, each.type, each)))));
+    if (byNode.facts.length > 0) {
       const count = (value) => value === undefined ? '-' : whole(value);
       const percent = (value) => value === undefined ? '-' : fixed(100 * value, 1) + '%';
-      section.append(el('h3', '', 'Node by node'), table([
+      section.append(el('h3', '', 'Counters per node'), table([
         {name: 'node', text: true}, {name: 'replies'}, {name: 'failures'}, {name: 'timeouts'}, {name: 'late replies'}, {name: 'repairs'},
         {name: 'slowest in quorum'}, {name: 'last to reply'}, {name: 'not connected'}],
-      told.facts.map((node) => ({
+      byNode.facts.map((node) => ({
         names: 1,
         cells: [node.name, count(node.replies), count(node.failures), count(node.timeouts), count(node.lateReplies), count(node.repairs),
           percent(node.shareSlowestInQuorum), percent(node.shareLast),
@@ -957,7 +969,7 @@
     }
   };
 
-  /** In tags, what may not stand there is an underscore. */
+  /** Recovers a node's name from a histogram tag, which has underscores for characters that tags cannot contain. */
   const nodeName = (inTag) => {
     const fitting = data.nodes.facts.filter((node) => node.name.replaceAll(/[^A-Za-z0-9._-]/g, '_') === inTag);
     return fitting.length === 1 ? fitting[0].name : inTag;
@@ -965,14 +977,14 @@
 
   // ---- 6 consistency, environment, files
 
-  const checked = () => {
+  const consistencyCard = () => {
     const count = violationCount();
     if (count === null) {
       return;
     }
     const section = card('Consistency');
     if (count === 0) {
-      section.append(sentence('No answer broke what was promised.'));
+      section.append(sentence('No read violated the consistency guarantee.'));
     }
     if (data.consistency) {
       section.append(facts(data.consistency.facts));
@@ -1006,9 +1018,9 @@
     if (data.target.length > 0) {
       columns.append(el('div', '', el('h3', '', 'Target'), facts(data.target)));
     }
-    columns.append(el('div', '', el('h3', '', 'Machine'), data.environment.length > 0 ? facts(data.environment) : sentence('run.json does not tell.')));
+    columns.append(el('div', '', el('h3', '', 'Machine'), data.environment.length > 0 ? facts(data.environment) : sentence('Not recorded.')));
     if (data.client.length > 0) {
-      columns.append(el('div', '', el('h3', '', 'What the client counted'), facts(data.client)));
+      columns.append(el('div', '', el('h3', '', 'Client counters'), facts(data.client)));
     }
     columns.append(el('div', '', el('h3', '', 'Files'), table(
       [{name: 'file', text: true}, {name: 'size'}].concat(data.files.some((file) => file.sha256) ? [{name: 'SHA-256', text: true, wrap: true}] : []),
@@ -1044,9 +1056,10 @@
   overTime();
   percentiles();
   nodes();
-  checked();
+  consistencyCard();
   environment();
-  root.append(el('footer', '', 'Made by quorate from the files of the run folder, at their full resolution; this page needs no network. Charts: uPlot, MIT licence.'));
+  root.append(el('footer', '', 'Generated by quorate from the run folder, at full resolution.'
+    + ' This page needs no network. Charts: uPlot, MIT licence.'));
   document.body.dataset.charts = charts.length;
   document.body.dataset.chartsDrawn = chartsDrawn;
   fit();

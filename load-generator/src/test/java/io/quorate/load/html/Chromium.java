@@ -30,7 +30,7 @@ final class Chromium {
         this.temp = temp;
     }
 
-    /** What a page became, and what Chromium said of it. */
+    /** The page's final DOM, and Chromium's log. */
     record Opened(String dom, String log) {
 
         /** A data attribute of the body, empty if there is none. */
@@ -47,7 +47,7 @@ final class Chromium {
         }
     }
 
-    /** The one on the path, if there is one. */
+    /** Finds a Chromium on the path. */
     static Optional<Chromium> find(final Path temp) {
         for (final String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
             for (final String name : NAMES) {
@@ -98,7 +98,7 @@ final class Chromium {
                 "--virtual-time-budget=5000",
                 "--user-data-dir=" + profile));
         if (System.getProperty("user.name").equals("root")) {
-            // It does not start otherwise.
+            // Chromium does not start without this.
             command.add("--no-sandbox");
         }
         command.addAll(options);
@@ -115,7 +115,7 @@ final class Chromium {
         }
     }
 
-    /** As far as it goes: what Chromium leaves behind may still write there. */
+    /** Best effort: processes that Chromium leaves behind may still write there. */
     private static void delete(final Path folder) {
         try (Stream<Path> paths = Files.walk(folder)) {
             paths.sorted(Comparator.reverseOrder())

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HtmlReportTest {
 
     private static final long MS_NS = RunFolders.MS_NS;
-    private static final int MOST_BYTES = 1_500_000;
+    private static final int MAX_BYTES = 1_500_000;
 
     @TempDir
     private Path temp;
@@ -229,7 +229,7 @@ class HtmlReportTest {
         HtmlReport.write(temp);
 
         final long size = Files.size(temp.resolve(HtmlReport.FILE));
-        assertTrue(size < MOST_BYTES, size + " bytes");
+        assertTrue(size < MAX_BYTES, size + " bytes");
         final JsonObject data = ReportPages.data(ReportPages.read(temp));
         assertEquals(350, data.getAsJsonObject("course").getAsJsonArray("from").size());
     }
@@ -323,7 +323,7 @@ class HtmlReportTest {
                 "[[\"os\",\"a\"],[\"gc\",\"x, y\"]]", data.get("environment").toString());
     }
 
-    /** Hiccups are measured all the time, so that the log has intervals in which no operation is. */
+    /** Hiccups are measured all the time, so the log has intervals without operations. */
     @Test
     void shouldLeaveOutTheWarmUp() throws IOException {
         final RunFolders run = new RunFolders(temp);
@@ -387,11 +387,11 @@ class HtmlReportTest {
         RunFolders.fullRun(temp);
         HtmlReport.write(temp);
         final String page = ReportPages.read(temp);
-        assertTrue(page.length() < MOST_BYTES, page.length() + " characters");
+        assertTrue(page.length() < MAX_BYTES, page.length() + " characters");
         return page;
     }
 
-    /** Without what stands in scripts and styles. */
+    /** Removes the contents of scripts and styles. */
     private static String markup(final String page) {
         return page.replaceAll("(?s)(<script[^>]*>).*?</script>", "$1").replaceAll("(?s)<style>.*?</style>", "");
     }

@@ -71,7 +71,7 @@ class ObjectivesTest {
         assertEquals("[{\"text\":\"outside-faults:p99<5ms\",\"passed\":true}]", shown.toString());
     }
 
-    /** As {@code run.json} tells of it. */
+    /** An objective as {@code run.json} records it. */
     private static JsonObject judged(final String text, final boolean passed, final String measured) {
         return shown(new ObjectiveResult(Objective.parse(text).get(0), measured, passed, 3, 1_000));
     }

@@ -74,7 +74,7 @@ class ReportBrowserIT {
                 "reads checked",
                 "straggler",
                 "p99.9 119.0, max 129.0 ms",
-                "this program 27.3%, machine busy 99.5%, steal 0.0%",
+                "load generator 27.3%, machine busy 99.5%, steal 0.0%",
                 "hgrm/x.hgrm: disk full",
                 FileDigest.of(temp.resolve("run/timeline.csv")).sha256(),
                 "Linux 6.1",
@@ -82,7 +82,7 @@ class ReportBrowserIT {
             assertTrue(opened.dom().contains(text), text);
         }
         assertEquals(10, opened.dom().split("<canvas", -1).length - 1);
-        assertEquals(10, opened.dom().split("<summary>Data of this chart", -1).length - 1, "a table for each chart");
+        assertEquals(10, opened.dom().split("<summary>Chart data", -1).length - 1, "a table for each chart");
     }
 
     @ParameterizedTest
@@ -110,8 +110,8 @@ class ReportBrowserIT {
 
         assertSound(opened, 3);
         assertTrue(opened.dom().contains("NO VERDICT"));
-        assertTrue(opened.dom().contains("The run was cut off, or goes on"));
-        assertTrue(opened.dom().contains("This run has no times by node."));
+        assertTrue(opened.dom().contains("The run was killed or is still running"));
+        assertTrue(opened.dom().contains("This run has no per-node latencies."));
     }
 
     @Test
@@ -133,7 +133,7 @@ class ReportBrowserIT {
         final Chromium.Opened opened = opened(run.folder());
 
         assertSound(opened, 1);
-        assertTrue(opened.dom().contains("No operation succeeded, so that there is no curve to draw."));
+        assertTrue(opened.dom().contains("No operation succeeded, so there is no curve to draw."));
     }
 
     @Test
@@ -170,7 +170,7 @@ class ReportBrowserIT {
         assertFalse(opened.dom().contains("<img"));
     }
 
-    /** Otherwise the other tests would say nothing. */
+    /** Proves that the browser reports violations; otherwise the other tests would pass for nothing. */
     @Test
     void shouldNoticeAScriptThatWasChangedAndAPictureFromElsewhere() throws Exception {
         RunFolders.fullRun(temp.resolve("run"));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Takes pages apart as a browser does that knows no more of HTML than these pages need. */
+/** Parses report pages, with only as much HTML as they need. */
 final class ReportPages {
 
     private static final String DATA = "<script type=\"application/json\" id=\"data\">";
@@ -27,7 +27,7 @@ final class ReportPages {
                 .getAsJsonObject();
     }
 
-    /** What stands in elements of a name that have no attributes. */
+    /** The contents of the elements that have this name and no attributes. */
     static List<String> contents(final String page, final String element) {
         final List<String> contents = new ArrayList<>();
         final Matcher matcher =

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
-/** Makes folders of runs that did not happen. */
+/** Creates run folders with made-up data. */
 final class RunFolders {
 
     static final long START_MS = 1_767_323_045_000L;
@@ -25,7 +25,7 @@ final class RunFolders {
     private static final int LAST_SECOND = 30;
     static final long MS_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Text that would be a script, or would end the element that it stands in, if it were taken for more than text. */
+    /** Text that would run as a script, or close its element, if it were not escaped. */
     static final String HOSTILE =
             "</script><img src=x onerror=document.body.dataset.owned=1><script>alert(1)</script>{{data}}&amp;";
 

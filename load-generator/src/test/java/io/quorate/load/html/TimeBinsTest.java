@@ -35,7 +35,7 @@ class TimeBinsTest {
         assertEquals(RunFolders.START_MS + seconds * 1_000L, bins.endOf(count - 1));
     }
 
-    /** Or a rate would be told from an instant. */
+    /** Otherwise a rate would be computed from a very short time. */
     @Test
     void shouldGiveTheLastPartWhatIsLeftOver() {
         final TimeBins bins = new TimeBins(0, 25_300, 1_000, 25);

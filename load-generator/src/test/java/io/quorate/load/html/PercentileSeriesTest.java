@@ -10,14 +10,14 @@ import io.quorate.load.record.Histograms;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
-class TimeLineTest {
+class PercentileSeriesTest {
 
     private static final TimeBins TWO = new TimeBins(0, 20_000, 10_000, 2);
 
     /** The mean of the two medians would be 505 ms. */
     @Test
     void shouldPutTimesTogetherAndNotPercentilesWhenSecondsAreMerged() {
-        final TimeLine line = new TimeLine(TWO);
+        final PercentileSeries line = new PercentileSeries(TWO);
         final Histogram fast = times(10, 999);
         final Histogram slow = times(1_000, 1);
         line.add(0, fast);
@@ -34,7 +34,7 @@ class TimeLineTest {
 
     @Test
     void shouldHaveNoTimesWhereNothingEnded() {
-        final TimeLine line = new TimeLine(TWO);
+        final PercentileSeries line = new PercentileSeries(TWO);
         line.add(1, times(10, 1));
 
         final JsonObject json = line.json();
@@ -48,7 +48,7 @@ class TimeLineTest {
 
     @Test
     void shouldRefuseTimesOfAPartThatHasEnded() {
-        final TimeLine line = new TimeLine(TWO);
+        final PercentileSeries line = new PercentileSeries(TWO);
         line.add(1, times(10, 1));
         final Histogram late = times(10, 1);
         assertThrows(IllegalArgumentException.class, () -> line.add(0, late));

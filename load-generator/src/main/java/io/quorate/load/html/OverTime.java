@@ -8,32 +8,34 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
-/** The timeline of a run: how many operations ended with which outcome, and how long those of each type took. */
-final class Course {
+/** The data of the "Over time" charts: per time bin, the operations by outcome and the response times by type. */
+final class OverTime {
 
-    private static final int MOST_BINS = 600;
+    private static final int MAX_BINS = 600;
     private static final double MS_PER_S = 1e3;
 
     private final TimeBins bins;
-    private final Map<String, TimeLine> responses = new TreeMap<>();
+    private final Map<String, PercentileSeries> responses = new TreeMap<>();
     private final long[] succeeded;
     private final Map<String, long[]> failed = new TreeMap<>();
 
-    private Course(final TimeBins bins) {
+    private OverTime(final TimeBins bins) {
         this.bins = bins;
         this.succeeded = new long[bins.count()];
     }
 
-    static Course of(final List<Interval> intervals) {
+    static OverTime of(final List<Interval> intervals) {
         final List<Interval> measured = measured(intervals);
-        final Course course = new Course(TimeBins.of(measured, MOST_BINS));
+        final OverTime course = new OverTime(TimeBins.of(measured, MAX_BINS));
         if (course.bins.count() > 0) {
             measured.forEach(course::add);
         }
         return course;
     }
 
-    /** Without the warm-up, in which the generator measures itself only: there would seem to be no throughput. */
+    /**
+     * Drops the warm-up. Its intervals hold only the generator's own measurements, and would show as zero throughput.
+     */
     static List<Interval> measured(final List<Interval> intervals) {
         int first = 0;
         while (first < intervals.size()
@@ -60,7 +62,7 @@ final class Course {
             failed.computeIfAbsent(name.outcome(), cause -> new long[bins.count()])[bin] += times.getTotalCount();
         }
         if (!name.isFailure()) {
-            responses.computeIfAbsent(name.type(), type -> new TimeLine(bins)).add(bin, times);
+            responses.computeIfAbsent(name.type(), type -> new PercentileSeries(bins)).add(bin, times);
         }
     }
 

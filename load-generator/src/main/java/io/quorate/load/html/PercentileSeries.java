@@ -7,23 +7,24 @@ import io.quorate.load.record.Histograms;
 import org.HdrHistogram.Histogram;
 
 /**
- * Times of one kind along a run: in each part of it the percentiles of all times in that part together, never a mean of percentiles.
+ * The p50, p99 and maximum of one kind of latency, per time bin. Each bin merges its histograms first; percentiles are
+ * never averaged.
  *
- * <p><b>Threads.</b> One. <b>Units.</b> Nanoseconds. <b>Allocation.</b> One histogram, however long the run; so intervals are added in the order
- * of time.
+ * <p><b>Threads.</b> One. <b>Units.</b> Nanoseconds. <b>Allocation.</b> One histogram, however long the run, so
+ * intervals must be added in time order.
  */
-final class TimeLine {
+final class PercentileSeries {
 
     private static final int P50 = 50;
     private static final int P99 = 99;
 
     private final TimeBins bins;
-    private final Histogram part = Histograms.empty();
+    private final Histogram currentBin = Histograms.empty();
     private final JsonArray p50 = new JsonArray();
     private final JsonArray p99 = new JsonArray();
     private final JsonArray max = new JsonArray();
 
-    TimeLine(final TimeBins bins) {
+    PercentileSeries(final TimeBins bins) {
         this.bins = bins;
     }
 
@@ -32,7 +33,7 @@ final class TimeLine {
             throw new IllegalArgumentException("bin=" + bin + " has ended: intervals must come in the order of time");
         }
         endBinsBefore(bin);
-        part.add(times);
+        currentBin.add(times);
     }
 
     JsonObject json() {
@@ -46,15 +47,15 @@ final class TimeLine {
 
     private void endBinsBefore(final int bin) {
         while (p50.size() < bin) {
-            if (part.getTotalCount() == 0) {
+            if (currentBin.getTotalCount() == 0) {
                 p50.add(JsonNull.INSTANCE);
                 p99.add(JsonNull.INSTANCE);
                 max.add(JsonNull.INSTANCE);
             } else {
-                p50.add(part.getValueAtPercentile(P50));
-                p99.add(part.getValueAtPercentile(P99));
-                max.add(part.getMaxValue());
-                part.reset();
+                p50.add(currentBin.getValueAtPercentile(P50));
+                p99.add(currentBin.getValueAtPercentile(P99));
+                max.add(currentBin.getMaxValue());
+                currentBin.reset();
             }
         }
     }
