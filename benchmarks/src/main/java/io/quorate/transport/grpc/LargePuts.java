@@ -37,10 +37,6 @@ final class LargePuts implements AutoCloseable {
         return puts;
     }
 
-    long endedCount() {
-        return endedCount.get();
-    }
-
     long failedCount() {
         return failedCount.get();
     }

@@ -39,10 +39,6 @@ final class LatencyRow {
         rounds.add(result);
     }
 
-    String op() {
-        return op;
-    }
-
     /** Whether every operation of every round ended well. */
     boolean isWell() {
         return rounds.stream()

@@ -2,6 +2,7 @@ package io.quorate.etcd;
 
 import static io.quorate.etcd.EtcdCalls.LIMIT;
 import static io.quorate.etcd.EtcdCalls.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,9 +29,9 @@ class EtcdAddressesTest {
     }
 
     @Test
-    void shouldConnectWhenTheAddressIsIpv6() throws Exception {
+    void shouldConnectWhenTheAddressIsIpv6() {
         try (EtcdClient client = client("[::1]:" + serve("::1"), Hosts.SYSTEM)) {
-            client.connect(LIMIT);
+            assertDoesNotThrow(() -> client.connect(LIMIT));
         }
     }
 
@@ -38,7 +39,7 @@ class EtcdAddressesTest {
     void shouldConnectWhenOnlyTheLastAddressOfANameWithAnUnderscoreServes() throws Exception {
         final List<InetAddress> addresses = List.of(address("127.0.0.2"), address("127.0.0.1"));
         try (EtcdClient client = client("etcd_1:" + serve("127.0.0.1"), new Hosts(name -> addresses))) {
-            client.connect(LIMIT);
+            assertDoesNotThrow(() -> client.connect(LIMIT));
         }
     }
 

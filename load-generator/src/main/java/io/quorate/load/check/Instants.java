@@ -24,8 +24,4 @@ final class Instants {
     long of(final long nowNs) {
         return Math.max(1, Math.min(nowNs - baseNs + 1, LAST));
     }
-
-    long baseNs() {
-        return baseNs;
-    }
 }

@@ -101,10 +101,6 @@ final class KeyHistory {
         }
     }
 
-    String key() {
-        return key;
-    }
-
     /** The state before all first, then the writes in the order of the history. */
     List<Group> groups() {
         return groups;
