@@ -48,14 +48,19 @@
     <module>integrations/micrometer</module>
     <module>integrations/opentelemetry</module>
     <module>server/node-metrics</module>
-    <module>benchmarks</module>
     <module>load-targets/load-target-redis</module>
-    <module>load-generator</module>
     <module>integrations/etcd-client</module>
     <module>server/ring-etcd</module>
     <module>load-targets/load-target-etcd</module>
     <module>load-targets/load-target-hazelcast</module>
     <module>load-targets/load-target-cassandra</module>
+    <module>server/node-server</module>
+    <module>cli/cli-support</module>
+    <module>server/server-commands</module>
+    <module>load-generator</module>
+    <module>cli</module>
+    <module>benchmarks</module>
+    <module>testing/system-tests</module>
   </modules>
 
   <properties>
@@ -268,6 +273,43 @@
         <groupId>io.quorate</groupId>
         <artifactId>quorate-opentelemetry</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-node-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-server-commands</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-cli-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-load-generator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-load-generator</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
 
       <!-- gRPC's modules ask for both flavours of Guava; the one for servers satisfies all. -->

@@ -54,7 +54,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-load-generator</artifactId>
-      <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- For dist/check-api: japicmp and its libraries. -->
+  <!-- For packaging/dist/check-api: japicmp and its libraries. -->
   <groupId>io.quorate</groupId>
   <artifactId>japicmp</artifactId>
   <version>1</version>

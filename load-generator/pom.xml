@@ -12,7 +12,7 @@
 
   <artifactId>quorate-load-generator</artifactId>
   <name>Quorate load generator</name>
-  <description>The quorate command line: load runs, nodes, single operations, ring inspection.</description>
+  <description>Generates load, records and checks it, and writes reports; with the commands for that.</description>
 
   <properties>
     <module.name>io.quorate.load</module.name>
@@ -26,6 +26,10 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-cli-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-client-core</artifactId>
     </dependency>
     <dependency>
@@ -36,14 +40,7 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-storage-node</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-ring-source</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-proto</artifactId>
-    </dependency>
+    <!-- For the certificates of local nodes. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-testkit</artifactId>
@@ -55,12 +52,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-grpc</artifactId>
-    </dependency>
-    <!-- Not part of the program, which finds it beside its own jar. -->
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-transport-redis</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -101,7 +92,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
-      <scope>runtime</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -113,246 +104,23 @@
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <!-- Made-up runs and targets, for the tests of the program. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <quorate.jar>${project.build.directory}/quorate.jar</quorate.jar>
-            <quorate.consistency.seconds>${quorate.consistency.seconds}</quorate.consistency.seconds>
-            <quorate.soak.seconds>${quorate.soak.seconds}</quorate.soak.seconds>
-            <quorate.crash.cycles>${quorate.crash.cycles}</quorate.crash.cycles>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>io.github.git-commit-id</groupId>
-        <artifactId>git-commit-id-maven-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>commit</id>
+            <id>test-helpers</id>
             <goals>
-              <goal>revision</goal>
+              <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <failOnNoGitDirectory>false</failOnNoGitDirectory>
-              <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
-              <includeOnlyProperties>
-                <includeOnlyProperty>^git.commit.id$</includeOnlyProperty>
-              </includeOnlyProperties>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>quorate</id>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <outputFile>${project.build.directory}/quorate.jar</outputFile>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.quorate.load.cli.Quorate</mainClass>
-                  <manifestEntries>
-                    <Implementation-Title>${project.name}</Implementation-Title>
-                    <Implementation-Version>${project.version}</Implementation-Version>
-                    <!-- Stays as it is written here where there is no repository, which the program takes for unknown. -->
-                    <Git-Commit>${git.commit.id}</Git-Commit>
-                    <Multi-Release>true</Multi-Release>
-                    <!-- Beside this jar if nodes are to keep their data, serve metrics or have their members in etcd, or if replicas are Redis servers; Java ignores those that are missing. -->
-                    <Class-Path>quorate-rocksdb.jar quorate-metrics.jar quorate-etcd.jar quorate-redis.jar</Class-Path>
-                    <Add-Exports>java.base/jdk.internal.misc</Add-Exports>
-                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                  </manifestEntries>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-              </transformers>
-            </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Only tests need these here: the program finds them beside its own jar, and is built without them. -->
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>quorate-storage-rocksdb</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>quorate-node-metrics</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>quorate-micrometer</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>quorate-ring-etcd</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>quorate-redis-client</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <!-- Not on the class path: only so that the plugin is built before. -->
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>quorate-load-target-redis</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>quorate-opentelemetry</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <!-- Only its model, which checks manifests. -->
-        <dependency>
-          <groupId>io.kubernetes</groupId>
-          <artifactId>client-java-api</artifactId>
-          <version>${kubernetes.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-resources-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>beside-the-program</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>copy-resources</goal>
-                </goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                  <resources>
-                    <resource>
-                      <directory>${maven.multiModuleProjectDirectory}/storage-rocksdb/${output.directory}</directory>
-                      <includes>
-                        <include>quorate-rocksdb.jar</include>
-                      </includes>
-                    </resource>
-                    <resource>
-                      <directory>${maven.multiModuleProjectDirectory}/node-metrics/${output.directory}</directory>
-                      <includes>
-                        <include>quorate-metrics.jar</include>
-                      </includes>
-                    </resource>
-                    <resource>
-                      <directory>${maven.multiModuleProjectDirectory}/transport-redis/${output.directory}</directory>
-                      <includes>
-                        <include>quorate-redis.jar</include>
-                      </includes>
-                    </resource>
-                    <resource>
-                      <directory>${maven.multiModuleProjectDirectory}/ring-etcd/${output.directory}</directory>
-                      <includes>
-                        <include>quorate-etcd.jar</include>
-                      </includes>
-                    </resource>
-                  </resources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <!-- Another plugin that system tests use. -->
-    <profile>
-      <id>thorough</id>
-      <activation>
-        <property>
-          <name>quorate.thorough</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.quorate</groupId>
-          <artifactId>quorate-load-target-etcd</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-
-    <!-- On a further JDK: whether the program runs against real nodes. What it computes does not depend on the JDK. -->
-    <profile>
-      <id>further-jdk</id>
-      <activation>
-        <property>
-          <name>further-jdk</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/RunIT.java</include>
-              </includes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

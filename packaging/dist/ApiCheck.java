@@ -34,7 +34,7 @@ import javassist.Modifier;
 import javassist.NotFoundException;
 
 /**
- * The comparison behind dist/check-api. Arguments: the project's folder, today's jars, and then NAME=JARS for each release, oldest first.
+ * The comparison behind packaging/dist/check-api. Arguments: the project's folder, today's jars, and then NAME=JARS for each release, oldest first.
  * Prints every problem, and exits with 1 if there is one.
  */
 public final class ApiCheck {
@@ -187,7 +187,7 @@ public final class ApiCheck {
 
     private void checkHidden(final String name, final String where) {
         if (isInternal(name)) {
-            problems.add("config/api-changes lists " + name + ", but " + where + " exposes it: take it off the list");
+            problems.add(name + " is internal, but " + where + " exposes it: hide it there, or make it API (see config/api-changes)");
         }
     }
 
@@ -240,7 +240,7 @@ public final class ApiCheck {
     }
 
     private boolean isInternal(final String name) {
-        return internal.contains(name.split("\\$")[0]);
+        return name.contains(".internal.") || internal.contains(name.split("\\$")[0]);
     }
 
     /** A public class inside one that is not public cannot be named from outside. */

@@ -8,7 +8,7 @@
   </formats>
   <files>
     <file>
-      <source>../quorate</source>
+      <source>../../quorate</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
@@ -17,101 +17,101 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-generator/${output.directory}/quorate.jar</source>
+      <source>../../cli/${output.directory}/quorate.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../storage-rocksdb/${output.directory}/quorate-rocksdb.jar</source>
+      <source>../../server/storage-rocksdb/${output.directory}/quorate-rocksdb.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../node-metrics/${output.directory}/quorate-metrics.jar</source>
+      <source>../../server/node-metrics/${output.directory}/quorate-metrics.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../transport-redis/${output.directory}/quorate-redis.jar</source>
+      <source>../../integrations/transport-redis/${output.directory}/quorate-redis.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../ring-etcd/${output.directory}/quorate-etcd.jar</source>
+      <source>../../server/ring-etcd/${output.directory}/quorate-etcd.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-target-redis/${output.directory}/quorate-target-redis.jar</source>
+      <source>../../load-targets/load-target-redis/${output.directory}/quorate-target-redis.jar</source>
       <outputDirectory>lib/targets</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-target-etcd/${output.directory}/quorate-target-etcd.jar</source>
+      <source>../../load-targets/load-target-etcd/${output.directory}/quorate-target-etcd.jar</source>
       <outputDirectory>lib/targets</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-target-hazelcast/${output.directory}/quorate-target-hazelcast.jar</source>
+      <source>../../load-targets/load-target-hazelcast/${output.directory}/quorate-target-hazelcast.jar</source>
       <outputDirectory>lib/targets</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-target-cassandra/${output.directory}/quorate-target-cassandra.jar</source>
+      <source>../../load-targets/load-target-cassandra/${output.directory}/quorate-target-cassandra.jar</source>
       <outputDirectory>lib/targets</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <!-- The libraries inside each jar, and their licences. -->
     <file>
-      <source>../load-generator/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../cli/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../storage-rocksdb/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../server/storage-rocksdb/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-rocksdb.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../node-metrics/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../server/node-metrics/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-metrics.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../transport-redis/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../integrations/transport-redis/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-redis.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../ring-etcd/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../server/ring-etcd/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-etcd.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-target-redis/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../load-targets/load-target-redis/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-target-redis.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-target-etcd/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../load-targets/load-target-etcd/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-target-etcd.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-target-hazelcast/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../load-targets/load-target-hazelcast/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-target-hazelcast.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../load-target-cassandra/${output.directory}/third-party/THIRD-PARTY.txt</source>
+      <source>../../load-targets/load-target-cassandra/${output.directory}/third-party/THIRD-PARTY.txt</source>
       <outputDirectory>third-party</outputDirectory>
       <destName>quorate-target-cassandra.txt</destName>
       <fileMode>0644</fileMode>
@@ -119,14 +119,19 @@
   </files>
   <fileSets>
     <fileSet>
-      <directory>..</directory>
+      <directory>../..</directory>
       <outputDirectory/>
       <includes>
         <include>LICENSE</include>
         <include>CHANGELOG.md</include>
         <include>docs/**</include>
-        <include>deploy/**</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>../deploy</directory>
+      <outputDirectory>deploy</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

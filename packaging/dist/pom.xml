@@ -28,8 +28,7 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-load-generator</artifactId>
-      <version>${project.version}</version>
+      <artifactId>quorate-cli</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -57,7 +57,7 @@
               <executable>${project.basedir}/files</executable>
               <arguments>
                 <argument>${project.build.directory}/files</argument>
-                <argument>${maven.multiModuleProjectDirectory}/dist/${output.directory}/quorate-${project.version}.tar.gz</argument>
+                <argument>${maven.multiModuleProjectDirectory}/packaging/dist/${output.directory}/quorate-${project.version}.tar.gz</argument>
                 <argument>${java.home}</argument>
                 <argument>${image.base}</argument>
               </arguments>

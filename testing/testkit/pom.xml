@@ -120,7 +120,7 @@
     </profile>
     <!--
       Runs many seeds of the simulation, and no other test:
-      mvn -Psimulation -Dquick -pl testkit -am test [-Dsimulation.seeds=N] [-Dsimulation.firstSeed=N]
+      mvn -Psimulation -Dquick -pl testing/testkit -am test [-Dsimulation.seeds=N] [-Dsimulation.firstSeed=N]
     -->
     <profile>
       <id>simulation</id>

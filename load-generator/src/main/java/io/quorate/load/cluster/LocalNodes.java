@@ -1,5 +1,6 @@
 package io.quorate.load.cluster;
 
+import io.quorate.internal.net.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -62,7 +62,9 @@ final class OverTime {
             failed.computeIfAbsent(name.outcome(), cause -> new long[bins.count()])[bin] += times.getTotalCount();
         }
         if (!name.isFailure()) {
-            responses.computeIfAbsent(name.type(), type -> new PercentileSeries(bins)).add(bin, times);
+            responses
+                    .computeIfAbsent(name.type(), type -> new PercentileSeries(bins))
+                    .add(bin, times);
         }
     }
 

@@ -60,8 +60,7 @@ final class ReportPage {
         while (placeholder.find()) {
             final String part = parts.get(placeholder.group(1));
             if (part == null) {
-                throw new IllegalStateException(
-                        "the template's placeholder " + placeholder.group(1) + " has no value");
+                throw new IllegalStateException("the template's placeholder " + placeholder.group(1) + " has no value");
             }
             placeholder.appendReplacement(page, "");
             page.append(part);

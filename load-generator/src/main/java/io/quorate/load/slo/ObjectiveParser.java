@@ -1,7 +1,7 @@
 package io.quorate.load.slo;
 
+import io.quorate.internal.files.Units;
 import io.quorate.load.workload.OperationType;
-import io.quorate.load.workload.Units;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.load.target;
 
-import io.quorate.load.workload.Units;
+import io.quorate.internal.files.Units;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.Locale;

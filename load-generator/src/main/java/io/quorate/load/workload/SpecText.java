@@ -1,5 +1,6 @@
 package io.quorate.load.workload;
 
+import io.quorate.internal.files.Units;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

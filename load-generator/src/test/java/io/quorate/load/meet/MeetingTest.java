@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.cluster.FreePorts;
+import io.quorate.internal.net.FreePorts;
 import io.quorate.ring.HostPort;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -11,12 +11,15 @@ import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +76,26 @@ public final class RingFollower implements HistorySource, AutoCloseable {
      */
     public NodeConfig awaitMembership(final NodeConfig config, final Consumer<String> tell)
             throws InterruptedException {
+        try {
+            return awaitMembership(config, tell, ChronoUnit.FOREVER.getDuration());
+        } catch (final TimeoutException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /**
+     * The same as {@link #awaitMembership(NodeConfig, Consumer)}, with a deadline.
+     *
+     * @param config the node's name and settings; its members and epoch do not matter
+     * @param tell hears what the node waits for, each time that this changes
+     * @param limit the longest wait; the source is read at least once
+     * @return the configuration with the ring's members and epoch
+     * @throws TimeoutException if the node is no member by then; the message says why
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public NodeConfig awaitMembership(final NodeConfig config, final Consumer<String> tell, final Duration limit)
+            throws TimeoutException, InterruptedException {
+        final long startNs = System.nanoTime();
         String before = null;
         while (true) {
             String obstacle;
@@ -90,6 +113,10 @@ public final class RingFollower implements HistorySource, AutoCloseable {
             if (!Objects.equals(obstacle, before)) {
                 tell.accept(String.valueOf(obstacle));
                 before = obstacle;
+            }
+            final Duration waited = Duration.ofNanos(System.nanoTime() - startNs);
+            if (waited.compareTo(limit) >= 0) {
+                throw new TimeoutException("after " + waited.toMillis() + " ms, " + obstacle);
             }
             await(RETRY_MS);
         }

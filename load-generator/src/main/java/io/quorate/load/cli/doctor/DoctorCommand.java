@@ -2,13 +2,14 @@ package io.quorate.load.cli.doctor;
 
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Durations;
-import io.quorate.load.cli.option.PluginOptions;
-import io.quorate.load.cli.option.TargetName;
+import io.quorate.load.cli.option.load.PluginOptions;
+import io.quorate.load.cli.option.load.TargetName;
+import io.quorate.load.cli.option.load.TargetRules;
 import io.quorate.load.cli.program.CommandFailure;
-import io.quorate.load.cli.program.Environment;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.Interruption;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.cli.session.Environment;
 import io.quorate.load.cli.session.TargetOpener;
 import io.quorate.load.health.Ceiling;
 import io.quorate.load.health.ClockProbe;
@@ -105,7 +106,7 @@ public final class DoctorCommand implements Callable<Integer> {
         if (name == null) {
             refuseOptionsOfClient();
         } else {
-            client.check(name);
+            TargetRules.check(spec, client, name);
         }
         final Interruption interruption = Interruption.listen(this::say);
         interruption.onRequest(interrupted::countDown);

@@ -1,13 +1,14 @@
 package io.quorate.load.cli.load;
 
 import io.quorate.load.cli.option.ClientOptions;
-import io.quorate.load.cli.option.ConfigOptions;
-import io.quorate.load.cli.option.KeySpaceOptions;
 import io.quorate.load.cli.option.Numbers;
-import io.quorate.load.cli.option.PluginOptions;
-import io.quorate.load.cli.option.ProgressOptions;
-import io.quorate.load.cli.option.ShardOptions;
-import io.quorate.load.cli.option.TargetName;
+import io.quorate.load.cli.option.load.ConfigOptions;
+import io.quorate.load.cli.option.load.KeySpaceOptions;
+import io.quorate.load.cli.option.load.PluginOptions;
+import io.quorate.load.cli.option.load.ProgressOptions;
+import io.quorate.load.cli.option.load.ShardOptions;
+import io.quorate.load.cli.option.load.TargetName;
+import io.quorate.load.cli.option.load.TargetRules;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
@@ -148,7 +149,7 @@ public final class LoadCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         final TargetName name = TargetName.ofServers(spec, target, plugins);
-        client.check(name);
+        TargetRules.check(spec, client, name);
         shard.check();
         if (maxInFlight < 1 || maxInFlight > MOST_IN_FLIGHT) {
             throw new UsageError(spec, "--max-in-flight=" + maxInFlight + " must be 1 to " + MOST_IN_FLIGHT);
@@ -156,7 +157,7 @@ public final class LoadCommand implements Callable<Integer> {
         if (sample < 0) {
             throw new UsageError(spec, "--sample=" + sample + " must be at least 0");
         }
-        final Capabilities limits = client.limits(name);
+        final Capabilities limits = TargetRules.limits(client, name);
         final Workload workload = keySpace.workload(
                 limits.maxKeyBytes(), limits.maxValueBytes(), Workload.loadRunNumber(keySpace.seed()), builder -> {});
         final Map<String, Object> resolved = resolved(name);
@@ -203,7 +204,7 @@ public final class LoadCommand implements Callable<Integer> {
     }
 
     private Map<String, Object> resolved(final TargetName name) {
-        final Map<String, @Nullable Object> decided = ClientOptions.decided(name);
+        final Map<String, @Nullable Object> decided = TargetRules.decided(name);
         decided.putAll(keySpace.decided());
         return config.resolved(decided);
     }

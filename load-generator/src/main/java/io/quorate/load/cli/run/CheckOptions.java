@@ -4,7 +4,7 @@ import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSettings;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.check.ViolationSink;
-import io.quorate.load.cli.option.TargetName;
+import io.quorate.load.cli.option.load.TargetName;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.workload.ValueStamp;
 import io.quorate.load.workload.Workload;

@@ -1,8 +1,8 @@
 package io.quorate.load.cli.run;
 
 import io.quorate.load.cli.option.Numbers;
-import io.quorate.load.cli.option.PacingOptions;
-import io.quorate.load.cli.option.ShardOptions;
+import io.quorate.load.cli.option.load.PacingOptions;
+import io.quorate.load.cli.option.load.ShardOptions;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.Overload;

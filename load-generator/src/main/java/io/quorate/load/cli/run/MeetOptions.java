@@ -1,8 +1,8 @@
 package io.quorate.load.cli.run;
 
 import io.quorate.load.cli.option.Durations;
-import io.quorate.load.cli.option.LoadTestOptions;
-import io.quorate.load.cli.option.ShardOptions;
+import io.quorate.load.cli.option.load.LoadTestOptions;
+import io.quorate.load.cli.option.load.ShardOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;

@@ -1,11 +1,11 @@
 package io.quorate.load.cli.run;
 
 import io.quorate.load.check.CheckMode;
-import io.quorate.load.cli.option.ConfigOptions;
 import io.quorate.load.cli.option.Durations;
-import io.quorate.load.cli.option.LoadTestOptions;
 import io.quorate.load.cli.option.Numbers;
-import io.quorate.load.cli.option.PacingOptions;
+import io.quorate.load.cli.option.load.ConfigOptions;
+import io.quorate.load.cli.option.load.LoadTestOptions;
+import io.quorate.load.cli.option.load.PacingOptions;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.LaterOptions;

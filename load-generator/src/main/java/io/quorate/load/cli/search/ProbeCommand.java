@@ -1,11 +1,11 @@
 package io.quorate.load.cli.search;
 
-import io.quorate.load.cli.option.LoadTestOptions;
+import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.program.CommandFailure;
-import io.quorate.load.cli.program.Environment;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.Version;
+import io.quorate.load.cli.session.Environment;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.report.EvenTime;

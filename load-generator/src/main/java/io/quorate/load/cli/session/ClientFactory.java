@@ -4,6 +4,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Connector;
+import io.quorate.load.cli.option.load.TargetRules;
 import io.quorate.metrics.ClientListener;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransportOptions;
@@ -59,6 +60,6 @@ final class ClientFactory {
     }
 
     private QuorateClientBuilder limits(final QuorateClientBuilder builder, final ClientListener listener) {
-        return options.limits(builder, maxInFlight).listener(listener);
+        return TargetRules.withRoomFor(options, builder, maxInFlight).listener(listener);
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.load.cli.session;
 
 import io.quorate.load.cli.option.ClientOptions;
-import io.quorate.load.cli.option.LoadTestOptions;
-import io.quorate.load.cli.option.OutputOptions;
+import io.quorate.load.cli.option.load.LoadTestOptions;
+import io.quorate.load.cli.option.load.OutputOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.Interruption;

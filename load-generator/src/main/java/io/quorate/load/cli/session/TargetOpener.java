@@ -2,7 +2,8 @@ package io.quorate.load.cli.session;
 
 import io.quorate.error.QuorateException;
 import io.quorate.load.cli.option.ClientOptions;
-import io.quorate.load.cli.option.TargetName;
+import io.quorate.load.cli.option.load.TargetName;
+import io.quorate.load.cli.option.load.TargetRules;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
@@ -144,6 +145,6 @@ public final class TargetOpener {
 
     private Target quorate(final TargetName name, final QuorateTarget.Cluster cluster, final TargetEvents events) {
         return new QuorateTarget(
-                cluster, clients.options().promise(), clients.options().limits(name), events);
+                cluster, TargetRules.promise(clients.options()), TargetRules.limits(clients.options(), name), events);
     }
 }

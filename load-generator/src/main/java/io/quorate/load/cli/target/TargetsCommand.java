@@ -1,6 +1,6 @@
 package io.quorate.load.cli.target;
 
-import io.quorate.load.cli.option.PluginOptions;
+import io.quorate.load.cli.option.load.PluginOptions;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.plugin.CommonOptions;
 import io.quorate.load.plugin.Plugins;

@@ -3,7 +3,7 @@ package io.quorate.load.cli.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.load.cli.option.ClientOptions;
-import io.quorate.load.cli.option.LoadTargetOptions;
+import io.quorate.load.cli.option.load.LoadTargetOptions;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Promise;

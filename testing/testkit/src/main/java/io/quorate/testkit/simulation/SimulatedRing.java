@@ -43,10 +43,7 @@ final class SimulatedRing {
     private @Nullable RingState correctRing;
 
     SimulatedRing(
-            final SimulatedWorld world,
-            final List<SimulatedNode> nodes,
-            final int minMembers,
-            final PlantedBug bug) {
+            final SimulatedWorld world, final List<SimulatedNode> nodes, final int minMembers, final PlantedBug bug) {
         this.world = world;
         this.nodes = nodes;
         this.ring = nodes.get(0).ringState().withRoster(null).withCluster(null).reportedBy(null);

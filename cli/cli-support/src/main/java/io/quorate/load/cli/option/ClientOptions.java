@@ -1,0 +1,109 @@
+package io.quorate.load.cli.option;
+
+import io.quorate.QuorateClientBuilder;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.ring.RingConfig;
+import java.time.Duration;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Options for operations: quorums and timeouts. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class ClientOptions {
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Mixin
+    private ConnectionOptions reach;
+
+    @Option(
+            names = "--read-quorum",
+            paramLabel = "R",
+            defaultValue = "2",
+            description = "Replicas that must answer a get (default: ${DEFAULT-VALUE}).")
+    private int readQuorum;
+
+    @Option(
+            names = "--write-quorum",
+            paramLabel = "W",
+            defaultValue = "2",
+            description = "Replicas that must acknowledge a put or delete (default: ${DEFAULT-VALUE}).")
+    private int writeQuorum;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "2s",
+            converter = Durations.class,
+            description = "Deadline per operation, including retries (default: ${DEFAULT-VALUE}).")
+    private Duration timeout;
+
+    @Option(
+            names = "--attempt-timeout",
+            paramLabel = "TIME",
+            defaultValue = "500ms",
+            converter = Durations.class,
+            description = "Time to wait for a replica before asking it again (default: ${DEFAULT-VALUE}).")
+    private Duration attemptTimeout;
+
+    /** {@return the options for connecting} */
+    public ConnectionOptions reach() {
+        return reach;
+    }
+
+    /** {@return the deadline of an operation} */
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /** {@return whether every read quorum shares a replica with every write quorum} */
+    public boolean quorumsOverlap() {
+        return readQuorum + writeQuorum > reach.ring().config().replicationFactor();
+    }
+
+    /** Overrides the read quorum. */
+    public void readQuorum(final int replicas) {
+        readQuorum = replicas;
+    }
+
+    /** Checks the options before anything is opened. */
+    public void check() {
+        reach.check();
+        final RingConfig config = reach.ring().config();
+        checkQuorum("--read-quorum", readQuorum, config.replicationFactor());
+        checkQuorum("--write-quorum", writeQuorum, config.replicationFactor());
+        reach.checkTime("--timeout", timeout);
+        reach.checkTime("--attempt-timeout", attemptTimeout);
+    }
+
+    private void checkQuorum(final String option, final int quorum, final int replicationFactor) {
+        if (quorum < 1) {
+            throw new UsageError(spec, option + "=" + quorum + " must be at least 1");
+        }
+        if (quorum > replicationFactor) {
+            throw new UsageError(
+                    spec,
+                    option + "=" + quorum + " > --replication-factor=" + replicationFactor + ": lower " + option
+                            + ", or raise --replication-factor to what the cluster has");
+        }
+    }
+
+    /** {@return a client builder with these options, without servers and transport} */
+    public QuorateClientBuilder client() {
+        // An attempt cannot take longer than the operation that it is part of.
+        final Duration attempt = timeout.compareTo(attemptTimeout) < 0 ? timeout : attemptTimeout;
+        return reach.client()
+                .readQuorum(readQuorum)
+                .writeQuorum(writeQuorum)
+                .requestTimeout(timeout)
+                .attemptTimeout(attempt);
+    }
+
+    /** {@return replicas and quorums, for example {@code N=3 R=2 W=2}} */
+    public String quorums() {
+        return "N=" + reach.ring().config().replicationFactor() + " R=" + readQuorum + " W=" + writeQuorum;
+    }
+}

@@ -1,0 +1,210 @@
+package io.quorate.load.cli.option;
+
+import io.quorate.QuorateClient;
+import io.quorate.QuorateClientBuilder;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.node.NodeConfig;
+import io.quorate.quorum.Consistency;
+import io.quorate.ring.RingConfig;
+import io.quorate.transport.Transport;
+import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.transport.grpc.LegacyServers;
+import io.quorate.validation.KeyValuePolicy;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Options for connecting to a cluster, and for its keys and values. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class ConnectionOptions {
+
+    static final KeyValuePolicy BINARY =
+            KeyValuePolicy.binary(NodeConfig.DEFAULT_MAX_KEY_BYTES, NodeConfig.DEFAULT_MAX_VALUE_BYTES);
+    private static final Duration SHORTEST = Duration.ofMillis(1);
+    private static final Duration LONGEST = Duration.ofHours(24);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Mixin
+    private RingOptions ring;
+
+    @Mixin
+    private TlsOptions tls;
+
+    @Option(
+            names = "--consistency",
+            paramLabel = "LEVEL",
+            defaultValue = "quorum",
+            description = "Consistency level. quorum: gets never go backwards; eventual: a get returns the newest of R"
+                    + " replies; linearizable: puts also follow real-time order, which takes a second round trip and"
+                    + " nodes with --linearizable-puts (default: ${DEFAULT-VALUE}).")
+    private Consistency consistency;
+
+    @Option(
+            names = "--dial-timeout",
+            paramLabel = "TIME",
+            defaultValue = "5s",
+            converter = Durations.class,
+            description = "Time to wait for the first connection (default: ${DEFAULT-VALUE}).")
+    private Duration dialTimeout;
+
+    @Option(
+            names = "--legacy",
+            paramLabel = "KIND",
+            defaultValue = "probe",
+            description =
+                    "What servers other than Quorate nodes do with a put's timestamp. honouring: keep it; stamping:"
+                            + " replace it; probe: find out with a reserved key (default: ${DEFAULT-VALUE}).")
+    private LegacyServers legacy;
+
+    @Option(
+            names = "--transport",
+            paramLabel = "KIND",
+            defaultValue = "grpc",
+            description = "Server type. grpc: Quorate nodes, or older servers; redis: Redis or Valkey servers set up"
+                    + " by 'quorate redis init' (default: ${DEFAULT-VALUE}).")
+    private TransportKind transport;
+
+    @Mixin
+    private RedisOptions redis;
+
+    @Option(
+            names = "--binary",
+            description =
+                    "Allow arbitrary bytes, in keys up to 256 bytes and values up to 1 MiB. By default, both must be"
+                            + " printable ASCII: keys up to 128 bytes without [ or ], values up to 2048 bytes and not"
+                            + " uuencoded.")
+    private boolean binary;
+
+    /** {@return the options of the ring} */
+    public RingOptions ring() {
+        return ring;
+    }
+
+    /** {@return the options for encryption} */
+    public TlsOptions tls() {
+        return tls;
+    }
+
+    /** {@return the policy that keys and values must meet} */
+    public KeyValuePolicy policy() {
+        return binary ? BINARY : KeyValuePolicy.original();
+    }
+
+    /** {@return the key in UTF-8, if it is valid} */
+    public byte[] key(final String text) {
+        return key(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** {@return the same key, if it is valid} */
+    public byte[] key(final byte[] key) {
+        checkText(policy().validateKey(key, 0, key.length));
+        return key;
+    }
+
+    /** {@return the same value, if it is valid} */
+    public byte[] value(final byte[] value) {
+        checkText(policy().validateValue(value, 0, value.length));
+        return value;
+    }
+
+    private void checkText(final @Nullable String problem) {
+        if (problem != null) {
+            throw new UsageError(spec, problem.replace("KeyValuePolicy.binary", "--binary"));
+        }
+    }
+
+    /** {@return whether keys and values may contain arbitrary bytes} */
+    public boolean isBinary() {
+        return binary;
+    }
+
+    /** {@return how long to wait for the first server} */
+    public Duration dialTimeout() {
+        return dialTimeout;
+    }
+
+    /** {@return whether puts are linearizable, which the nodes must support} */
+    public boolean linearizablePuts() {
+        return consistency == Consistency.LINEARIZABLE;
+    }
+
+    /** {@return whether gets return the newest of R replies} */
+    public boolean isEventual() {
+        return consistency == Consistency.EVENTUAL;
+    }
+
+    /** Checks the options before anything is opened. */
+    void check() {
+        ring.config();
+        if (transport == TransportKind.GRPC) {
+            redis.refuse();
+        } else {
+            tls.checkForRedis();
+        }
+        tls.check();
+        checkTime("--dial-timeout", dialTimeout);
+    }
+
+    /** {@return the kind of servers} */
+    public TransportKind transportKind() {
+        return transport;
+    }
+
+    void checkTime(final String option, final Duration time) {
+        if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+            throw new UsageError(spec, option + "=" + Durations.text(time) + " must be at least 1ms and at most 24h");
+        }
+    }
+
+    /** {@return the transport to the servers, encrypted as the options say} */
+    public Transport transport(final int maxInFlightPerNode, final Duration longestDial) {
+        return transport(maxInFlightPerNode, longestDial, tls.files());
+    }
+
+    /** {@return the transport to the servers, with these files for TLS, or for plaintext} */
+    public Transport transport(
+            final int maxInFlightPerNode, final Duration longestDial, final @Nullable GrpcTls files) {
+        if (transport == TransportKind.REDIS) {
+            return RedisServers.of(redis, files, maxInFlightPerNode, longestDial)
+                    .transport();
+        }
+        final GrpcTransportOptions.Builder options = GrpcTransportOptions.builder()
+                .dialTimeout(longestDial)
+                .maxInFlightPerNode(maxInFlightPerNode)
+                .legacyServers(legacy);
+        if (files != null) {
+            options.tls(files);
+        }
+        if (tls.tokenFile() != null) {
+            options.tokenFile(tls.tokenFile());
+        }
+        try {
+            return GrpcTransport.create(options.build());
+        } catch (final IllegalArgumentException e) {
+            throw new UsageError(spec, OptionNames.in(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    /** {@return a client builder with majority quorums, without servers and transport} */
+    QuorateClientBuilder client() {
+        final RingConfig config = ring.config();
+        final int majority = config.replicationFactor() / 2 + 1;
+        return QuorateClient.builder()
+                .replicationFactor(config.replicationFactor())
+                .keyHash(config.hash())
+                .vnodesPerWeight(config.vnodesPerWeight())
+                .readQuorum(majority)
+                .writeQuorum(majority)
+                .consistency(consistency)
+                .policy(policy())
+                .dialTimeout(dialTimeout);
+    }
+}

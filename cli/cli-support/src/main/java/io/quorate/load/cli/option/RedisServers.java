@@ -1,0 +1,154 @@
+package io.quorate.load.cli.option;
+
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.redis.RedisServer;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingConfig;
+import io.quorate.time.Env;
+import io.quorate.time.SystemEnv;
+import io.quorate.transport.Transport;
+import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.transport.redis.RedisDurability;
+import io.quorate.transport.redis.RedisRebuild;
+import io.quorate.transport.redis.RedisRing;
+import io.quorate.transport.redis.RedisSettings;
+import io.quorate.transport.redis.RedisTransport;
+import io.quorate.transport.redis.RedisTransportOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Redis or Valkey servers as replicas. The one class that knows their transport, which is in a jar beside the program: whoever can be loaded
+ * without that jar must not name its classes.
+ */
+public final class RedisServers {
+
+    /** The compiler copies it to its users, who therefore need no further jar. */
+    static final int DEFAULT_PORT = RedisServer.DEFAULT_PORT;
+
+    private static final String NEEDED = "io.quorate.transport.redis.RedisTransport";
+
+    private final RedisTransportOptions options;
+
+    private RedisServers(final RedisTransportOptions options) {
+        this.options = options;
+    }
+
+    /** Prepares to connect, with these files for TLS, or in plaintext. Fails with a {@link CommandFailure} if the jar is missing. */
+    public static RedisServers of(
+            final RedisOptions login,
+            final @Nullable GrpcTls files,
+            final int maxInFlight,
+            final Duration dialTimeout) {
+        try {
+            Class.forName(NEEDED);
+        } catch (final ClassNotFoundException e) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "Redis servers need quorate-redis.jar in the folder of quorate.jar: copy it there; ./quorate and 'mvn"
+                            + " -pl :quorate-transport-redis -am package' build it",
+                    e);
+        }
+        final RedisTransportOptions usual = RedisTransportOptions.DEFAULT;
+        try {
+            return new RedisServers(new RedisTransportOptions(
+                    login.user(),
+                    null,
+                    files == null ? null : new RedisTransportOptions.Tls(files.ca(), files.certificate(), files.key()),
+                    login.keyPrefix(),
+                    usual.maxKeyBytes(),
+                    usual.maxValueBytes(),
+                    Math.max(usual.maxInFlight(), maxInFlight),
+                    usual.eventLoopThreads(),
+                    dialTimeout.toNanos(),
+                    usual.silenceNs(),
+                    login.passwordFile()));
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Creates a transport to the servers. */
+    Transport transport() {
+        try {
+            return RedisTransport.create(options);
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Makes servers the members of a new ring, and returns a line about each. */
+    public List<String> init(
+            final List<NodeDescriptor> servers,
+            final RingConfig placement,
+            final boolean linearizablePuts,
+            final @Nullable Integer writeQuorum,
+            final String durability)
+            throws InterruptedException {
+        try (Env env = new SystemEnv("redis-init")) {
+            final RedisRing ring = new RedisRing(servers, placement, linearizablePuts, 1, env);
+            return (writeQuorum == null ? ring : ring.withWriteQuorum(writeQuorum))
+                    .write(servers, durability(durability), options, env);
+        } catch (final IOException e) {
+            throw failure(e);
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Changes the settings that are not null, and returns a line about each setting. */
+    public List<String> configure(
+            final List<NodeDescriptor> servers, final @Nullable String keyPrefix, final @Nullable Integer writeQuorum)
+            throws InterruptedException {
+        try (Env env = new SystemEnv("redis-configure")) {
+            return new RedisSettings(options, env).change(servers, keyPrefix, writeQuorum);
+        } catch (final IOException e) {
+            throw failure(e);
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Gives servers that have lost their data that of the others. */
+    public void rebuild(
+            final List<NodeDescriptor> servers,
+            final RingConfig placement,
+            final int readQuorum,
+            final String durability,
+            final Map<String, String> replaced,
+            final boolean acceptLoss,
+            final Consumer<String> progress)
+            throws InterruptedException {
+        try (Env env = new SystemEnv("redis-rebuild")) {
+            new RedisRebuild(placement, readQuorum, durability(durability), options, env)
+                    .run(servers, replaced, acceptLoss, progress);
+        } catch (final IOException e) {
+            throw failure(e);
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    private static RedisDurability durability(final String text) {
+        try {
+            return RedisDurability.valueOf(text.toUpperCase(Locale.ROOT));
+        } catch (final IllegalArgumentException e) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--durability=" + text + " is unknown: use checked, assumed or forgetful", e);
+        }
+    }
+
+    private static CommandFailure unusable(final IllegalArgumentException e) {
+        return new CommandFailure(ExitCode.USAGE, OptionNames.in(String.valueOf(e.getMessage())), e);
+    }
+
+    private static CommandFailure failure(final IOException e) {
+        return new CommandFailure(ExitCode.CANNOT_CONNECT, OptionNames.in(String.valueOf(e.getMessage())), e);
+    }
+}

@@ -1,0 +1,9 @@
+package io.quorate.load.cli.option;
+
+/** What servers speak. */
+public enum TransportKind {
+    /** Quorate nodes, and older servers of the same contract. */
+    GRPC,
+    /** Redis or Valkey. */
+    REDIS
+}

@@ -1,0 +1,211 @@
+package io.quorate.load.cli;
+
+import io.quorate.error.QuorateException;
+import io.quorate.load.cli.certs.CertsCommand;
+import io.quorate.load.cli.cluster.ClusterCommand;
+import io.quorate.load.cli.doctor.DoctorCommand;
+import io.quorate.load.cli.load.LoadCommand;
+import io.quorate.load.cli.node.NodeCommand;
+import io.quorate.load.cli.operation.DeleteCommand;
+import io.quorate.load.cli.operation.GetCommand;
+import io.quorate.load.cli.operation.PurgeCommand;
+import io.quorate.load.cli.operation.PutCommand;
+import io.quorate.load.cli.operation.RingCommand;
+import io.quorate.load.cli.option.OptionNames;
+import io.quorate.load.cli.option.load.ConfigOptions;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.Logging;
+import io.quorate.load.cli.program.Messages;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.cli.program.Version;
+import io.quorate.load.cli.redis.RedisCommand;
+import io.quorate.load.cli.report.CompareCommand;
+import io.quorate.load.cli.report.MergeCommand;
+import io.quorate.load.cli.report.ReportCommand;
+import io.quorate.load.cli.report.VerifyCommand;
+import io.quorate.load.cli.run.RunCommand;
+import io.quorate.load.cli.search.SearchCommand;
+import io.quorate.load.cli.search.SweepCommand;
+import io.quorate.load.cli.simulate.SimulateCommand;
+import io.quorate.load.cli.target.TargetsCommand;
+import io.quorate.load.config.ConfigDefaults;
+import io.quorate.load.file.FileNames;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The {@code quorate} command line. */
+@Command(
+        name = "quorate",
+        description = "Load-tests, runs and inspects replicated key-value clusters.",
+        mixinStandardHelpOptions = true,
+        scope = ScopeType.INHERIT,
+        versionProvider = Version.class,
+        subcommands = {
+            LoadCommand.class,
+            RunCommand.class,
+            SearchCommand.class,
+            SweepCommand.class,
+            VerifyCommand.class,
+            CompareCommand.class,
+            MergeCommand.class,
+            ReportCommand.class,
+            DoctorCommand.class,
+            TargetsCommand.class,
+            NodeCommand.class,
+            CertsCommand.class,
+            ClusterCommand.class,
+            GetCommand.class,
+            PutCommand.class,
+            DeleteCommand.class,
+            PurgeCommand.class,
+            RingCommand.class,
+            RedisCommand.class,
+            SimulateCommand.class,
+            AutoComplete.GenerateCompletion.class,
+            HelpCommand.class
+        },
+        synopsisSubcommandLabel = "COMMAND",
+        usageHelpAutoWidth = true,
+        usageHelpWidth = 110,
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:success",
+            "1:an operation failed, the key is absent, or standard output could not be written; run: an"
+                    + " objective was missed or, without objectives, an operation did not succeed; compare: a"
+                    + " regression",
+            "2:invalid usage: a bad option, key or value, an unusable folder, or changed files in a run folder;"
+                    + " node: the --data folder belongs to another node, is in use or is damaged",
+            "3:cannot connect: no answer, mismatched ring settings, port in use; load and run: keys not written",
+            "4:a read returned a wrong value, loaded values are missing or changed, simulate found a bug, or"
+                    + " node check found damage",
+            "5:the load generator could not sustain the requested rate, so its measurements are not reliable",
+            "6:compare: inconclusive, or the runs are not comparable",
+            "7:node: stopped because its disk failed",
+            "130:interrupted; results so far are kept"
+        })
+public final class Quorate implements Runnable {
+
+    @CommandLine.Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it
+    private CommandLine.Model.CommandSpec spec;
+
+    Quorate() {}
+
+    /**
+     * Starts the program.
+     *
+     * @param args the command and its arguments
+     */
+    public static void main(final String[] args) {
+        final StandardOutput out = new StandardOutput(new FileOutputStream(FileDescriptor.out));
+        System.setOut(out.stream());
+        System.setErr(StandardOutput.utf8(new FileOutputStream(FileDescriptor.err)));
+        Logging.configure(false);
+        System.exit(run(out, new PrintWriter(System.err, true, StandardCharsets.UTF_8), args));
+    }
+
+    /** Runs a command line as Java received it. */
+    static int run(final StandardOutput out, final PrintWriter err, final String... args) {
+        final CommandLine commandLine = commandLine()
+                .setOut(new PrintWriter(out.stream(), true, StandardCharsets.UTF_8))
+                .setErr(err);
+        try {
+            Arguments.checkFolder(System.getProperty("user.dir"));
+            // Not before: in such a folder, Java cannot load its security settings.
+            AddressCache.keepShort();
+            return out.end(execute(commandLine, Arguments.real(args)), err);
+        } catch (final CommandFailure e) {
+            return onFailure(e, err, List.of(args));
+        }
+    }
+
+    /** Runs a command line, including its configuration file. */
+    static int execute(final CommandLine commandLine, final String... args) {
+        ConfigOptions.install(commandLine, args);
+        return commandLine.execute(args);
+    }
+
+    static CommandLine commandLine() {
+        final CommandLine commandLine = new CommandLine(new Quorate());
+        commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+        // What begins with @ is a key or a value like any other.
+        commandLine.setExpandAtFiles(false);
+        commandLine.registerConverter(Path.class, Quorate::path);
+        commandLine.setParameterExceptionHandler(usageHandler());
+        commandLine.setExecutionExceptionHandler(Quorate::onFailure);
+        HelpText.install(commandLine);
+        return commandLine;
+    }
+
+    @Option(
+            names = {"-v", "--verbose"},
+            scope = ScopeType.INHERIT,
+            description = "Log details to standard error.")
+    void verbose(final boolean isVerbose) {
+        Logging.configure(isVerbose);
+    }
+
+    @Override
+    public void run() {
+        throw new UsageError(spec, "no command given");
+    }
+
+    /** Refuses an empty name, for example from an unset variable in a script: it would mean the current folder. */
+    private static Path path(final String name) {
+        if (name.isEmpty()) {
+            throw new TypeConversionException("the name is empty: use a file or folder, or . for the current folder");
+        }
+        try {
+            return FileNames.path(name);
+        } catch (final IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
+        }
+    }
+
+    private static IParameterExceptionHandler usageHandler() {
+        return (error, args) -> {
+            final CommandLine command = error.getCommandLine();
+            final PrintWriter err = command.getErr();
+            final String message = error instanceof UnmatchedArgumentException unmatched
+                    ? UnmatchedArguments.message(unmatched)
+                    : error.getMessage();
+            err.println("quorate: " + Messages.withoutSecrets(message + ConfigDefaults.origin(error), List.of(args)));
+            err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
+            return ExitCode.USAGE;
+        };
+    }
+
+    private static int onFailure(final Exception error, final CommandLine command, final CommandLine.ParseResult parsed)
+            throws Exception {
+        final PrintWriter err = command.getErr();
+        if (error instanceof CommandFailure failure) {
+            return onFailure(failure, err, parsed.originalArgs());
+        }
+        if (error instanceof QuorateException failure) {
+            final int exitCode = ExitCode.of(failure);
+            final String message = String.valueOf(failure.getMessage());
+            err.println("quorate: " + (exitCode == ExitCode.CANNOT_CONNECT ? OptionNames.in(message) : message));
+            return exitCode;
+        }
+        throw error;
+    }
+
+    private static int onFailure(final CommandFailure failure, final PrintWriter err, final List<String> args) {
+        err.println("quorate: " + Messages.withoutSecrets(String.valueOf(failure.getMessage()), args));
+        return failure.exitCode();
+    }
+}

@@ -1,0 +1,128 @@
+package io.quorate.load.cli.operation;
+
+import io.quorate.QuorateClient;
+import io.quorate.engine.Explanation;
+import io.quorate.engine.NodeStatus;
+import io.quorate.engine.RingHealth;
+import io.quorate.error.ConnectionFailedException;
+import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.load.cli.option.OptionNames;
+import io.quorate.load.cli.option.TargetOptions;
+import io.quorate.load.cli.program.ExitCode;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Shows the ring. */
+@Command(
+        name = "ring",
+        description =
+                "Shows the epoch and members of the ring and their state; with KEY, also where the key is placed.",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate ring --target 127.0.0.1:7001",
+            "  quorate ring --target 127.0.0.1:7003,127.0.0.1:7001 user/42",
+            "  quorate ring --target 127.0.0.1:7001 --wait-healthy 5m && restart the next node",
+            "",
+            "Every machine sees the same epoch, hash, token and replicas, whichever servers are listed. A"
+                    + " member is shown as down if it has not answered within the dial timeout, or 2 s if that is"
+                    + " shorter."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class RingCommand implements Callable<Integer> {
+
+    private static final int LOOK_AGAIN = -1;
+    private static final long PAUSE_MS = 200;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private TargetOptions target;
+
+    @Mixin
+    private ConnectionOptions reach;
+
+    @Mixin
+    private KeyOptions keyOptions;
+
+    @Option(
+            names = "--wait-healthy",
+            paramLabel = "DURATION",
+            converter = Durations.class,
+            description =
+                    "Wait up to this long for all members to be up and have a vote; exit with 1 if that does not happen.")
+    private @Nullable Duration waitHealthy;
+
+    @Parameters(paramLabel = "KEY", arity = "0..1", description = "Key to locate.")
+    private @Nullable String key;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        final byte @Nullable [] bytes = keyOptions.keyIfAny(reach, key);
+        final long startNs = System.nanoTime();
+        while (true) {
+            final Duration wait = waitHealthy;
+            final boolean isLast = wait == null || System.nanoTime() - startNs >= wait.toNanos();
+            final int exitCode = look(bytes, wait != null, isLast);
+            if (exitCode != LOOK_AGAIN) {
+                return exitCode;
+            }
+            Thread.sleep(PAUSE_MS);
+        }
+    }
+
+    /** Each look is a new client's, which asks all members. */
+    private int look(final byte @Nullable [] bytes, final boolean mustBeHealthy, final boolean isLast)
+            throws InterruptedException {
+        try (QuorateClient client = target.connect(reach)) {
+            NodeStatuses.await(client, reach.dialTimeout());
+            final boolean healthy = NodeStatuses.areHealthy(client);
+            if (mustBeHealthy && !healthy && !isLast) {
+                return LOOK_AGAIN;
+            }
+            final PrintWriter out = spec.commandLine().getOut();
+            final RingHealth health = client.ringHealth();
+            out.println("epoch    " + (health.epoch() == 0 ? "none (servers as named)" : health.epoch()));
+            if (!health.healthy()) {
+                out.println("problem  " + OptionNames.in(String.valueOf(health.problem())));
+            }
+            out.println("members  " + health.members());
+            for (final NodeStatus node : NodeStatuses.sorted(client.nodes())) {
+                out.println("  " + node.name() + "  " + NodeStatuses.text(node));
+            }
+            if (bytes != null) {
+                placement(out, client.explain(bytes));
+            }
+            out.flush();
+            return mustBeHealthy && !healthy ? ExitCode.FAILED : ExitCode.OK;
+        } catch (final ConnectionFailedException e) {
+            if (isLast) {
+                throw e;
+            }
+            return LOOK_AGAIN;
+        }
+    }
+
+    private static void placement(final PrintWriter out, final Explanation explanation) {
+        final HexFormat hex = HexFormat.of();
+        out.println("key      " + explanation.key());
+        out.println("hash     " + hex.toHexDigits(explanation.hash()));
+        out.println("token    " + hex.toHexDigits(explanation.token()));
+        out.println("replicas "
+                + String.join(
+                        ",",
+                        explanation.replicas().stream().map(NodeStatus::name).toList()));
+    }
+}

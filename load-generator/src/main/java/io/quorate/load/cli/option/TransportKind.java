@@ -1,9 +1,0 @@
-package io.quorate.load.cli.option;
-
-/** What servers speak. */
-enum TransportKind {
-    /** Quorate nodes, and older servers of the same contract. */
-    GRPC,
-    /** Redis or Valkey. */
-    REDIS
-}

@@ -1,0 +1,50 @@
+package io.quorate.load.cli.option.load;
+
+import io.quorate.load.config.ResolvedConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Options that make other options ineffective. */
+final class ConflictingOptions {
+
+    private static final Map<String, List<String>> VOID = new LinkedHashMap<>();
+
+    /** Options of the file that an option on the command line overrides. */
+    static final Map<String, List<String>> REPLACED;
+
+    static {
+        VOID.put("closed", List.of("rate", "steps", "arrival", "ramp", "max-in-flight", "overload"));
+        VOID.put("steps", List.of("rate"));
+        VOID.put("loaded", List.of("no-preload"));
+        final Map<String, List<String>> replaced = new LinkedHashMap<>(VOID);
+        replaced.put("steps", List.of("rate", "closed"));
+        replaced.put("rate", List.of("steps", "closed"));
+        replaced.put("no-preload", List.of("loaded"));
+        replaced.put("workload", List.of("mix", "key-dist"));
+        REPLACED = replaced;
+    }
+
+    private ConflictingOptions() {}
+
+    /** Refuses an option that another one makes ineffective; if it has only its default, removes it from the options in effect. */
+    static void settle(final CommandSpec command, final Map<String, Object> resolved) {
+        VOID.forEach((name, voided) -> {
+            if (ResolvedConfig.isSet(command, name)) {
+                for (final String other : voided) {
+                    // Some releases wrote every default into their files, also those without effect.
+                    if (ResolvedConfig.isSet(command, other) && !ResolvedConfig.isDefaultInFile(command, other)) {
+                        throw new ParameterException(
+                                command.commandLine(),
+                                "--" + other + " has no effect with --" + name + ": remove one of them",
+                                command.findOption("--" + other),
+                                null);
+                    }
+                    resolved.remove(other);
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,156 @@
+package io.quorate.load.cli.option.load;
+
+import io.quorate.load.cli.option.Numbers;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.ResolvedConfig;
+import io.quorate.load.workload.Preset;
+import io.quorate.load.workload.ValueSizes;
+import io.quorate.load.workload.ValueStamp;
+import io.quorate.load.workload.Workload;
+import io.quorate.validation.KeyValuePolicy;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** Options for keys and their values. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class KeySpaceOptions {
+
+    private static final int MAX_KEYS = 100_000_000;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--workload",
+            paramLabel = "NAME",
+            description = "Preset workload: ycsb-a, ycsb-b, ycsb-c, ycsb-d or ycsb-f, with the operation mix, key"
+                    + " distribution and 1,000-byte records of YCSB; read; or write. --mix, --key-dist and --value-size"
+                    + " take precedence. quorate load uses only its value size.")
+    private @Nullable String preset;
+
+    @Option(
+            names = "--keys",
+            paramLabel = "COUNT",
+            defaultValue = "10k",
+            converter = Numbers.Whole.class,
+            description = "Number of keys (default: ${DEFAULT-VALUE}).")
+    private int keys;
+
+    @Option(
+            names = "--key-size",
+            paramLabel = "BYTES",
+            defaultValue = "15",
+            converter = Numbers.Whole.class,
+            description = "Key length in bytes (default: ${DEFAULT-VALUE}).")
+    private int keySize;
+
+    @Option(
+            names = "--value-size",
+            paramLabel = "BYTES",
+            defaultValue = "128",
+            description =
+                    "Value length in bytes: a number; uniform:A-B; lognormal:MEDIAN,P99; or sizes with weights, such"
+                            + " as list:64*80,1024*15,65536*5 (default: ${DEFAULT-VALUE}, or that of --workload).")
+    private String valueSize;
+
+    @Option(
+            names = "--compressible",
+            paramLabel = "SHARE",
+            defaultValue = "0",
+            description = "Compressible fraction of each value, 0 to 1 (default: ${DEFAULT-VALUE}).")
+    private String compressible;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "NUMBER",
+            description = "Seed for arrivals, operations, keys and values (default: random; the run prints it).")
+    private @Nullable Long seed;
+
+    /** {@return a random run number} */
+    static int newRunNumber() {
+        return RANDOM.nextInt(ValueStamp.RUNS);
+    }
+
+    /** {@return the given seed, or a random one that stays the same} */
+    public long seed() {
+        if (seed == null) {
+            // 48 bits can be read, typed, and kept by every JSON reader.
+            seed = RANDOM.nextLong() >>> 16;
+        }
+        return seed;
+    }
+
+    /** Takes the seed that all generators of a load have. */
+    public void useSeed(final long common) {
+        seed = common;
+    }
+
+    /** {@return whether a seed was given or drawn} */
+    public boolean hasSeed() {
+        return seed != null;
+    }
+
+    /** {@return what this program chose, by option name: the seed, and the value size of a preset; after {@link #workload}} */
+    public Map<String, @Nullable Object> decided() {
+        final Map<String, @Nullable Object> decided = new HashMap<>();
+        decided.put("seed", String.valueOf(seed()));
+        decided.put("value-size", valueSize());
+        return decided;
+    }
+
+    /** A preset's size replaces the default. A preset on the command line also replaces the size in a file. */
+    private String valueSize() {
+        final ValueSizes ofPreset = preset == null ? null : Preset.parse(preset).valueSizes();
+        if (ofPreset == null) {
+            return valueSize;
+        }
+        // The spec may be that of a group of options which these are a part of.
+        final CommandSpec command = spec.commandLine().getCommandSpec();
+        final ParseResult typed = command.commandLine().getParseResult();
+        final boolean isChosen = typed.hasMatchedOption("--workload")
+                ? typed.hasMatchedOption("--value-size")
+                : ResolvedConfig.isSet(command, "value-size");
+        return isChosen ? valueSize : Integer.toString(ofPreset.max());
+    }
+
+    /** Returns a workload on these keys; an invalid option is a usage error. */
+    public Workload workload(
+            final int maxKeyBytes,
+            final int maxValueBytes,
+            final int runNumber,
+            final Consumer<Workload.Builder> more) {
+        if (keys < 1 || keys > MAX_KEYS) {
+            throw new UsageError(spec, "--keys=" + keys + " must be 1 to " + MAX_KEYS);
+        }
+        if (keySize > maxKeyBytes) {
+            throw new UsageError(spec, "--key-size=" + keySize + " must be at most " + maxKeyBytes);
+        }
+        try {
+            final Workload.Builder builder = Workload.builder();
+            if (preset != null) {
+                builder.preset(Preset.parse(preset));
+            }
+            more.accept(builder);
+            return builder.seed(seed())
+                    .runNumber(runNumber)
+                    .keyCount(keys)
+                    .keySize(keySize)
+                    .valueSizes(ValueSizes.parse(valueSize(), maxValueBytes))
+                    .compressible(ValueSizes.parseCompressible(compressible))
+                    .build();
+        } catch (final IllegalArgumentException e) {
+            final boolean isTooLong = String.valueOf(e.getMessage()).contains("must be 0 to " + maxValueBytes);
+            final boolean isText = maxValueBytes == KeyValuePolicy.original().maxValueBytes();
+            throw new UsageError(
+                    spec, "--" + e.getMessage() + (isTooLong && isText ? ". Longer values need --binary" : ""));
+        }
+    }
+}

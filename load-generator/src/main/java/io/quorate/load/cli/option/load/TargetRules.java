@@ -1,0 +1,146 @@
+package io.quorate.load.cli.option.load;
+
+import io.quorate.QuorateClientBuilder;
+import io.quorate.load.cli.option.ClientOptions;
+import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.option.TlsOptions;
+import io.quorate.load.cli.option.TransportKind;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.workload.Workload;
+import io.quorate.target.Capabilities;
+import io.quorate.target.Promise;
+import io.quorate.validation.KeyValuePolicy;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** What the client's options mean for a load, and which of them fit which kind of target. */
+public final class TargetRules {
+
+    private static final Duration MIN_DRAIN = Duration.ofSeconds(10);
+    private static final long MIN_BYTES_IN_FLIGHT = 64L << 20;
+
+    /** The most that any plugin takes. Each tells its own limit once it is open. */
+    private static final int MAX_PLUGIN_VALUE_BYTES = 512 << 20;
+
+    private static final Set<String> OF_ALL_TARGETS = Set.of("--timeout", "--dial-timeout");
+
+    private TargetRules() {}
+
+    /** Checks the options for a target of any kind; an option that would be ignored is a usage error. */
+    public static void check(final CommandSpec spec, final ClientOptions client, final TargetName target) {
+        client.check();
+        if (client.reach().transportKind() == TransportKind.REDIS && target.kind() != TargetName.Kind.SERVERS) {
+            throw new UsageError(
+                    spec,
+                    "--transport=redis needs servers that run already, and --target is " + target.text()
+                            + ": name them as host:port");
+        }
+        final TlsOptions tls = client.reach().tls();
+        switch (target.kind()) {
+            case LOCAL -> {
+                if (tls.hasFiles()) {
+                    throw new UsageError(
+                            spec,
+                            "--target=" + target.text() + " makes its own certificates: use --tls, without files");
+                }
+            }
+            case IN_PROCESS, NO_OP, SIMULATED -> {
+                if (tls.isWanted()) {
+                    throw new UsageError(
+                            spec, "--target=" + target.text() + " has no connections to encrypt: leave out --tls");
+                }
+            }
+            case PLUGIN -> checkForPlugin(spec, target);
+            default -> {}
+        }
+    }
+
+    private static void checkForPlugin(final CommandSpec spec, final TargetName target) {
+        for (final OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (TlsOptions.has(option.longestName())) {
+                throw new UsageError(
+                        spec,
+                        option.longestName() + " has no effect on " + target.text() + ": write "
+                                + option.longestName().substring(2) + "=... into the URL, after a ?");
+            }
+            if (quorateOnly().contains(option.longestName())) {
+                throw new UsageError(
+                        spec,
+                        option.longestName() + " is only for clusters of Quorate nodes, not for " + target.text()
+                                + ": leave it out");
+            }
+        }
+    }
+
+    /** What a target decides about options: its password is not shown, and what it would ignore has no value. */
+    public static Map<String, @Nullable Object> decided(final TargetName target) {
+        final Map<String, @Nullable Object> decided = new HashMap<>();
+        decided.put("target", target.text());
+        if (target.kind() == TargetName.Kind.PLUGIN) {
+            quorateOnly().forEach(option -> decided.put(option.substring(2), null));
+        }
+        return decided;
+    }
+
+    /** Options that only the client of a Quorate cluster understands. */
+    private static Set<String> quorateOnly() {
+        final Set<String> names = new HashSet<>();
+        for (final OptionSpec option :
+                new CommandLine(new OnlyClientOptions()).getCommandSpec().options()) {
+            names.add(option.longestName());
+        }
+        names.removeAll(OF_ALL_TARGETS);
+        return names;
+    }
+
+    @Command
+    @SuppressWarnings("NullAway.Init") // picocli sets the field
+    private static final class OnlyClientOptions {
+        @Mixin
+        @SuppressWarnings("UnusedVariable") // picocli reads it
+        private ClientOptions client;
+    }
+
+    /** Sets the client's limits for a number of operations in flight, of any allowed size. */
+    public static QuorateClientBuilder withRoomFor(
+            final ClientOptions client, final QuorateClientBuilder builder, final int maxInFlight) {
+        final KeyValuePolicy policy = client.reach().policy();
+        final long operationBytes = (long) policy.maxKeyBytes() + policy.maxValueBytes();
+        return builder.maxInFlight(maxInFlight)
+                .batchConcurrency(1)
+                .maxInFlightBytes(Math.max(MIN_BYTES_IN_FLIGHT, 2 * operationBytes * maxInFlight));
+    }
+
+    /** {@return how long to wait for operations in flight at the end of a load} */
+    static Duration drain(final ClientOptions client) {
+        final Duration longest = client.timeout().plusSeconds(1);
+        return longest.compareTo(MIN_DRAIN) > 0 ? longest : MIN_DRAIN;
+    }
+
+    /** {@return what the quorums promise about reads, which a load can be checked for} */
+    public static Promise promise(final ClientOptions client) {
+        if (!client.quorumsOverlap() || client.reach().isEventual()) {
+            return Promise.EVENTUAL;
+        }
+        return client.reach().linearizablePuts() ? Promise.LINEARIZABLE : Promise.REGULAR;
+    }
+
+    /** {@return which keys and values a target takes, as far as that is known before it is open} */
+    public static Capabilities limits(final ClientOptions client, final TargetName target) {
+        final ConnectionOptions reach = client.reach();
+        if (target.kind() == TargetName.Kind.PLUGIN) {
+            return new Capabilities(true, reach.isBinary(), Workload.MAX_KEY_SIZE, MAX_PLUGIN_VALUE_BYTES);
+        }
+        final KeyValuePolicy policy = reach.policy();
+        return new Capabilities(true, reach.isBinary(), policy.maxKeyBytes(), policy.maxValueBytes());
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorate.load.cli.option.load;
+
+import io.quorate.load.workload.KeyChoice;
+import io.quorate.load.workload.Mix;
+import io.quorate.load.workload.Workload;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options for operations and their keys. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class WorkloadOptions {
+
+    @Mixin
+    private KeySpaceOptions keySpace;
+
+    @Option(
+            names = "--mix",
+            paramLabel = "OP=WEIGHT,...",
+            description =
+                    "Operation mix: weights of get, put, insert, delete and rmw (a read, then a write to the same key)"
+                            + " (default: get=95,put=5).")
+    private @Nullable String mix;
+
+    @Option(
+            names = "--key-dist",
+            paramLabel = "DISTRIBUTION",
+            description = "Key distribution: uniform; zipf:THETA; ycsb-zipf, with the constants of YCSB; latest:THETA,"
+                    + " mostly new keys; hotspot:20/80, 80%% of operations on 20%% of keys; exp:95/14, exponential,"
+                    + " 95%% of operations on 14%% of keys; seq, in order; trace:FILE, one key number per line"
+                    + " (default: uniform).")
+    private @Nullable String keyDistribution;
+
+    @Option(
+            names = "--no-preload",
+            description =
+                    "Do not write the keys before the load. A key is checked only after the load has written to it."
+                            + " Until then, its values count as not judged, unless quorate load wrote them with the"
+                            + " same --seed.")
+    private boolean noPreload;
+
+    /** {@return the options for keys and values} */
+    public KeySpaceOptions keySpace() {
+        return keySpace;
+    }
+
+    /** {@return the given seed, or a random one that stays the same} */
+    public long seed() {
+        return keySpace.seed();
+    }
+
+    /** {@return whether to write the keys before the load} */
+    public boolean isPreloaded() {
+        return !noPreload;
+    }
+
+    /** Returns options that this program chose, by name: the seed, and what a preset stands for. */
+    public Map<String, @Nullable Object> decided(final Workload planned) {
+        final Map<String, @Nullable Object> decided = keySpace.decided();
+        decided.put("mix", planned.mix().toString());
+        decided.put("key-dist", planned.keyChoice().toString());
+        return decided;
+    }
+
+    /**
+     * Returns the workload for a limited key and value size; an invalid option is a usage error. Its run number is unique, so values of
+     * earlier runs cannot pass for its own.
+     */
+    public Workload workload(final int maxKeyBytes, final int maxValueBytes) {
+        return keySpace.workload(maxKeyBytes, maxValueBytes, KeySpaceOptions.newRunNumber(), builder -> {
+            if (mix != null) {
+                builder.mix(Mix.parse(mix));
+            }
+            if (keyDistribution != null) {
+                builder.keyChoice(KeyChoice.parse(keyDistribution));
+            }
+        });
+    }
+}

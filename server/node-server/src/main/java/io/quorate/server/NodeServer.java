@@ -1,0 +1,272 @@
+package io.quorate.server;
+
+import io.quorate.internal.net.FreePorts;
+import io.quorate.node.DiskEngines;
+import io.quorate.node.DiskOptions;
+import io.quorate.node.MemoryEngine;
+import io.quorate.node.MetricsEndpoint;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.StorageEngine;
+import io.quorate.node.StorageNode;
+import io.quorate.node.StoreSync;
+import io.quorate.ring.HostPort;
+import io.quorate.ringsource.RingFollower;
+import io.quorate.ringsource.RingSource;
+import io.quorate.server.NodeStartException.Step;
+import io.quorate.time.SystemEnv;
+import io.quorate.transport.grpc.GrpcNodeServer;
+import io.quorate.transport.grpc.GrpcNodeServerOptions;
+import io.quorate.transport.grpc.GrpcPeers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A complete storage node: its store, its gRPC server, and its work with the other members. {@code quorate node} runs
+ * one of these.
+ *
+ * <p>It is safe by default. A node that lacks data has no vote until it has pulled that data from its peers. It repairs
+ * its keys once a day, acknowledges a write on disk only after a sync, and refuses plaintext from other machines.
+ *
+ * <pre>{@code
+ * try (NodeServer node = NodeServer.builder().listen("127.0.0.1:7001").peers(members).data(folder).start()) {
+ *     node.awaitReady(Duration.ofSeconds(30));
+ * }
+ * }</pre>
+ *
+ * <p><b>Threads.</b> Thread-safe. Its threads are daemons, so they do not keep a JVM alive.
+ */
+public final class NodeServer implements AutoCloseable {
+
+    private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final int MAX_PORTS_TRIED = 10;
+    private static final long POLL_MS = 10;
+
+    private final NodeSettings settings;
+    private final SystemEnv env = new SystemEnv("quorate-node-timer");
+
+    // Set in this order while the node starts, and before any other thread sees it.
+    private @Nullable RingSource source;
+    private @Nullable RingFollower follower;
+    private @Nullable GrpcPeers peers;
+    private @Nullable StorageNode node;
+    private @Nullable StoreSync sync;
+    private @Nullable GrpcNodeServer server;
+    private MetricsEndpoint.@Nullable Running metrics;
+
+    private volatile @Nullable String diskFailure;
+    private volatile boolean stopping;
+
+    private NodeServer(final NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    /** {@return a builder for a single node in memory, on a free port of 127.0.0.1} */
+    public static NodeServerBuilder builder() {
+        return new NodeServerBuilder();
+    }
+
+    static NodeServer start(final NodeSettings settings) throws NodeStartException, InterruptedException {
+        if (!settings.isNamedAfterAFreePort()) {
+            return startAt(settings, settings.listen());
+        }
+        for (int tried = 1; ; tried++) {
+            final String address = withFreePort(settings);
+            try {
+                return startAt(settings, address);
+            } catch (final NodeStartException e) {
+                // Another program may have taken the port since it was found.
+                if (e.step() != Step.LISTEN || tried == MAX_PORTS_TRIED) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** The port is part of the member's name, so it must be known before the store is opened. */
+    private static String withFreePort(final NodeSettings settings) throws NodeStartException {
+        final String listen = settings.serverOptions(settings.listen()).listen();
+        final String host = HostPort.parseListen(listen).host();
+        try {
+            return new HostPort(host, FreePorts.find(host, 1).get(0)).toString();
+        } catch (final IOException e) {
+            throw new NodeStartException(Step.FIND_PORT, "cannot listen on " + listen + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static NodeServer startAt(final NodeSettings settings, final String address)
+            throws NodeStartException, InterruptedException {
+        final NodeServer started = new NodeServer(settings);
+        boolean ok = false;
+        try {
+            started.open(address);
+            ok = true;
+            return started;
+        } finally {
+            if (!ok) {
+                started.close();
+            }
+        }
+    }
+
+    private void open(final String address) throws NodeStartException, InterruptedException {
+        final GrpcNodeServerOptions options = settings.serverOptions(address);
+        final NodeConfig own = settings.config(address);
+        settings.checkTlsForPeers(options, own);
+        final NodeConfig config = joinRing(own);
+        // While members change, the former ones have the keys.
+        peers = new GrpcPeers(
+                Stream.concat(config.former().stream(), config.members().stream())
+                        .toList(),
+                settings.peerTls(options));
+        node = new StorageNode(config, openEngine(config), env);
+        // Before the server listens: a node without its sync would vote at once.
+        sync = new StoreSync(node, peers, settings.syncOptions(), env, follower);
+        sync.onAdvice(settings.onWaiting());
+        try {
+            server = GrpcNodeServer.start(node, options);
+        } catch (final IOException e) {
+            throw new NodeStartException(Step.LISTEN, String.valueOf(e.getMessage()), e);
+        }
+        sync.start();
+        if (follower != null) {
+            follower.follow(node);
+        }
+        serveMetrics(node, server);
+    }
+
+    private NodeConfig joinRing(final NodeConfig own) throws NodeStartException, InterruptedException {
+        source = settings.openRing();
+        if (source == null) {
+            return own;
+        }
+        follower = new RingFollower(source);
+        try {
+            return follower.awaitMembership(own, settings.onWaiting(), settings.joinTimeout());
+        } catch (final TimeoutException e) {
+            throw new NodeStartException(
+                    Step.JOIN_RING,
+                    e.getMessage() + ": add the node with 'quorate cluster', or raise joinTimeout()",
+                    e);
+        }
+    }
+
+    private StorageEngine openEngine(final NodeConfig config) throws NodeStartException {
+        final Path folder = settings.data();
+        if (folder == null) {
+            return new MemoryEngine(env, config.placement().hash());
+        }
+        final DiskOptions disk = new DiskOptions(settings.sync(), settings.dataMemoryBytes(), problem -> {
+            diskFailure = problem;
+            settings.onDiskFailure().accept(problem);
+        });
+        try {
+            return DiskEngines.find().open(folder, config, disk, env);
+        } catch (final IOException e) {
+            throw new NodeStartException(Step.OPEN_DATA, "cannot open " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void serveMetrics(final StorageNode served, final GrpcNodeServer grpc) throws NodeStartException {
+        final String listen = settings.metricsListen();
+        if (listen == null) {
+            return;
+        }
+        try {
+            metrics = MetricsEndpoint.find().start(listen, served, grpc.meters(), this::notReady);
+        } catch (final IllegalArgumentException e) {
+            throw new IllegalArgumentException("metricsListen(): " + e.getMessage(), e);
+        } catch (final IOException e) {
+            throw new NodeStartException(Step.SERVE_METRICS, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** {@return the node's name in the ring, as {@code host:port}; clients connect to it} */
+    public String name() {
+        return node().config().selfName();
+    }
+
+    /** {@return the address that it listens on, as {@code host:port}} */
+    public String address() {
+        return new HostPort(grpc().address().getAddress().getHostAddress(), grpc().port()).toString();
+    }
+
+    /** {@return where it serves metrics and probes, as {@code host:port}; null if it serves none} */
+    public @Nullable String metricsAddress() {
+        return metrics == null ? null : metrics.address();
+    }
+
+    /** {@return the store, for its state and meters; this server closes it} */
+    public StorageNode node() {
+        return Objects.requireNonNull(node);
+    }
+
+    /** {@return the gRPC server, for its state and meters; this server closes it} */
+    public GrpcNodeServer grpc() {
+        return Objects.requireNonNull(server);
+    }
+
+    /** {@return why clients should not rely on this node now, or null if they can} */
+    public @Nullable String notReady() {
+        if (stopping) {
+            return "the node is stopping";
+        }
+        final String failure = diskFailure;
+        return failure != null ? failure : node().notReady();
+    }
+
+    /**
+     * Waits until the node votes. The members of a new cluster wait for each other, so start them all first.
+     *
+     * @param limit the longest wait
+     * @throws TimeoutException if it is not ready by then, or never will be; the message says why
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public void awaitReady(final Duration limit) throws TimeoutException, InterruptedException {
+        final long startNs = System.nanoTime();
+        for (String reason = notReady(); reason != null; reason = notReady()) {
+            final Duration waited = Duration.ofNanos(System.nanoTime() - startNs);
+            if (stopping || diskFailure != null || waited.compareTo(limit) >= 0) {
+                throw new TimeoutException(name() + " is not ready after " + waited.toMillis() + " ms: " + reason);
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        }
+    }
+
+    /** Stops the node. Operations under way get five seconds, and the store is synced. Idempotent. */
+    @Override
+    public synchronized void close() {
+        if (stopping) {
+            return;
+        }
+        // Probes hear of it first, while the node still answers what is under way.
+        stopping = true;
+        if (server != null) {
+            server.stop(GRACE);
+        }
+        if (metrics != null) {
+            metrics.close();
+        }
+        if (follower != null) {
+            follower.close();
+        }
+        if (source != null) {
+            source.close();
+        }
+        if (sync != null) {
+            sync.close();
+        }
+        if (peers != null) {
+            peers.close();
+        }
+        if (node != null) {
+            node.close();
+        }
+        env.close();
+    }
+}

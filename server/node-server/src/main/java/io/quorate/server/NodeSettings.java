@@ -1,0 +1,189 @@
+package io.quorate.server;
+
+import io.quorate.node.NodeConfig;
+import io.quorate.node.SyncMode;
+import io.quorate.node.SyncOptions;
+import io.quorate.ring.HostPort;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingConfig;
+import io.quorate.ringsource.RingSource;
+import io.quorate.ringsource.RingSources;
+import io.quorate.transport.grpc.GrpcNodeServerOptions;
+import io.quorate.transport.grpc.GrpcTls;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link NodeServerBuilder} was told, and the rules between those options.
+ *
+ * <p>Messages name an option as {@code name(value)}, which the command line turns into {@code --name=value}.
+ */
+record NodeSettings(
+        String listen,
+        @Nullable String advertise,
+        @Nullable List<String> peers,
+        @Nullable Long epoch,
+        @Nullable String ring,
+        Duration joinTimeout,
+        RingConfig placement,
+        boolean linearizablePuts,
+        @Nullable Path data,
+        SyncMode sync,
+        long dataMemoryBytes,
+        boolean allowDataLoss,
+        SyncOptions syncOptions,
+        @Nullable Duration tombstoneGrace,
+        Consumer<GrpcNodeServerOptions.Builder> grpc,
+        @Nullable Path peerCa,
+        @Nullable String metricsListen,
+        Consumer<String> onWaiting,
+        Consumer<String> onDiskFailure) {
+
+    private static final Duration DEFAULT_GRACE = Duration.ofDays(10);
+    private static final Duration SHORTEST_GRACE = Duration.ofMinutes(1);
+
+    /** A node that has missed a write must hear of it before the write counts as late. */
+    private static final int REPAIRS_IN_GRACE = 4;
+
+    /** Refuses options that contradict each other, before anything is opened. */
+    NodeSettings checked() {
+        if (data == null && !sync.equals(SyncMode.ALWAYS)) {
+            throw new IllegalArgumentException("sync() is only for nodes with data(): name a folder, or leave it out");
+        }
+        if (linearizablePuts && !allowDataLoss && !sync.equals(SyncMode.ALWAYS)) {
+            throw new IllegalArgumentException("sync(" + syncText() + ") can lose acknowledged writes, and"
+                    + " linearizablePuts() promises that none are lost: use sync(always), or accept it by"
+                    + " allowDataLoss()");
+        }
+        if (ring != null && (peers != null || epoch != null)) {
+            throw new IllegalArgumentException((peers != null ? "peers()" : "epoch()")
+                    + " cannot be combined with ring(), which names the members and the epoch");
+        }
+        if (ring != null && isNamedAfterAFreePort()) {
+            throw new IllegalArgumentException("listen(" + listen + ") has another port at each start, but with ring()"
+                    + " the node needs a lasting name: choose a port, or set advertise()");
+        }
+        return this;
+    }
+
+    boolean isNamedAfterAFreePort() {
+        return listen.endsWith(":0") && advertise == null;
+    }
+
+    GrpcNodeServerOptions serverOptions(final String address) {
+        final GrpcNodeServerOptions.Builder options = GrpcNodeServerOptions.builder();
+        grpc.accept(options);
+        return options.listen(address).build();
+    }
+
+    /** The node's own view of the cluster. A ring's source replaces its members and epoch. */
+    NodeConfig config(final String address) {
+        if (advertise == null && HostPort.isEveryAddress(address)) {
+            throw new IllegalArgumentException("listen(" + address + ") means every address of this machine, so"
+                    + " clients cannot connect to it by that name: pass a reachable address with advertise()");
+        }
+        final NodeDescriptor self = advertise == null ? member("listen", address) : member("advertise", advertise);
+        final Set<NodeDescriptor> members = new LinkedHashSet<>();
+        members.add(self);
+        if (peers != null) {
+            peers.forEach(peer -> members.add(member("peers", peer)));
+        }
+        return NodeConfig.of(self.name(), List.copyOf(members))
+                .withEpoch(epoch == null ? 1 : epoch)
+                .withPlacement(placement, linearizablePuts)
+                .withTombstoneGraceMs(tombstoneGraceMs());
+    }
+
+    @Nullable
+    RingSource openRing() {
+        try {
+            return ring == null ? null : RingSources.open(ring);
+        } catch (final IllegalArgumentException e) {
+            throw new IllegalArgumentException("ring(): " + e.getMessage(), e);
+        }
+    }
+
+    /** Members must be able to tell each other from strangers. */
+    void checkTlsForPeers(final GrpcNodeServerOptions options, final NodeConfig config) {
+        final GrpcTls tls = options.tls();
+        if (tls == null && peerCa != null) {
+            throw new IllegalArgumentException("peerCa() needs tls(): the node has no certificate");
+        }
+        if (tls == null || tls.ca() != null || (ring == null && config.members().size() == 1)) {
+            return;
+        }
+        if (peerCa == null) {
+            throw new IllegalArgumentException("tls() needs peerCa() in a cluster of several nodes: a node that lacks"
+                    + " data gets it from the others, and must be able to check them; pass the CA of their"
+                    + " certificates");
+        }
+        if (options.access() != null) {
+            throw new IllegalArgumentException("access() needs a CA in tls() in a cluster of several nodes, or they"
+                    + " refuse each other: pass the CA of their certificates; clients with a token still need none");
+        }
+    }
+
+    /** How the node identifies itself to its peers, and checks them; null for plaintext. */
+    @Nullable
+    GrpcTls peerTls(final GrpcNodeServerOptions options) {
+        final GrpcTls tls = options.tls();
+        return tls == null || peerCa == null
+                ? tls
+                : new GrpcTls(peerCa, tls.certificate(), tls.key(), tls.passwordFile());
+    }
+
+    private long tombstoneGraceMs() {
+        final String missing = missingForPurges();
+        if (tombstoneGrace == null ? missing != null : tombstoneGrace.isZero()) {
+            return NodeConfig.KEEP_TOMBSTONES;
+        }
+        if (missing != null) {
+            throw new IllegalArgumentException(
+                    "tombstoneGrace() needs " + missing + ": otherwise deleted keys could come back");
+        }
+        final Duration shortest = Duration.ofNanos(syncOptions.repairEveryNs()).multipliedBy(REPAIRS_IN_GRACE);
+        if (tombstoneGrace == null) {
+            return Math.max(DEFAULT_GRACE.toMillis(), shortest.toMillis());
+        }
+        if (tombstoneGrace.compareTo(SHORTEST_GRACE) < 0 || tombstoneGrace.compareTo(shortest) < 0) {
+            throw new IllegalArgumentException("tombstoneGrace() must be 0s, or at least " + SHORTEST_GRACE.toMinutes()
+                    + "m and " + REPAIRS_IN_GRACE + " times repairEveryNs()");
+        }
+        return tombstoneGrace.toMillis();
+    }
+
+    /** The option without which a node must keep its tombstones for ever, or null. */
+    private @Nullable String missingForPurges() {
+        if (ring == null) {
+            return "ring()";
+        }
+        if (!sync.equals(SyncMode.ALWAYS)) {
+            return "sync(always)";
+        }
+        // Only a repair finds out that all replicas have a tombstone.
+        return syncOptions.repairEveryNs() == SyncOptions.NEVER ? "a repairEveryNs() above 0s" : null;
+    }
+
+    private String syncText() {
+        return sync.equals(SyncMode.NONE)
+                ? "none"
+                : "interval:"
+                        + BigDecimal.valueOf(sync.intervalNs(), 6)
+                                .stripTrailingZeros()
+                                .toPlainString() + "ms";
+    }
+
+    private static NodeDescriptor member(final String option, final String address) {
+        try {
+            return NodeDescriptor.of(address);
+        } catch (final IllegalArgumentException e) {
+            throw new IllegalArgumentException(option + "() cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

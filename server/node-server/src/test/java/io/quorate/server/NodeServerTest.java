@@ -1,0 +1,220 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.internal.net.FreePorts;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.SyncMode;
+import io.quorate.node.SyncOptions;
+import io.quorate.ring.RingConfig;
+import io.quorate.server.NodeStartException.Step;
+import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.transport.grpc.GrpcTransport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeServerTest {
+
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final RingConfig ONE_COPY =
+            new RingConfig(RingConfig.DEFAULT.hash(), RingConfig.DEFAULT.vnodesPerWeight(), 1);
+
+    private final List<NodeServer> nodes = new ArrayList<>();
+
+    @TempDir
+    Path temp;
+
+    @AfterEach
+    void closeNodes() {
+        nodes.forEach(NodeServer::close);
+    }
+
+    @Test
+    void shouldNotVoteWhenItHasLostItsDataAndItsPeersAreDown() throws Exception {
+        final List<String> members = freeAddresses(3);
+        final List<NodeServer> cluster = new ArrayList<>();
+        for (final String member : members) {
+            cluster.add(start(onDisk(member, members)));
+        }
+        for (final NodeServer node : cluster) {
+            node.awaitReady(LONG);
+        }
+        try (QuorateClient client = QuorateClient.builder()
+                .seeds(members)
+                .writeQuorum(3)
+                .transport(GrpcTransport.create())
+                .connect()) {
+            client.put("key", "value");
+        }
+        cluster.forEach(NodeServer::close);
+
+        final NodeServer empty =
+                start(NodeServer.builder().listen(members.get(0)).peers(members));
+
+        assertNotNull(empty.notReady());
+        final TimeoutException late =
+                assertThrows(TimeoutException.class, () -> empty.awaitReady(Duration.ofMillis(300)));
+        assertTrue(late.getMessage().startsWith(members.get(0) + " is not ready after "), late.getMessage());
+
+        start(onDisk(members.get(1), members));
+        start(onDisk(members.get(2), members));
+        empty.awaitReady(LONG);
+        assertEquals(1, empty.node().entryCount());
+    }
+
+    @Test
+    void shouldKeepItsKeysWhenItRestartsOnItsFolder() throws Exception {
+        final NodeServerBuilder builder = NodeServer.builder()
+                .listen(freeAddresses(1).get(0))
+                .placement(ONE_COPY)
+                .data(temp);
+        try (NodeServer node = builder.start();
+                QuorateClient client = clientOf(node)) {
+            client.put("key", "value");
+        }
+        try (NodeServer node = builder.start();
+                QuorateClient client = clientOf(node)) {
+            assertEquals("value", client.get("key").text());
+        }
+    }
+
+    @Test
+    void shouldTakeAFreePortAndKeepTombstonesWhenNothingIsSet() throws Exception {
+        final NodeServer node = start(NodeServer.builder());
+
+        assertEquals(node.address(), node.name());
+        assertTrue(node.name().matches("127\\.0\\.0\\.1:[1-9][0-9]+"), node.name());
+        assertEquals(NodeConfig.KEEP_TOMBSTONES, node.node().config().tombstoneGraceMs());
+    }
+
+    @Test
+    void shouldTellProbesWhenItIsReadyAndWhenItStops() throws Exception {
+        final NodeServer node = start(NodeServer.builder().placement(ONE_COPY).metricsListen("127.0.0.1:0"));
+        node.awaitReady(LONG);
+
+        final HttpResponse<String> ready = HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(URI.create("http://" + node.metricsAddress() + "/readyz"))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
+        assertEquals("200 ok\n", ready.statusCode() + " " + ready.body());
+
+        node.close();
+        assertEquals("the node is stopping", node.notReady());
+        assertThrows(TimeoutException.class, () -> node.awaitReady(Duration.ofDays(1)));
+    }
+
+    @Test
+    void shouldReleaseItsFolderWhenItsPortIsTaken() throws Exception {
+        final NodeServerBuilder builder;
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            builder = NodeServer.builder()
+                    .listen("127.0.0.1:" + taken.getLocalPort())
+                    .placement(ONE_COPY)
+                    .data(temp);
+            assertEquals(
+                    Step.LISTEN,
+                    assertThrows(NodeStartException.class, builder::start).step());
+        }
+        start(builder).awaitReady(LONG);
+        assertEquals(
+                Step.OPEN_DATA,
+                assertThrows(NodeStartException.class, builder::start).step());
+    }
+
+    @Test
+    void shouldGiveUpWhenTheRingDoesNotListIt() throws Exception {
+        final List<String> heard = new ArrayList<>();
+        final NodeServerBuilder builder = NodeServer.builder()
+                .listen(freeAddresses(1).get(0))
+                .ring("file:" + temp.resolve("ring.json"))
+                .joinTimeout(Duration.ZERO)
+                .onWaiting(heard::add);
+
+        final NodeStartException e = assertThrows(NodeStartException.class, builder::start);
+
+        assertEquals(Step.JOIN_RING, e.step());
+        assertTrue(
+                e.getMessage().contains(heard.get(0)) && heard.get(0).startsWith("there is no ring"), e.getMessage());
+    }
+
+    @Test
+    void shouldRefuseOptionsWhenTheyCouldLoseOrExposeData() {
+        assertRefused(
+                "sync(interval:50ms) can lose acknowledged writes",
+                NodeServer.builder()
+                        .data(temp)
+                        .sync(SyncMode.every(Duration.ofMillis(50)))
+                        .linearizablePuts(true));
+        assertRefused(
+                "sync() is only for nodes with data()", NodeServer.builder().sync(SyncMode.NONE));
+        assertRefused("tombstoneGrace() needs ring()", NodeServer.builder().tombstoneGrace(Duration.ofDays(10)));
+        assertRefused(
+                "tombstoneGrace() needs a repairEveryNs() above 0s",
+                inRing().syncOptions(SyncOptions.DEFAULT.withUpkeep(0, SyncOptions.NEVER))
+                        .tombstoneGrace(Duration.ofDays(10)));
+        assertRefused("tombstoneGrace() must be 0s, or at least", inRing().tombstoneGrace(Duration.ofDays(3)));
+        assertRefused("peers() cannot be combined with ring()", inRing().peers(List.of("a:1")));
+        assertRefused("listen(127.0.0.1:0) has another port at each start", inRing().listen("127.0.0.1:0"));
+        assertRefused(
+                "listen(0.0.0.0:7001) means every address", NodeServer.builder().listen("0.0.0.0:7001"));
+        assertRefused("peers() cannot be read", NodeServer.builder().peers(List.of("no-port")));
+        assertRefused(
+                "tls() needs peerCa()",
+                inRing().grpc(server -> server.tls(new GrpcTls(null, temp.resolve("node.pem"), null))));
+    }
+
+    private NodeServerBuilder inRing() {
+        return NodeServer.builder().listen("127.0.0.1:7001").ring("file:" + temp.resolve("ring.json"));
+    }
+
+    private static void assertRefused(final String start, final NodeServerBuilder builder) {
+        final String message =
+                assertThrows(IllegalArgumentException.class, builder::start).getMessage();
+        assertTrue(message.startsWith(start), message);
+    }
+
+    private NodeServerBuilder onDisk(final String member, final List<String> members) {
+        return NodeServer.builder().listen(member).peers(members).data(temp.resolve("node" + members.indexOf(member)));
+    }
+
+    private NodeServer start(final NodeServerBuilder builder) throws Exception {
+        final NodeServer node = builder.start();
+        nodes.add(node);
+        return node;
+    }
+
+    private static QuorateClient clientOf(final NodeServer node) throws Exception {
+        node.awaitReady(LONG);
+        return QuorateClient.builder()
+                .target(node.name())
+                .replicationFactor(1)
+                .readQuorum(1)
+                .writeQuorum(1)
+                .transport(GrpcTransport.create())
+                .connect();
+    }
+
+    private static List<String> freeAddresses(final int count) throws IOException {
+        return FreePorts.find("127.0.0.1", count).stream()
+                .map(port -> "127.0.0.1:" + port)
+                .toList();
+    }
+}

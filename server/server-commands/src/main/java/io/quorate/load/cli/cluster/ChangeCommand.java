@@ -1,0 +1,98 @@
+package io.quorate.load.cli.cluster;
+
+import io.quorate.load.cli.option.TlsOptions;
+import io.quorate.load.cli.option.node.RingSourceOption;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.FileErrors;
+import io.quorate.ring.RingState;
+import io.quorate.ringsource.RingSource;
+import io.quorate.transport.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** A command that begins, ends or takes back a change of members. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+abstract class ChangeCommand implements Callable<Integer> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeCommand.class);
+    private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
+
+    @Spec
+    CommandSpec spec;
+
+    @Mixin
+    private RingSourceOption source;
+
+    @Mixin
+    private TlsOptions tls;
+
+    @Option(
+            names = "--dry-run",
+            description = "Say what would change and how many keys would move, and change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--stopped",
+            description = "Do not wait for members that leave, as they are stopped for good. Only if that is certain:"
+                    + " one that still runs unseen can serve clients that have not heard of the change.")
+    private boolean stopped;
+
+    /**
+     * Decides what to do with the ring in force.
+     *
+     * @throws InterruptedException if the thread is interrupted
+     */
+    abstract void run(RingState ring, ChangeDriver driver) throws InterruptedException;
+
+    final boolean isDryRun() {
+        return dryRun;
+    }
+
+    final void say(final String text) {
+        spec.commandLine().getOut().println(text);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        final Thread farewell = new Thread(
+                () -> spec.commandLine()
+                        .getErr()
+                        .println(
+                                "quorate: interrupted; a change that has begun stays open until 'quorate cluster resume' or 'quorate cluster rollback'"));
+        Runtime.getRuntime().addShutdownHook(farewell);
+        try {
+            return drive();
+        } finally {
+            try {
+                Runtime.getRuntime().removeShutdownHook(farewell);
+            } catch (final IllegalStateException e) {
+                LOG.debug("interrupted just at the end", e);
+            }
+        }
+    }
+
+    private int drive() throws InterruptedException {
+        try (RingSource kept = source.open();
+                Transport transport = tls.toNodes(DIAL_TIMEOUT)) {
+            final RingState ring = kept.read();
+            if (ring == null) {
+                throw RingSourceOption.noRing(kept);
+            }
+            run(
+                    ring,
+                    new ChangeDriver(
+                            kept, transport, stopped, spec.commandLine().getOut()));
+            return ExitCode.OK;
+        } catch (final IOException e) {
+            throw new CommandFailure(ExitCode.CANNOT_CONNECT, "--ring: " + FileErrors.of(e), e);
+        }
+    }
+}

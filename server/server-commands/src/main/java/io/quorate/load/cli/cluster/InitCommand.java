@@ -1,0 +1,163 @@
+package io.quorate.load.cli.cluster;
+
+import io.quorate.load.cli.option.OptionNames;
+import io.quorate.load.cli.option.RingOptions;
+import io.quorate.load.cli.option.ServerList;
+import io.quorate.load.cli.option.node.RingSourceOption;
+import io.quorate.load.cli.option.node.VoteOptions;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.FileErrors;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.HistoryRecord;
+import io.quorate.node.NodeConfig;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
+import io.quorate.ringsource.RingSource;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Creates the ring of a new cluster. */
+@Command(
+        name = "init",
+        description = {
+            "Creates the ring of a new cluster. Nodes with the same --ring then start to serve.",
+            "Does nothing if this very ring is there already; fails if there is another."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class InitCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private RingOptions ring;
+
+    @Mixin
+    private RingSourceOption source;
+
+    @Option(
+            names = "--members",
+            paramLabel = "HOST:PORT,...",
+            required = true,
+            description = "The members, by the names that the nodes advertise, separated by commas.")
+    private String members;
+
+    @Option(
+            names = "--zones",
+            paramLabel = "NAME,...",
+            description =
+                    "Zone of each member, in the same order, for example its rack. The replicas of a key are in different"
+                            + " zones if there are enough (default: none).")
+    private @Nullable String zones;
+
+    @Option(
+            names = "--weights",
+            paramLabel = "NUMBER,...",
+            description = "Weight of each member, in the same order: 2 owns twice as many keys as 1 (default: 1 each).")
+    private @Nullable String weights;
+
+    @Option(
+            names = "--epoch",
+            paramLabel = "NUMBER",
+            defaultValue = "1",
+            description = "Epoch of the ring. To move a running cluster here, use a higher one than its nodes have, and"
+                    + " the same members, weights and zones"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private long epoch;
+
+    @Option(names = "--linearizable-puts", description = "Require --consistency=linearizable of all clients.")
+    private boolean linearizablePuts;
+
+    @Option(
+            names = "--write-quorum",
+            paramLabel = "NUMBER",
+            defaultValue = "0",
+            description =
+                    "Lowest --write-quorum of any client, if that is less than a majority; nodes that lack data then"
+                            + " read more replicas.")
+    private int writeQuorum;
+
+    @Override
+    public Integer call() {
+        final RingState first = firstRing();
+        VoteOptions.checkWriteQuorum(spec, writeQuorum);
+        try (RingSource kept = source.open()) {
+            final RingState before = kept.read();
+            if (before == null || isSame(before, first)) {
+                // Before the ring, because nodes that wait for it found the cluster at once.
+                prepareHistory(kept, before == null);
+            }
+            if (before == null ? !kept.publish(first) : !isSame(before, first)) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        kept + " has a ring already: " + ClusterText.of(before == null ? kept.read() : before)
+                                + "; nothing was changed");
+            }
+            spec.commandLine().getOut().println(ClusterText.of(first) + " in " + kept);
+            return ExitCode.OK;
+        } catch (final IOException e) {
+            throw new CommandFailure(ExitCode.CANNOT_CONNECT, "--ring: " + FileErrors.of(e), e);
+        }
+    }
+
+    /** A first epoch begins a new cluster. A higher one is for a cluster that exists, which keeps its history. */
+    private void prepareHistory(final RingSource kept, final boolean isNewRing) throws IOException {
+        if (isNewRing && epoch == 1) {
+            kept.forgetHistory();
+        }
+        if (writeQuorum != 0) {
+            kept.rememberHistory(new HistoryRecord(ClusterHistory.UNKNOWN.withWriteQuorum(writeQuorum), List.of()));
+        }
+    }
+
+    private static String[] perMember(final String option, final @Nullable String values, final int count) {
+        final String[] each = values == null ? new String[0] : values.split(",", -1);
+        if (values != null && each.length != count) {
+            throw new IllegalArgumentException(
+                    option + " has " + each.length + " values for " + count + " members: give one for each");
+        }
+        return each;
+    }
+
+    private static int weightOf(final String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (final NumberFormatException e) {
+            throw new IllegalArgumentException("--weights: '" + text + "' is no whole number", e);
+        }
+    }
+
+    private RingState firstRing() {
+        final List<NodeDescriptor> nodes = new ArrayList<>(ServerList.parse(spec, "--members", members));
+        try {
+            final String[] zone = perMember("--zones", zones, nodes.size());
+            final String[] weight = perMember("--weights", weights, nodes.size());
+            for (int i = 0; i < nodes.size(); i++) {
+                final NodeDescriptor zoned =
+                        zone.length == 0 ? nodes.get(i) : nodes.get(i).withZone(zone[i]);
+                nodes.set(i, weight.length == 0 ? zoned : zoned.withWeight(weightOf(weight[i])));
+            }
+            final NodeConfig config = NodeConfig.of(nodes.get(0).name(), nodes)
+                    .withEpoch(epoch)
+                    .withPlacement(ring.config(), linearizablePuts);
+            return config.ringState(System.currentTimeMillis()).reportedBy(null);
+        } catch (final IllegalArgumentException e) {
+            throw new UsageError(spec, OptionNames.in(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    private static boolean isSame(final RingState before, final RingState first) {
+        return before.epoch() == first.epoch()
+                && String.valueOf(before.fingerprintText()).equals(first.fingerprintText());
+    }
+}

@@ -1,0 +1,148 @@
+package io.quorate.load.cli.cluster;
+
+import io.quorate.load.cli.option.Numbers;
+import io.quorate.load.cli.option.TlsOptions;
+import io.quorate.load.cli.option.node.RingSourceOption;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.node.RepairScope;
+import io.quorate.node.RepairState;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.RepairCalls;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes nodes compare their keys with the other replicas. */
+@Command(
+        name = "repair",
+        description = {
+            "Makes one node after the other compare its keys with the other replicas, and pull the writes that it has missed.",
+            "Every node does so once a day anyway. If you stop the command, the node that it waits for goes on."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class RepairCommand implements Callable<Integer> {
+
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+    private static final long PAUSE_MS = 500;
+    private static final Pattern RANGE = Pattern.compile("(\\p{XDigit}{1,16})-(\\p{XDigit}{1,16})");
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private RingSourceOption source;
+
+    @Mixin
+    private TlsOptions tls;
+
+    @Option(
+            names = "--range",
+            paramLabel = "FIRST-LAST",
+            description =
+                    "Repair only these tokens, in hexadecimal as 'quorate ring KEY' prints the hash of a key. Each may be"
+                            + " just the first digits: 0-7 is the first half of the ring (default: all of it).")
+    private String range = "0-f";
+
+    @Option(
+            names = "--all",
+            description = "Read every key. Otherwise nodes with --data read only where their hash trees differ.")
+    private boolean all;
+
+    @Parameters(paramLabel = "HOST:PORT", arity = "0..*", description = "The nodes to repair (default: all members).")
+    private List<String> names = List.of();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        final RepairScope scope = scope();
+        final List<NodeDescriptor> members = source.read().nodes();
+        for (final String name : names) {
+            if (MemberCommand.indexOf(members, name) < 0) {
+                throw new UsageError(spec, name + " is not one of the members " + ClusterText.names(members));
+            }
+        }
+        boolean ok = true;
+        try (GrpcTransport transport = tls.toNodes(ANSWER_LIMIT)) {
+            for (final NodeDescriptor node : members) {
+                if (names.isEmpty()
+                        || names.stream().anyMatch(name -> MemberCommand.indexOf(List.of(node), name) == 0)) {
+                    ok &= repair(transport, node, scope);
+                }
+            }
+        }
+        return ok ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private RepairScope scope() {
+        final Matcher tokens = RANGE.matcher(range);
+        if (!tokens.matches()) {
+            throw new UsageError(
+                    spec, "--range=" + range + " must be two tokens of 1 to 16 hexadecimal digits, for example 40-7f");
+        }
+        try {
+            return new RepairScope(token(tokens.group(1), "0"), token(tokens.group(2), "f"), all);
+        } catch (final IllegalArgumentException e) {
+            throw new UsageError(spec, "--range: " + e.getMessage(), e);
+        }
+    }
+
+    private static long token(final String digits, final String filler) {
+        return HexFormat.fromHexDigitsToLong(digits + filler.repeat(2 * Long.BYTES - digits.length()));
+    }
+
+    private boolean repair(final GrpcTransport transport, final NodeDescriptor node, final RepairScope scope)
+            throws InterruptedException {
+        final RepairState state;
+        try (RepairCalls calls = new RepairCalls(transport, node)) {
+            state = repair(calls, scope);
+        } catch (final IOException e) {
+            say(node.name() + " was not repaired: " + e.getMessage());
+            return false;
+        }
+        say(node.name() + " had missed " + Numbers.counted(state.missedCount(), "write") + ", "
+                + Numbers.counted(state.byteCount(), "byte") + " compared and pulled"
+                + (state.skipped().isEmpty() ? "" : "; could not ask " + String.join(", ", state.skipped())));
+        if (state.damagedCount() > 0) {
+            say(node.name() + " has damaged records: start it with an empty folder");
+        }
+        return state.skipped().isEmpty() && state.damagedCount() == 0;
+    }
+
+    /** Waits for a repair that begins now: one that is under way may have passed by what is missing. */
+    private static RepairState repair(final RepairCalls calls, final RepairScope scope)
+            throws IOException, InterruptedException {
+        final RepairState before = calls.ask(scope, ANSWER_LIMIT);
+        final long wantedCount = before.endedCount() + (before.isRunning() ? 2 : 1);
+        while (true) {
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+            final RepairState state = calls.ask(null, ANSWER_LIMIT);
+            if (state.endedCount() < before.endedCount()) {
+                throw new IOException("the node has been restarted meanwhile");
+            }
+            // Somebody else may have been faster with another range.
+            if (state.endedCount() >= wantedCount && state.scope().equals(scope)) {
+                return state;
+            }
+            if (!state.isRunning()) {
+                calls.ask(scope, ANSWER_LIMIT);
+            }
+        }
+    }
+
+    private void say(final String text) {
+        spec.commandLine().getOut().println(text);
+        spec.commandLine().getOut().flush();
+    }
+}

@@ -1,0 +1,89 @@
+package io.quorate.load.cli.cluster;
+
+import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.option.TlsOptions;
+import io.quorate.load.cli.option.node.RingSourceOption;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.MemberChange;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
+import io.quorate.ring.Roster;
+import io.quorate.transport.Transport;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Shows the ring that is in force, the change of members that is under way, and which members serve it. */
+@Command(
+        name = "status",
+        description = {
+            "Shows the ring that is in force, whether its members are changing, and which of them serve it.",
+            "Ends with exit code 1 if one of them does not."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class StatusCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private RingSourceOption source;
+
+    @Mixin
+    private TlsOptions tls;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "5s",
+            converter = Durations.class,
+            description = "Time to wait for the members' answers (default: ${DEFAULT-VALUE}).")
+    private Duration timeout;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        final RingState ring = source.read();
+        final List<NodeDescriptor> all = new ArrayList<>(ring.nodes());
+        ring.former().stream().filter(node -> !isIn(all, node)).forEach(all::add);
+        final Map<String, MemberRings.Answer> answers;
+        try (Transport transport = tls.toNodes(timeout)) {
+            answers = new MemberRings(transport).ask(all, timeout);
+        }
+        final PrintWriter out = spec.commandLine().getOut();
+        out.println("epoch    " + ring.epoch());
+        out.println("members  " + ring.members().size());
+        if (!ring.former().isEmpty()) {
+            out.println("change   " + MemberChange.describe(ring.former(), ring.nodes()));
+        }
+        boolean ok = true;
+        for (final NodeDescriptor node : all) {
+            final MemberRings.Answer answer = Objects.requireNonNull(answers.get(node.name()));
+            final RingState served = answer.ring();
+            out.println("  " + node.name() + "  "
+                    + (served == null ? "down: " + answer.problem() : "up, epoch " + served.epoch())
+                    + (node.zone().isEmpty() ? "" : ", zone " + node.zone())
+                    + progressOf(served));
+            ok &= served != null && served.epoch() == ring.epoch();
+        }
+        return ok ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static boolean isIn(final List<NodeDescriptor> nodes, final NodeDescriptor node) {
+        return nodes.stream().anyMatch(other -> other.name().equals(node.name()));
+    }
+
+    private static String progressOf(final @Nullable RingState served) {
+        final Roster roster = served == null ? null : served.roster();
+        return roster == null || roster.progress().isEmpty() ? "" : ", " + roster.progress();
+    }
+}

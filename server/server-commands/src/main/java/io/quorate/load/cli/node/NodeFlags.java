@@ -1,0 +1,48 @@
+package io.quorate.load.cli.node;
+
+import io.quorate.load.cli.option.OptionNames;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Replaces the names of {@code NodeServer}'s options in a message with the flags of {@code quorate node}. */
+final class NodeFlags {
+
+    private static final Map<String, String> FLAGS = Map.ofEntries(
+            Map.entry("a CA in tls", "--tls-client-ca"),
+            Map.entry("access", "--access"),
+            Map.entry("advertise", "--advertise"),
+            Map.entry("allowDataLoss", "--allow-data-loss"),
+            Map.entry("data", "--data"),
+            Map.entry("epoch", "--epoch"),
+            Map.entry("linearizablePuts", "--linearizable-puts"),
+            Map.entry("listen", "--listen"),
+            Map.entry("metricsListen", "--metrics-listen"),
+            Map.entry("peerCa", "--tls-peer-ca"),
+            Map.entry("peers", "--peers"),
+            Map.entry("repairEveryNs", "--repair-every"),
+            Map.entry("ring", "--ring"),
+            Map.entry("sync", "--sync"),
+            Map.entry("tls", "--tls-cert"),
+            Map.entry("tombstoneGrace", "--tombstone-grace"));
+
+    private static final Pattern OPTION =
+            Pattern.compile("(?<![^ ])(" + String.join("|", FLAGS.keySet()) + ")\\(([^()]*)\\)");
+
+    /** The gRPC server begins its messages with {@code name=value}. */
+    private static final Pattern SERVER_OPTION = Pattern.compile("^(?=(?:listen|access)=)");
+
+    private NodeFlags() {}
+
+    static String in(final String message) {
+        // A node's CA is the one for its clients.
+        final String text = OptionNames.in(message).replace("--tls-ca=", "--tls-client-ca=");
+        return OPTION.matcher(SERVER_OPTION.matcher(text).replaceFirst("--")).replaceAll(NodeFlags::flag);
+    }
+
+    private static String flag(final MatchResult option) {
+        final String value = option.group(2);
+        return Matcher.quoteReplacement(FLAGS.get(option.group(1)) + (value.isEmpty() ? "" : "=" + value));
+    }
+}

@@ -1,0 +1,282 @@
+package io.quorate.load.cli.restore;
+
+import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.option.HashKeyFile;
+import io.quorate.load.cli.option.Numbers;
+import io.quorate.load.cli.option.ServerList;
+import io.quorate.load.cli.option.TlsOptions;
+import io.quorate.load.cli.option.node.RingSourceOption;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.FileErrors;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.ring.RingState;
+import io.quorate.ringsource.RingSource;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Writes backups, or the records of another cluster, into a running cluster. */
+@Command(
+        name = "restore",
+        description = {
+            "Writes the keys of node backups, with their versions, into a running cluster of any size and any addresses."
+                    + " The highest version of each key wins, deletes included.",
+            "It first says how often the backups cover each part of the ring, and exits with 2 if acknowledged writes"
+                    + " may be missing. If it is stopped, run it again: it goes on where it was."
+        },
+        footer = {
+            "",
+            "The backups of three nodes, into a new cluster:",
+            "  quorate cluster restore --ring file:new.json backup-1 backup-2 backup-3",
+            "",
+            "The keys of a running cluster of an earlier release:",
+            "  quorate cluster restore --ring file:new.json --from 127.0.0.1:7001"
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class RestoreCommand implements Callable<Integer> {
+
+    private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(10);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private SourceOptions from;
+
+    @Mixin
+    private TlsOptions tls;
+
+    @Option(
+            names = RingSourceOption.NAME,
+            paramLabel = RingSourceOption.LABEL,
+            description = "Where the members of the cluster to restore into are kept: " + RingSourceOption.FORMS + ".")
+    private @Nullable String ringSource;
+
+    @Option(
+            names = "--target",
+            paramLabel = "HOST:PORT,...",
+            description = "Nodes of the cluster to restore into, instead of --ring; one is enough.")
+    private @Nullable String target;
+
+    @Option(
+            names = "--hash-key-file",
+            paramLabel = "FILE",
+            description =
+                    "File with the secret key of a cluster's hash. Repeat it if the two clusters have different keys.")
+    private List<Path> hashKeyFiles = List.of();
+
+    @Option(
+            names = "--accept-loss",
+            description = "Restore what is there, although parts of the ring are covered too seldom or backups are"
+                    + " incomplete.")
+    private boolean acceptsLoss;
+
+    @Option(
+            names = DoubtfulKeys.OPTION,
+            paramLabel = "CHOICE",
+            defaultValue = "refuse",
+            description =
+                    "What to do with keys that older backups have, and that may have been deleted before the newer"
+                            + " ones: refuse, keep or drop (default: ${DEFAULT-VALUE}).")
+    private DoubtfulKeys doubtful;
+
+    @Option(names = "--mix-clusters", description = "Take backups of different clusters, one cluster after the other.")
+    private boolean mixesClusters;
+
+    @Option(
+            names = "--dry-run",
+            description = "Only check, and list all ranges with how often they are covered. Needs no cluster to restore"
+                    + " into.")
+    private boolean isDryRun;
+
+    @Option(
+            names = "--checkpoint",
+            paramLabel = "FILE",
+            defaultValue = "quorate-restore.checkpoint",
+            description = "Where to note the progress; deleted at the end (default: ${DEFAULT-VALUE}).")
+    private Path checkpointFile;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "KEYS",
+            converter = Numbers.Real.class,
+            description = "Most keys per second (default: no limit).")
+    private @Nullable Double rate;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = Durations.class,
+            defaultValue = "60s",
+            description =
+                    "How long to wait for a node that is busy, restarts or has no vote (default: ${DEFAULT-VALUE}).")
+    private Duration timeout;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        checkOptions();
+        final Placements placements = new Placements(
+                hashKeyFiles.stream().map(file -> HashKeyFile.read(spec, file)).toList());
+        try (Backups backups = new Backups();
+                Nodes oldNodes = from.servers().isEmpty() ? null : new Nodes(transportToOld(), timeout);
+                Nodes newNodes =
+                        ringSource == null && target == null ? null : new Nodes(tls.toNodes(DIAL_TIMEOUT), timeout)) {
+            final List<Source> sources = oldNodes == null
+                    ? sourcesOf(backups, placements)
+                    : List.of(RunningCluster.read(oldNodes, from.servers(), placements, from::writeQuorum, this::say));
+            try (Destination destination =
+                    newNodes == null ? null : new Destination(newNodes, ringToRestoreInto(newNodes), placements)) {
+                return restore(sources, destination);
+            }
+        } catch (final IOException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the restore is not complete: " + FileErrors.of(e) + "; mend that, then run the same command again",
+                    e);
+        }
+    }
+
+    private void checkOptions() {
+        from.check();
+        final int namedCount = (ringSource == null ? 0 : 1) + (target == null ? 0 : 1);
+        if (namedCount > 1 || (namedCount == 0 && !isDryRun)) {
+            throw new UsageError(spec, "name the cluster to restore into with either --ring or --target");
+        }
+        if (rate != null && rate < 1) {
+            throw new UsageError(spec, "--rate=" + rate + " must be 1 or more");
+        }
+        if (timeout.isZero()) {
+            throw new UsageError(spec, "--timeout=0s must be above 0");
+        }
+    }
+
+    private GrpcTransport transportToOld() {
+        return from.isPlaintext()
+                ? GrpcTransport.create(
+                        GrpcTransportOptions.builder().dialTimeout(DIAL_TIMEOUT).build())
+                : tls.toNodes(DIAL_TIMEOUT);
+    }
+
+    private List<Source> sourcesOf(final Backups backups, final Placements placements) {
+        final MemberLists lists = from.memberLists();
+        backups.open(from.folders(), this::say);
+        final List<Source> sources = Source.ofBackups(
+                backups.copies(placements, lists, from.graceMs()), from.writeQuorum(backups.declaredWriteQuorum()));
+        if (!mixesClusters) {
+            Preflight.requireOneCluster(sources);
+        }
+        return sources;
+    }
+
+    private RingState ringToRestoreInto(final Nodes nodes) {
+        if (target != null) {
+            return nodes.ringOfAny(ServerList.parse(spec, "--target", target), "--target");
+        }
+        try (RingSource source = RingSourceOption.open(spec, Objects.requireNonNull(ringSource))) {
+            final RingState ring = source.read();
+            if (ring == null) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        source + " has no ring: create the new cluster with 'quorate cluster init', start its nodes,"
+                                + " then restore");
+            }
+            return ring;
+        } catch (final IOException e) {
+            throw new CommandFailure(ExitCode.CANNOT_CONNECT, "--ring: " + FileErrors.of(e), e);
+        }
+    }
+
+    private int restore(final List<Source> sources, final @Nullable Destination destination)
+            throws IOException, InterruptedException {
+        final Pulse pulse = new Pulse(this::tell);
+        final Preflight preflight = new Preflight(acceptsLoss, doubtful, isDryRun, this::say, pulse);
+        final OptionalLong totalCount = check(sources, destination, preflight);
+        if (isDryRun || destination == null) {
+            say("dry run: nothing was written");
+            return ExitCode.OK;
+        }
+        final double keysPerS = rate == null ? Double.POSITIVE_INFINITY : rate;
+        final Checkpoint checkpoint = checkpointOf(sources, destination, totalCount);
+        final long restoredCount =
+                new Transfer(destination, checkpoint, doubtful, keysPerS, totalCount, pulse).run(sources);
+        for (final Source source : sources) {
+            final String gaps = preflight.gapsOf(source);
+            if (!gaps.isEmpty()) {
+                throw new CommandFailure(ExitCode.FAILED, "backups were damaged during the restore, so " + gaps);
+            }
+        }
+        say("restored " + Numbers.counted(restoredCount, "key") + " into "
+                + Numbers.counted(destination.descriptions().size(), "node"));
+        return ExitCode.OK;
+    }
+
+    /** Returns how many keys there are, if that can be known. */
+    private OptionalLong check(
+            final List<Source> sources, final @Nullable Destination destination, final Preflight preflight)
+            throws IOException {
+        if (from.folders().isEmpty()) {
+            sources.forEach(preflight::checkCoverage);
+            return OptionalLong.empty();
+        }
+        long totalCount = 0;
+        for (final Source source : sources) {
+            if (destination != null) {
+                preflight.checkAge(source, destination.names(), destination.descriptions(), System.currentTimeMillis());
+            }
+            if (sources.size() > 1) {
+                say("the cluster of " + source.names() + ":");
+            }
+            totalCount += preflight.checkBackups(source);
+        }
+        return OptionalLong.of(totalCount);
+    }
+
+    private Checkpoint checkpointOf(
+            final List<Source> sources, final Destination destination, final OptionalLong totalCount)
+            throws IOException {
+        final List<String> copies = sources.stream()
+                .flatMap(source -> source.copies().stream().map(copy -> source.order() + " " + copy.identity()))
+                .toList();
+        final Checkpoint checkpoint = new Checkpoint(
+                checkpointFile, copies + " " + doubtful + " " + totalCount + " " + destination.identity(), this::tell);
+        if (from.folders().isEmpty()) {
+            // A running cluster may have changed the keys that an earlier run has passed.
+            checkpoint.ignore();
+        }
+        final Path place = checkpointFile.toAbsolutePath().getParent();
+        for (final Path folder : from.folders()) {
+            if (place != null && Files.isDirectory(place) && place.toRealPath().startsWith(folder.toRealPath())) {
+                checkpoint.giveUp(checkpointFile + " would change the backup " + folder);
+            }
+        }
+        return checkpoint;
+    }
+
+    private void say(final String line) {
+        print(spec.commandLine().getOut(), line);
+    }
+
+    private void tell(final String line) {
+        print(spec.commandLine().getErr(), line);
+    }
+
+    private static void print(final PrintWriter writer, final String line) {
+        writer.println(line);
+        writer.flush();
+    }
+}

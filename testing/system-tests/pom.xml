@@ -1,0 +1,205 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.quorate</groupId>
+    <artifactId>quorate-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>quorate-system-tests</artifactId>
+  <name>Quorate system tests</name>
+  <description>Tests of whole clusters and of the program in processes of its own, and of the project's rules, docs and manifests.</description>
+
+  <properties>
+    <module.name>io.quorate.system</module.name>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.source.skip>true</maven.source.skip>
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+    <!-- Most of these tests wait for loads that take their time. -->
+    <test.forks>3</test.forks>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <quorate.jar>${maven.multiModuleProjectDirectory}/cli/${output.directory}/quorate.jar</quorate.jar>
+            <quorate.consistency.seconds>${quorate.consistency.seconds}</quorate.consistency.seconds>
+            <quorate.soak.seconds>${quorate.soak.seconds}</quorate.soak.seconds>
+            <quorate.crash.cycles>${quorate.crash.cycles}</quorate.crash.cycles>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- A build that skips tests makes no test jars. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-cli</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-cli</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-load-generator</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-storage-rocksdb</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-node-metrics</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-transport-redis</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-micrometer</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-opentelemetry</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-ring-etcd</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-redis-client</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <!-- Not on the class path: only so that the plugin is built before. -->
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-load-target-redis</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- Only its model, which checks manifests. -->
+        <dependency>
+          <groupId>io.kubernetes</groupId>
+          <artifactId>client-java-api</artifactId>
+          <version>${kubernetes.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+
+    <!-- Another plugin that system tests use. -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>quorate.thorough</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-load-target-etcd</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+
+    <!-- On a further JDK: whether the program runs against real nodes. What it computes does not depend on the JDK. -->
+    <profile>
+      <id>further-jdk</id>
+      <activation>
+        <property>
+          <name>further-jdk</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/RunIT.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,90 @@
+package io.quorate.system.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.load.cli.Program;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.system.NumberedKeys;
+import io.quorate.system.RingProcesses;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keys are deleted while a node process is away. The client's clock dates that before the grace. {@code -Pscale} runs it. */
+@Tag("idle")
+@Timeout(1_800)
+class DeletedKeysIT {
+    private static final int KEYS = Integer.getInteger("quorate.scale.keys", 25_000) / 5;
+    /** Options and logs of three stores. */
+    private static final long EMPTY_BYTES = 500_000;
+
+    private static final String WITHOUT_GRACE = "--repair-every=0s";
+
+    @TempDir
+    private Path temp;
+
+    @Test
+    void shouldFreeTheirSpaceAndBringNoneBackWhenTheNodeHasReturned() throws Exception {
+        try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
+            cluster.init(3, WITHOUT_GRACE);
+            final long fullBytes;
+            try (QuorateClient past = cluster.client()
+                    .env(new SkewedEnv(-Duration.ofDays(11).toMillis()))
+                    .connect()) {
+                NumberedKeys.put(past, KEYS);
+                cluster.node(2).kill();
+                fullBytes = bytesOnDisk(cluster);
+                NumberedKeys.forEach(KEYS, number -> past.async().delete(NumberedKeys.key(number)));
+            }
+            for (int number = 0; number < 2; number++) {
+                cluster.node(number).kill();
+                cluster.start(number);
+                cluster.awaitVote(number);
+            }
+            assertEquals(ExitCode.FAILED, cluster.begin("repair").end(600).exitCode(), "one is away");
+            assertEquals(KEYS, cluster.keyCount(0));
+
+            final long backNs = System.nanoTime();
+            cluster.start(2);
+            cluster.awaitVote(2);
+            cluster.succeed("repair", cluster.name(2));
+            int repairs = 0;
+            do {
+                // A node that pulls keeps its tombstones until the next time.
+                assertTrue(++repairs <= 3, () -> cluster.keyCount(0) + " tombstones stay");
+                cluster.succeed("repair");
+            } while (!Program.eventually(
+                    20 + KEYS / 2_500, () -> IntStream.range(0, 3).allMatch(number -> cluster.keyCount(number) == 0)));
+            assertTrue(
+                    Program.eventually(60, () -> bytesOnDisk(cluster) < fullBytes / 10 + EMPTY_BYTES),
+                    () -> bytesOnDisk(cluster) + " of " + fullBytes + " bytes stay");
+            System.out.println(KEYS + " keys: " + fullBytes + " bytes on three disks, " + bytesOnDisk(cluster)
+                    + " after " + repairs + " repairs and " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - backNs)
+                    + " s");
+
+            try (QuorateClient client = cluster.client().connect()) {
+                NumberedKeys.check(client, KEYS, number -> null);
+            }
+        }
+    }
+
+    private static long bytesOnDisk(final RingProcesses cluster) {
+        return IntStream.range(0, 3)
+                .mapToObj(number -> Objects.requireNonNull(
+                        cluster.data(number).resolve("db").toFile().listFiles()))
+                .flatMap(Arrays::stream)
+                .mapToLong(File::length)
+                .sum();
+    }
+}

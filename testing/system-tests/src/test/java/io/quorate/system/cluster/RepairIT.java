@@ -1,0 +1,51 @@
+package io.quorate.system.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.system.NumberedKeys;
+import io.quorate.system.RingProcesses;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node process that was away while others wrote. */
+@Timeout(300)
+class RepairIT {
+    private static final int KEYS = 50;
+    private static final String ONLY_BY_HAND = "--repair-every=0s";
+
+    @TempDir
+    private Path temp;
+
+    @Test
+    void shouldBringANodeWhatItHasMissed() throws Exception {
+        try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
+            cluster.init(3, ONLY_BY_HAND);
+            // So that the others have connections to it, which then end unseen.
+            cluster.succeed("repair");
+            cluster.node(2).kill();
+            final long inFirstHalf;
+            try (QuorateClient client = cluster.client().connect()) {
+                NumberedKeys.put(client, KEYS);
+                inFirstHalf = IntStream.range(0, KEYS)
+                        .filter(i -> client.explain(NumberedKeys.key(i)).hash() >= 0)
+                        .count();
+            }
+            cluster.start(2, ONLY_BY_HAND);
+            cluster.awaitVote(2);
+
+            cluster.succeed("repair", "--range=0-7", "--all", cluster.name(2));
+            assertEquals(inFirstHalf, cluster.keyCount(2));
+            final String rest = cluster.succeed("repair");
+
+            assertTrue(rest.contains(cluster.name(2) + " had missed " + (KEYS - inFirstHalf) + " writes"), rest);
+            assertTrue(rest.contains(cluster.name(1) + " had missed 0 writes"), rest);
+            assertEquals(KEYS, cluster.node(2).metric("quorate_node_pulled_writes_total"));
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.quorate.system.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.GetResult;
+import io.quorate.QuorateClient;
+import io.quorate.load.cli.Cli;
+import io.quorate.load.cli.Program;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.system.NumberedKeys;
+import io.quorate.system.RingProcesses;
+import io.quorate.version.Version;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The life of backups, with processes: from a cluster that loses a folder, into another one. */
+@Timeout(600)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the folder of a running node cannot be moved")
+class RestoreIT {
+    private static final int KEYS = 1_000;
+    private static final String ONLY_BY_HAND = "--repair-every=0s";
+
+    @TempDir
+    private Path temp;
+
+    private final Map<Integer, Version> versions = new ConcurrentHashMap<>();
+
+    private static boolean isDeleted(final int number) {
+        return number % 10 == 0;
+    }
+
+    private String backup(final int number) {
+        return temp.resolve("backup-" + number).toString();
+    }
+
+    private Cli.Result backUp(final RingProcesses cluster, final int number) {
+        return Cli.run("node", "backup", "--data=" + cluster.data(number), backup(number));
+    }
+
+    private void assertBacksUp(final RingProcesses cluster, final int number) {
+        final Cli.Result made = backUp(cluster, number);
+        assertEquals(ExitCode.OK, made.exitCode(), made::toString);
+        assertTrue(made.err().contains("epoch 1, 3 members, complete"), made::toString);
+    }
+
+    @Test
+    void shouldHaveEveryKeyAndVersionAndNoDeletedKeyWhenThreeBackupsGoIntoFiveOtherNodes() throws Exception {
+        try (RingProcesses old = new RingProcesses(Files.createDirectory(temp.resolve("old")), Map.of());
+                RingProcesses next = new RingProcesses(Files.createDirectory(temp.resolve("new")), Map.of())) {
+            makeBackups(old);
+            next.init(5);
+            final String target = "--target=" + next.name(4);
+            final String checkpoint = "--checkpoint=" + temp.resolve("new/quorate-restore.checkpoint");
+
+            final Cli.Result gaps = Cli.run("cluster", "restore", target, backup(0));
+            assertEquals(ExitCode.USAGE, gaps.exitCode(), gaps::toString);
+            assertTrue(gaps.err().contains("add the data of more of the members"), gaps::toString);
+            assertEquals(0, IntStream.range(0, 5).mapToLong(next::keyCount).sum());
+
+            final Program killed = next.begin("restore", "--rate=50", backup(0), backup(1), backup(2));
+            killed.awaitErr("restored [0-9]+ of " + KEYS + " keys");
+            killed.kill();
+            final Cli.Result resumed =
+                    Cli.run("cluster", "restore", target, checkpoint, backup(0), backup(1), backup(2));
+
+            assertEquals(ExitCode.OK, resumed.exitCode(), resumed::toString);
+            assertTrue(resumed.err().contains("goes on behind the "), resumed::toString);
+            assertTrue(resumed.out().contains("100% of the ring is covered 3 times"), resumed::toString);
+            assertEquals(
+                    3 * KEYS, IntStream.range(0, 5).mapToLong(next::keyCount).sum());
+            try (QuorateClient client = next.client().connect()) {
+                NumberedKeys.forEach(
+                        KEYS,
+                        number -> client.async().get(NumberedKeys.key(number)).thenAccept(got -> check(number, got)));
+            }
+        }
+    }
+
+    private void check(final int number, final GetResult got) {
+        if (isDeleted(number)) {
+            assertFalse(got.found(), NumberedKeys.key(number));
+        } else {
+            assertEquals(NumberedKeys.value(number), got.text());
+            assertEquals(versions.get(number), got.version());
+        }
+    }
+
+    /** The backup of node 0 is from before the deletes. Node 2 loses its folder, and is backed up once it has its keys again. */
+    private void makeBackups(final RingProcesses old) throws Exception {
+        old.init(3, ONLY_BY_HAND);
+        try (QuorateClient client = old.client().connect()) {
+            NumberedKeys.forEach(KEYS, number -> client.async()
+                    .put(NumberedKeys.key(number), NumberedKeys.value(number))
+                    .thenAccept(put -> versions.put(number, put.version())));
+            assertBacksUp(old, 0);
+            NumberedKeys.forEach(KEYS / 10, tenth -> client.async().delete(NumberedKeys.key(10 * tenth)));
+        }
+
+        Files.move(old.data(2), temp.resolve("lost"));
+        final Cli.Result stopped = old.node(2).end();
+        assertEquals(ExitCode.DISK_FAILED, stopped.exitCode(), stopped::toString);
+        assertTrue(stopped.err().contains("start the node with an empty folder"), stopped::toString);
+
+        old.node(1).kill();
+        assertBacksUp(old, 1);
+        old.start(2, ONLY_BY_HAND);
+        old.node(2).awaitOut("listening on ");
+        final Cli.Result joining = backUp(old, 2);
+        assertEquals(ExitCode.USAGE, joining.exitCode(), joining::toString);
+        assertTrue(joining.err().contains("repeat it when the node votes"), joining::toString);
+
+        old.start(1, ONLY_BY_HAND);
+        old.awaitVote(2);
+        assertBacksUp(old, 2);
+        assertEquals(
+                KEYS + " keys whole, 0 problems\n",
+                Cli.run("node", "check", "--data=" + backup(2)).out());
+        for (int number = 0; number < 3; number++) {
+            old.node(number).kill();
+        }
+    }
+}

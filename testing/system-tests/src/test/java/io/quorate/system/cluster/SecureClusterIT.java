@@ -1,0 +1,130 @@
+package io.quorate.system.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.load.Json;
+import io.quorate.load.cli.Cli;
+import io.quorate.load.cli.Program;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.system.NodeProcesses;
+import io.quorate.system.Project;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Encrypted clusters, as an operator sets them up. */
+@Timeout(300)
+@Tag("heavy")
+class SecureClusterIT {
+
+    /** A busy machine needs seconds for its first handshake. */
+    private static final String PATIENT = "--dial-timeout=60s";
+
+    @TempDir
+    private Path temp;
+
+    @Test
+    void shouldServeOnlyThoseWithACertificateWhenNodesAskForOne() throws Exception {
+        final Cli.Result made = Cli.run("certs", "--out=" + temp.resolve("certs"), "127.0.0.1", "app.example");
+        assertEquals(0, made.exitCode(), made.toString());
+        final String ca = "--tls-ca=certs/ca.crt";
+        final String certificate = "--tls-cert=certs/app.example.crt";
+        final String key = "--tls-key=certs/app.example.key";
+        try (NodeProcesses nodes = NodeProcesses.start(
+                temp,
+                "--tls-cert=certs/127.0.0.1.crt",
+                "--tls-key=certs/127.0.0.1.key",
+                "--tls-client-ca=certs/ca.crt")) {
+            final String target = "--target=" + nodes.target();
+            final Cli.Result put = Program.run(temp, "put", target, PATIENT, ca, certificate, key, "user/1", "Ada");
+            final Cli.Result get = Program.run(temp, "get", target, PATIENT, ca, certificate, key, "user/1");
+            final Cli.Result plain = Program.run(temp, "get", target, "user/1");
+            final Cli.Result stranger = Program.run(temp, "get", target, ca, "user/1");
+
+            assertEquals(0, put.exitCode(), put.toString());
+            assertEquals(new Cli.Result(0, "Ada\n", ""), get);
+            assertEquals(ExitCode.CANNOT_CONNECT, plain.exitCode(), plain.toString());
+            assertTrue(plain.err().contains("the server requires TLS"), plain.err());
+            assertEquals(ExitCode.CANNOT_CONNECT, stranger.exitCode(), stranger.toString());
+            assertTrue(stranger.err().contains("refused this client's certificate, or requires one"), stranger.err());
+        }
+    }
+
+    /** The nodes get the arguments that docs/kubernetes.md gives them, and the files of the secret. */
+    @Test
+    void shouldVoteAndServeWhenTheManualOfKubernetesIsFollowed() throws Exception {
+        final Path made = temp.resolve("certs");
+        final Cli.Result certs = Cli.run("certs", "--out=" + made, "127.0.0.1,quorate-0.quorate");
+        assertEquals(0, certs.exitCode(), certs.toString());
+        final Path secret = Files.createDirectory(temp.resolve("tls"));
+        Files.copy(made.resolve("ca.crt"), secret.resolve("ca.crt"));
+        Files.copy(made.resolve("127.0.0.1.crt"), secret.resolve("tls.crt"));
+        Files.copy(made.resolve("127.0.0.1.key"), secret.resolve("tls.key"));
+        final String[] arguments = Files.readString(Project.file("docs/kubernetes.md"))
+                .lines()
+                .filter(line -> line.startsWith("- --tls-"))
+                .map(line -> line.substring(2).replace("=/tls/", "=" + secret + "/"))
+                .toArray(String[]::new);
+        assertEquals(3, arguments.length);
+        try (NodeProcesses nodes = NodeProcesses.start(temp, arguments)) {
+            final String target = "--target=" + nodes.target();
+            final String ca = "--tls-ca=tls/ca.crt";
+            final Cli.Result ring = Program.run(temp, "ring", target, PATIENT, ca, "--wait-healthy=60s");
+            final Cli.Result put = Program.run(temp, "put", target, PATIENT, ca, "user/1", "Ada");
+
+            assertEquals(0, ring.exitCode(), ring.toString());
+            assertEquals(0, put.exitCode(), put.toString());
+        }
+    }
+
+    @Test
+    void shouldTakePkcs12FilesWhenTheirPasswordIsInAFileOrTheEnvironment() throws Exception {
+        final Path password = Files.writeString(temp.resolve("password"), "secret\n");
+        final Cli.Result made = Cli.run(
+                "certs", "--out=" + temp.resolve("certs"), "--password-file=" + password, "127.0.0.1", "app.example");
+        assertEquals(0, made.exitCode(), made.toString());
+        final String app = "certs/app.example.p12";
+        try (NodeProcesses nodes = NodeProcesses.start(
+                temp,
+                "--tls-cert=certs/127.0.0.1.p12",
+                "--tls-password-file=" + password,
+                "--tls-client-ca=certs/ca.crt")) {
+            final String[] put = {
+                "put",
+                "--target=" + nodes.target(),
+                PATIENT,
+                "--tls-ca=certs/ca.crt",
+                "--tls-cert=" + app,
+                "user/1",
+                "Ada"
+            };
+            final Cli.Result right = withPassword("secret", put);
+            final Cli.Result wrong = withPassword("hidden", put);
+
+            assertEquals(0, right.exitCode(), right.toString());
+            assertEquals(ExitCode.USAGE, wrong.exitCode(), wrong.toString());
+            assertTrue(wrong.err().contains("the password of " + app + " is wrong"), wrong.err());
+            assertTrue(!wrong.toString().contains("hidden"), wrong.toString());
+        }
+    }
+
+    private Cli.Result withPassword(final String password, final String... args) throws Exception {
+        try (Program program = Program.start(temp, Map.of("QUORATE_TLS_PASSWORD", password), args)) {
+            return program.end();
+        }
+    }
+
+    @Test
+    void shouldEncryptALoadWhenItStartsItsOwnNodes() throws Exception {
+        final Cli.Result run = Program.run(
+                temp, "run", "--target=local", "--tls", "--rate=200", "--duration=2s", "--warmup=1s", "--out=out");
+
+        final Map<String, Object> json = Json.object(Files.readString(temp.resolve("out/run.json")));
+        assertEquals(0, Json.number(json, "load/failed"), run.toString());
+    }
+}

@@ -1,0 +1,39 @@
+package io.quorate.system.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.load.cli.Cli;
+import io.quorate.load.cli.TestNodes;
+import io.quorate.ring.RingConfig;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs today's command line as the fixtures were made: against one node with one copy of each key. */
+final class Commands {
+
+    private Commands() {}
+
+    static TestNodes oneNode() throws IOException {
+        return TestNodes.start(List.of(RingConfig.DEFAULT.withReplicationFactor(1)));
+    }
+
+    static String ringOptions(final String target) {
+        return "--target " + target + " --replication-factor 1";
+    }
+
+    static String nodeOptions(final String target) {
+        return ringOptions(target) + " --read-quorum 1 --write-quorum 1";
+    }
+
+    /** Runs the words of a line, followed by arguments that may have spaces. */
+    static Cli.Result expect(final int exitCode, final String line, final Object... more) {
+        final List<String> words = new ArrayList<>(List.of(line.split(" ")));
+        for (final Object argument : more) {
+            words.add(argument.toString());
+        }
+        final Cli.Result result = Cli.run(words.toArray(String[]::new));
+        assertEquals(exitCode, result.exitCode(), () -> words + ": " + result);
+        return result;
+    }
+}

@@ -1,0 +1,195 @@
+package io.quorate.system.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.load.cli.Program;
+import io.quorate.load.cli.TestNodes;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.redis.TestRedis;
+import io.quorate.testkit.check.Operation.End;
+import io.quorate.testkit.check.Operation.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows docs/upgrading.md with the real programs of the releases, under linearizable load from old and new clients. */
+@EnabledIfSystemProperty(
+        named = Release.BUILT,
+        matches = ".+",
+        disabledReason =
+                "needs the releases: run packaging/dist/build-releases, and pass -Dquorate.releases=$PWD/target/releases")
+class UpgradeIT {
+
+    private static final long PATIENCE_S = 120;
+    private static final String VOTES = " votes: ";
+    private static final String RING = "--ring=file:ring.json";
+    private static final String PATIENT = " --consistency=linearizable --dial-timeout=60s";
+    private static final String[] DURABLE = {"--appendonly", "yes", "--appendfsync", "always"};
+
+    private final Path today = Path.of(System.getProperty("quorate.jar"));
+    private final Path first = Release.all().get(0).jar();
+    private final Path last = Release.all().get(Release.all().size() - 1).jar();
+
+    @TempDir
+    private Path temp;
+
+    @Test
+    void shouldLoseNothingWhenNodesAreUpgradedOneByOneAndGoBack() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            cluster.succeed(last, "cluster init " + RING + " --linearizable-puts --members=" + cluster.target());
+            for (int number = 0; number < MixedCluster.COUNT; number++) {
+                cluster.start(number, last, RING, "--data=data-" + number);
+            }
+            awaitVotes(cluster);
+            try (MixedLoad load = new MixedLoad(List.of(last, today), cluster.target(), false)) {
+                load.start();
+                cluster.succeed(last, "node backup --data=data-0 backup");
+
+                restartAll(cluster, today, load);
+                assertTrue(
+                        Program.eventually(PATIENCE_S, () -> Files.exists(temp.resolve("ring.json.history"))),
+                        "the cluster has no history ID");
+                cluster.succeed(last, "cluster status --timeout=60s " + RING);
+
+                cluster.stop(0);
+                Files.move(temp.resolve("data-0"), temp.resolve("replaced"));
+                Files.move(temp.resolve("backup"), temp.resolve("data-0"));
+                cluster.start(0, today, RING, "--data=data-0").awaitErr(VOTES);
+                load.awaitProgress();
+
+                restartAll(cluster, last, load);
+                cluster.succeed(today, "cluster status --timeout=60s " + RING);
+                load.finish();
+            }
+        }
+    }
+
+    private static void restartAll(final MixedCluster cluster, final Path jar, final MixedLoad load)
+            throws IOException, InterruptedException {
+        for (int number = 0; number < MixedCluster.COUNT; number++) {
+            cluster.stop(number);
+            // A node that joined would hide that it cannot read its folder.
+            cluster.start(number, jar, RING, "--data=data-" + number).awaitErr(VOTES + "it has its data");
+            load.awaitProgress();
+        }
+    }
+
+    private static void awaitVotes(final MixedCluster cluster) throws InterruptedException {
+        for (int number = 0; number < MixedCluster.COUNT; number++) {
+            cluster.node(number).awaitErr(VOTES);
+        }
+    }
+
+    @Test
+    void shouldLoseNothingWhenOldAndNewProgramsShareAndRebuildRedisServers() throws Exception {
+        try (TestRedis one = TestRedis.start(DURABLE);
+                TestRedis two = TestRedis.start(DURABLE);
+                TestRedis three = TestRedis.start(DURABLE);
+                MixedCluster commands = new MixedCluster(temp)) {
+            final String target = String.join(",", one.address(), two.address(), three.address());
+            commands.succeed(last, "redis init --linearizable-puts --target=" + target);
+            try (MixedLoad load = new MixedLoad(List.of(last, today), target, true)) {
+                load.start();
+                load.awaitProgress();
+
+                one.run("FLUSHALL");
+                commands.succeed(today, "redis rebuild --target=" + target);
+                commands.succeed(today, "redis configure --redis-prefix=q: --target=" + target);
+                load.awaitProgress();
+
+                two.run("FLUSHALL");
+                commands.succeed(last, "redis rebuild --target=" + target);
+                load.awaitProgress();
+
+                // What is read from now on has come through the rebuilds.
+                three.kill();
+                load.finish();
+            }
+        }
+    }
+
+    @Test
+    void shouldServeAClientOfTheFirstReleaseUntilAStoreIsReplacedAndThenTellItToUpgrade() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            final String peers = "--peers=" + cluster.target();
+            for (int number = 0; number < MixedCluster.COUNT; number++) {
+                cluster.start(number, today, peers);
+            }
+            awaitVotes(cluster);
+            try (MixedLoad load = new MixedLoad(List.of(first, today), cluster.target(), false)) {
+                load.start();
+                load.awaitProgress();
+                load.finish();
+            }
+            final String load = "load --keys=5 --seed=1 --target=" + cluster.target() + PATIENT + " --timeout=30s";
+            cluster.succeed(first, load);
+            final String continued = cluster.succeed(today, load);
+            assertTrue(continued.contains("5 of 5 before"), continued);
+
+            cluster.stop(0);
+            cluster.start(0, today, peers).awaitErr(VOTES);
+
+            try (ReleasedClient old = ReleasedClient.connect(first, cluster.target(), false, Duration.ofSeconds(2));
+                    ReleasedClient upgraded =
+                            ReleasedClient.connect(today, cluster.target(), false, Duration.ofSeconds(30))) {
+                assertEquals(
+                        End.FAILED, old.call(0, Kind.PUT, "loaded-1", "refused").end());
+                assertTrue(old.lastError().contains("upgrade the client"), old::lastError);
+                assertTrue(
+                        String.valueOf(upgraded.call(0, Kind.GET, "loaded-1", null)
+                                        .value())
+                                .startsWith("value-"),
+                        upgraded::lastError);
+            }
+        }
+    }
+
+    @Test
+    void shouldNotLetAClientOfTheFirstReleaseConnectWhenMembersHaveZones() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            cluster.succeed(
+                    today, "cluster init " + RING + " --linearizable-puts --zones=a,a,b --members=" + cluster.target());
+            cluster.start(0, today, RING).awaitOut("listening on ");
+
+            final IOException refusal = assertThrows(
+                    IOException.class,
+                    () -> ReleasedClient.connect(first, cluster.target(), false, Duration.ofSeconds(2)));
+
+            assertTrue(
+                    String.valueOf(refusal.getMessage())
+                            .contains("set up otherwise: digest of member names and weights"),
+                    refusal::toString);
+        }
+    }
+
+    @Test
+    void shouldUseNodesOfTheFirstReleaseAndMoveTheirKeysOut() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            for (int number = 0; number < MixedCluster.COUNT; number++) {
+                cluster.start(number, first, "--peers=" + cluster.target());
+            }
+            for (int number = 0; number < MixedCluster.COUNT; number++) {
+                cluster.node(number).awaitOut("listening on ");
+            }
+            try (MixedLoad load = new MixedLoad(List.of(today, first), cluster.target(), false)) {
+                load.start();
+                load.awaitProgress();
+                load.finish();
+            }
+            try (TestNodes next = TestNodes.start(MixedCluster.COUNT)) {
+                cluster.succeed(today, "cluster restore --target=" + next.target() + " --from=" + cluster.target());
+
+                final String get = "get --timeout=30s --dial-timeout=60s --target=" + next.target();
+                assertTrue(Commands.expect(ExitCode.OK, get, "loaded-1").out().startsWith("value-"));
+                Commands.expect(ExitCode.FAILED, get, "loaded-0");
+            }
+        }
+    }
+}
