@@ -272,7 +272,7 @@ class CopiesTest {
 
     private static void checkAge(
             final Source source, final UUID history, final long graceMs, final DoubtfulKeys doubtful) {
-        new Preflight(false, doubtful, false, line -> {}, new Pulse(line -> {}))
+        new Preflight(false, doubtful, false, line -> {}, new ProgressPrinter(line -> {}))
                 .checkAge(
                         source,
                         List.of("m0:1"),

@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A command that begins, ends or takes back a change of members. */
+/** A command that begins, finishes or rolls back a membership change. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 abstract class ChangeCommand implements Callable<Integer> {
 
@@ -46,7 +46,7 @@ abstract class ChangeCommand implements Callable<Integer> {
     private boolean stopped;
 
     /**
-     * Decides what to do with the ring in force.
+     * Runs the command on the current ring.
      *
      * @throws InterruptedException if the thread is interrupted
      */
@@ -62,17 +62,17 @@ abstract class ChangeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        final Thread farewell = new Thread(
+        final Thread interruptNotice = new Thread(
                 () -> spec.commandLine()
                         .getErr()
                         .println(
                                 "quorate: interrupted; a change that has begun stays open until 'quorate cluster resume' or 'quorate cluster rollback'"));
-        Runtime.getRuntime().addShutdownHook(farewell);
+        Runtime.getRuntime().addShutdownHook(interruptNotice);
         try {
             return drive();
         } finally {
             try {
-                Runtime.getRuntime().removeShutdownHook(farewell);
+                Runtime.getRuntime().removeShutdownHook(interruptNotice);
             } catch (final IllegalStateException e) {
                 LOG.debug("interrupted just at the end", e);
             }
@@ -80,16 +80,16 @@ abstract class ChangeCommand implements Callable<Integer> {
     }
 
     private int drive() throws InterruptedException {
-        try (RingSource kept = source.open();
+        try (RingSource ringSource = source.open();
                 Transport transport = tls.toNodes(DIAL_TIMEOUT)) {
-            final RingState ring = kept.read();
+            final RingState ring = ringSource.read();
             if (ring == null) {
-                throw RingSourceOption.noRing(kept);
+                throw RingSourceOption.noRing(ringSource);
             }
             run(
                     ring,
                     new ChangeDriver(
-                            kept, transport, stopped, spec.commandLine().getOut()));
+                            ringSource, transport, stopped, spec.commandLine().getOut()));
             return ExitCode.OK;
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "--ring: " + FileErrors.of(e), e);

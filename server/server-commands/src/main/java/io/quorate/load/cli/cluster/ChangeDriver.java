@@ -21,20 +21,20 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a change of members from its first step to its last. All that it knows is in the ring's source and in the nodes. So it can be killed anywhere
- * and run again, or run twice at the same time.
+ * Drives a membership change from its first step to its last. All state is in the ring source and in the nodes, so the
+ * driver can be killed at any point and run again, or run twice at the same time.
  */
 final class ChangeDriver {
 
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(3);
-    private static final long PAUSE_MS = 500;
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
+    private static final long POLL_INTERVAL_MS = 500;
 
     private final RingSource source;
     private final MemberRings rings;
     private final boolean leavingAreStopped;
     private final PrintWriter out;
-    private final Semaphore hints = new Semaphore(0);
-    private String told = "";
+    private final Semaphore ringChanges = new Semaphore(0);
+    private String lastPrinted = "";
 
     ChangeDriver(
             final RingSource source,
@@ -45,12 +45,12 @@ final class ChangeDriver {
         this.rings = new MemberRings(transport);
         this.leavingAreStopped = leavingAreStopped;
         this.out = out;
-        source.watch(hints::release);
+        source.watch(ringChanges::release);
     }
 
-    /** Changes the members, in several steps if need be. Goes on with the same change if it is under way already. */
+    /** Changes the members, in several steps if necessary. Resumes the change if it is already under way. */
     void change(final UnaryOperator<List<NodeDescriptor>> change) throws InterruptedException {
-        // The last step that this driver has begun, or gone on with.
+        // The last step that this driver has begun or resumed.
         RingState step = null;
         while (true) {
             final RingState ring = read();
@@ -59,10 +59,10 @@ final class ChangeDriver {
             }
             final boolean isUnderWay = !ring.former().isEmpty();
             final RingState before = isUnderWay ? MemberChange.undo(ring, 0) : ring;
-            // Computed anew each time, since somebody else may have changed the members meanwhile.
+            // Recomputed in each round, because another driver may have changed the members.
             final List<NodeDescriptor> after = change.apply(before.nodes());
             if (step != null && after.equals(before.nodes())) {
-                // Somebody else may have begun another change meanwhile.
+                // This change is done. If another driver has already begun the next one, do not wait for that.
                 if (!isUnderWay) {
                     awaitServed(ring);
                 }
@@ -78,9 +78,9 @@ final class ChangeDriver {
                                     + " rollback'");
                 }
                 step = ring;
-                end(ring);
+                awaitEnd(ring);
             } else if (after.equals(ring.nodes())) {
-                tell("nothing to change");
+                printIfNew("nothing to change");
                 awaitServed(ring);
                 return;
             } else {
@@ -91,14 +91,14 @@ final class ChangeDriver {
 
     private RingState begin(final RingState ring, final List<NodeDescriptor> members) throws InterruptedException {
         final RingState changing = changing(ring, members);
-        // Fails if the nodes have left this ring behind.
+        // Fails if a node serves a newer ring than the source.
         served(ring);
-        tell(MemberChange.describe(ring.nodes(), members));
+        printIfNew(MemberChange.describe(ring.nodes(), members));
         publish(changing);
         return changing;
     }
 
-    /** The ring that begins a change; a usage error if there can be none. */
+    /** Returns the ring that begins a change; a usage error if the change is not allowed. */
     static RingState changing(final RingState ring, final List<NodeDescriptor> members) {
         try {
             return MemberChange.begin(ring, members, System.currentTimeMillis());
@@ -107,22 +107,22 @@ final class ChangeDriver {
         }
     }
 
-    /** Waits for a change that is under way, and ends it. */
+    /** Waits for the keys of a change under way to move, and finishes the change. */
     void finish(final RingState changing) throws InterruptedException {
-        final RingState ring = end(changing);
+        final RingState ring = awaitEnd(changing);
         checkOutcome(changing.nodes(), ring);
         awaitServed(ring);
     }
 
-    /** Returns the ring that is in force when the change has ended in one way or another. */
-    private RingState end(final RingState changing) throws InterruptedException {
+    /** Returns the current ring once the change has been finished or rolled back, by this driver or another. */
+    private RingState awaitEnd(final RingState changing) throws InterruptedException {
         RingState ring = changing;
         while (ring.epoch() == changing.epoch()) {
             final List<String> waiting = MemberChange.waitsFor(ring, served(ring), leavingAreStopped);
             if (waiting.isEmpty()) {
                 publish(MemberChange.finish(ring, System.currentTimeMillis()));
             } else {
-                tell("waits: " + String.join("; ", waiting));
+                printIfNew("waits: " + String.join("; ", waiting));
                 pause();
             }
             ring = read();
@@ -130,7 +130,7 @@ final class ChangeDriver {
         return ring;
     }
 
-    /** Takes a change back, unless it has ended meanwhile. */
+    /** Rolls a change back, unless it has finished meanwhile. */
     void undo(final RingState changing) throws InterruptedException {
         RingState ring = changing;
         while (ring.epoch() == changing.epoch()) {
@@ -141,7 +141,10 @@ final class ChangeDriver {
         awaitServed(ring);
     }
 
-    /** Another driver may have ended the change in the other way. Who relies on this one must not, for example, wipe a node that is still a member. */
+    /**
+     * Fails if another driver has finished a change that this one rolls back, or the reverse. A false success could
+     * make the operator wipe a node that is still a member.
+     */
     private static void checkOutcome(final List<NodeDescriptor> wanted, final RingState ring) {
         if (!wanted.equals(ring.former().isEmpty() ? ring.nodes() : ring.former())) {
             throw new CommandFailure(
@@ -151,7 +154,9 @@ final class ChangeDriver {
         }
     }
 
-    /** Waits until the members serve a ring. One that does not answer reads the source before it serves again. */
+    /**
+     * Waits until the members serve a ring. Silent members are skipped: they read the source before they serve again.
+     */
     private void awaitServed(final RingState ring) throws InterruptedException {
         while (true) {
             final List<String> behind = served(ring).entrySet().stream()
@@ -159,27 +164,27 @@ final class ChangeDriver {
                     .map(Map.Entry::getKey)
                     .toList();
             if (behind.isEmpty()) {
-                tell(ClusterText.of(ring));
+                printIfNew(ClusterText.of(ring));
                 return;
             }
-            tell("waits for " + String.join(", ", behind) + " to serve epoch " + ring.epoch());
+            printIfNew("waits for " + String.join(", ", behind) + " to serve epoch " + ring.epoch());
             pause();
         }
     }
 
-    /** The rings that the members serve, old and new ones; without those that do not answer. */
+    /** Returns the ring that each old or new member serves, leaving out members that do not answer. */
     private Map<String, RingState> served(final RingState ring) throws InterruptedException {
         final Map<String, NodeDescriptor> all = new LinkedHashMap<>();
         ring.former().forEach(node -> all.put(node.name(), node));
         ring.nodes().forEach(node -> all.put(node.name(), node));
         final Map<String, RingState> served = new LinkedHashMap<>();
-        rings.ask(all.values(), ANSWER_LIMIT).forEach((name, answer) -> {
+        rings.ask(all.values(), ANSWER_TIMEOUT).forEach((name, answer) -> {
             if (answer.ring() != null) {
                 served.put(name, answer.ring());
             }
         });
         for (final RingState other : served.values()) {
-            // The source is read again, since somebody else may just have published that ring.
+            // Read the source again, because another driver may just have published that ring.
             if (contradicts(other, ring) && contradicts(other, read())) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -191,30 +196,33 @@ final class ChangeDriver {
         return served;
     }
 
-    private static boolean contradicts(final RingState served, final RingState kept) {
-        return served.epoch() > kept.epoch()
-                || (served.epoch() == kept.epoch()
-                        && !Objects.equals(served.fingerprintText(), kept.fingerprintText()));
+    private static boolean contradicts(final RingState served, final RingState stored) {
+        return served.epoch() > stored.epoch()
+                || (served.epoch() == stored.epoch()
+                        && !Objects.equals(served.fingerprintText(), stored.fingerprintText()));
     }
 
-    /** The other name of the node at an address; null if it has none, or does not answer. */
+    /**
+     * Returns the name of the node at an address if it differs from the given one; null if it is the same, or the node
+     * does not answer.
+     */
     @Nullable
     String otherNameOf(final NodeDescriptor node) throws InterruptedException {
-        return Objects.requireNonNull(rings.ask(List.of(node), ANSWER_LIMIT).get(node.name()))
+        return Objects.requireNonNull(rings.ask(List.of(node), ANSWER_TIMEOUT).get(node.name()))
                 .otherName();
     }
 
-    /** Publishes a ring, unless somebody else has published one meanwhile: the next look tells. */
+    /** Publishes a ring, unless another driver was faster. The next read shows which ring won. */
     private void publish(final RingState next) throws InterruptedException {
         try {
             source.publish(next);
         } catch (final IOException e) {
-            tell(e.getMessage() + "; trying again");
+            printIfNew(e.getMessage() + "; trying again");
             pause();
         }
     }
 
-    /** Reads the ring in force; waits while the source is away. */
+    /** Reads the current ring; retries while the source is unreachable. */
     private RingState read() throws InterruptedException {
         while (true) {
             try {
@@ -224,7 +232,7 @@ final class ChangeDriver {
                 }
                 return ring;
             } catch (final IOException e) {
-                tell(e.getMessage() + "; waits until it is back, and the nodes serve on");
+                printIfNew(e.getMessage() + "; waits until it is back, and the nodes serve on");
                 pause();
             }
         }
@@ -232,14 +240,14 @@ final class ChangeDriver {
 
     /** Waits a little, or until the ring changes. */
     private void pause() throws InterruptedException {
-        if (hints.tryAcquire(PAUSE_MS, TimeUnit.MILLISECONDS)) {
-            hints.drainPermits();
+        if (ringChanges.tryAcquire(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+            ringChanges.drainPermits();
         }
     }
 
-    private void tell(final String text) {
-        if (!text.equals(told)) {
-            told = text;
+    private void printIfNew(final String text) {
+        if (!text.equals(lastPrinted)) {
+            lastPrinted = text;
             out.println(text);
             out.flush();
         }

@@ -91,32 +91,32 @@ public final class InitCommand implements Callable<Integer> {
     public Integer call() {
         final RingState first = firstRing();
         VoteOptions.checkWriteQuorum(spec, writeQuorum);
-        try (RingSource kept = source.open()) {
-            final RingState before = kept.read();
+        try (RingSource opened = source.open()) {
+            final RingState before = opened.read();
             if (before == null || isSame(before, first)) {
-                // Before the ring, because nodes that wait for it found the cluster at once.
-                prepareHistory(kept, before == null);
+                // Write the history before the ring: waiting nodes found the cluster as soon as the ring appears.
+                prepareHistory(opened, before == null);
             }
-            if (before == null ? !kept.publish(first) : !isSame(before, first)) {
+            if (before == null ? !opened.publish(first) : !isSame(before, first)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        kept + " has a ring already: " + ClusterText.of(before == null ? kept.read() : before)
+                        opened + " has a ring already: " + ClusterText.of(before == null ? opened.read() : before)
                                 + "; nothing was changed");
             }
-            spec.commandLine().getOut().println(ClusterText.of(first) + " in " + kept);
+            spec.commandLine().getOut().println(ClusterText.of(first) + " in " + opened);
             return ExitCode.OK;
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "--ring: " + FileErrors.of(e), e);
         }
     }
 
-    /** A first epoch begins a new cluster. A higher one is for a cluster that exists, which keeps its history. */
-    private void prepareHistory(final RingSource kept, final boolean isNewRing) throws IOException {
+    /** Epoch 1 starts a new cluster. A higher epoch is for an existing cluster, which keeps its history. */
+    private void prepareHistory(final RingSource opened, final boolean isNewRing) throws IOException {
         if (isNewRing && epoch == 1) {
-            kept.forgetHistory();
+            opened.forgetHistory();
         }
         if (writeQuorum != 0) {
-            kept.rememberHistory(new HistoryRecord(ClusterHistory.UNKNOWN.withWriteQuorum(writeQuorum), List.of()));
+            opened.rememberHistory(new HistoryRecord(ClusterHistory.UNKNOWN.withWriteQuorum(writeQuorum), List.of()));
         }
     }
 

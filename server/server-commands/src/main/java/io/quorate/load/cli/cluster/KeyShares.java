@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Says how many keys a change of members moves, and where. */
+/** Estimates which share of the keys a membership change moves, and where. */
 final class KeyShares {
     private static final int SAMPLE_BITS = 20;
 
@@ -20,7 +20,7 @@ final class KeyShares {
     /** A line for each member that gets or loses keys. */
     static List<String> moved(final RingState ring, final List<NodeDescriptor> after) {
         final RingFingerprint settings = RingFingerprint.parse(String.valueOf(ring.fingerprintText()));
-        // Without a secret key, another hash gives about the same shares.
+        // The secret key of a keyed hash is not available here; any other hash gives about the same shares.
         final KeyHash hash = settings.hashKeyDigest() == 0 ? KeyHash.byName(settings.hashName()) : KeyHash.XXH3_64;
         final RingConfig config = new RingConfig(hash, settings.vnodesPerWeight(), settings.replicationFactor());
         final RingSnapshot from = RingSnapshot.build(ring.nodes(), config, ring.epoch());

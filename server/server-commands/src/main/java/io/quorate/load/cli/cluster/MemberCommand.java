@@ -8,13 +8,14 @@ import io.quorate.ring.RingState;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A command that says which members there shall be. */
+/** A command that computes a new member list from the current one. */
 abstract class MemberCommand extends ChangeCommand {
 
     /**
-     * The members that there shall be. Where the change has been made, these are the given ones, so that the command can be repeated.
+     * Returns the wanted members. If the change has already been made, returns the given list, so that the command is
+     * idempotent.
      *
-     * @param members those that there are
+     * @param members the current members
      */
     abstract List<NodeDescriptor> after(List<NodeDescriptor> members);
 
@@ -38,7 +39,7 @@ abstract class MemberCommand extends ChangeCommand {
         }
     }
 
-    /** Where a member is in a list, -1 if it is not there. */
+    /** Returns the index of a member, or -1 if it is not in the list. */
     static int indexOf(final List<NodeDescriptor> members, final String name) {
         final List<String> names = members.stream().map(NodeDescriptor::name).toList();
         try {
@@ -50,7 +51,7 @@ abstract class MemberCommand extends ChangeCommand {
         }
     }
 
-    /** Where a member is in a list; a usage error if it is not there. */
+    /** Returns the index of a member; a usage error if it is not in the list. */
     final int find(final List<NodeDescriptor> members, final String name) {
         final int index = indexOf(members, name);
         if (index < 0) {
@@ -59,7 +60,7 @@ abstract class MemberCommand extends ChangeCommand {
         return index;
     }
 
-    /** Makes a member; a usage error if its weight or zone is out of range. */
+    /** Creates a member; a usage error if its weight or zone is out of range. */
     final NodeDescriptor checked(final Supplier<NodeDescriptor> member) {
         try {
             return member.get();

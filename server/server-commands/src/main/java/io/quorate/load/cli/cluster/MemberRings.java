@@ -23,7 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks each member of a cluster which ring it serves. Keeps the connections, because each new one delays a node's clients.
+ * Asks each member of a cluster which ring it serves. Keeps the connections, because each new one delays a node's
+ * clients.
  *
  * <p><b>Threads.</b> One at a time.
  */
@@ -49,7 +50,7 @@ public final class MemberRings {
     private final Map<NodeDescriptor, Line> lines = new HashMap<>();
 
     /**
-     * Connects to nobody yet.
+     * Opens no connection yet.
      *
      * @param transport how to reach the members; the caller closes it, and with it the connections
      */
@@ -58,10 +59,10 @@ public final class MemberRings {
     }
 
     /**
-     * Asks all at once.
+     * Asks all members in parallel.
      *
-     * @param members whom to ask
-     * @param limit the longest wait for all together; it counts twice if a kept connection fails
+     * @param members the members to ask
+     * @param limit the timeout for all members together; it applies twice if a reused connection fails
      * @return the answers, by member name
      * @throws InterruptedException if the thread is interrupted
      */
@@ -95,7 +96,10 @@ public final class MemberRings {
         return answers;
     }
 
-    /** The connection to a member. It ends with the first question that fails, so no late answer passes for that to the next one. */
+    /**
+     * The connection to a member. It is closed when a request fails, so that a late reply is never taken for the reply
+     * to the next request.
+     */
     private static final class Line implements ReplicaListener {
         private final NodeDescriptor member;
         private final AtomicBoolean isDialling = new AtomicBoolean(true);

@@ -26,13 +26,16 @@ public final class RemoveCommand extends MemberCommand {
     List<NodeDescriptor> after(final List<NodeDescriptor> members) {
         final List<NodeDescriptor> after = new ArrayList<>(members);
         for (final String name : names) {
-            // One that was removed before need not be found, so that the command can be repeated.
+            // An unknown member is not an error, so that the command can be repeated.
             after.removeIf(member -> member.name().equals(parse(name).name()));
         }
         return after;
     }
 
-    /** Success lets the operator wipe the node, so a member under another spelling must not pass for one that is gone. */
+    /**
+     * After a success the operator may wipe the node. So a member that is named by another spelling must not be taken
+     * for one that was already removed.
+     */
     @Override
     void run(final RingState ring, final ChangeDriver driver) throws InterruptedException {
         for (final String name : names) {

@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RepairCommand implements Callable<Integer> {
 
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
-    private static final long PAUSE_MS = 500;
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+    private static final long POLL_INTERVAL_MS = 500;
     private static final Pattern RANGE = Pattern.compile("(\\p{XDigit}{1,16})-(\\p{XDigit}{1,16})");
 
     @Spec
@@ -74,7 +74,7 @@ public final class RepairCommand implements Callable<Integer> {
             }
         }
         boolean ok = true;
-        try (GrpcTransport transport = tls.toNodes(ANSWER_LIMIT)) {
+        try (GrpcTransport transport = tls.toNodes(ANSWER_TIMEOUT)) {
             for (final NodeDescriptor node : members) {
                 if (names.isEmpty()
                         || names.stream().anyMatch(name -> MemberCommand.indexOf(List.of(node), name) == 0)) {
@@ -120,23 +120,23 @@ public final class RepairCommand implements Callable<Integer> {
         return state.skipped().isEmpty() && state.damagedCount() == 0;
     }
 
-    /** Waits for a repair that begins now: one that is under way may have passed by what is missing. */
+    /** Waits for a repair that starts after this call. One that is already running may be past the missing keys. */
     private static RepairState repair(final RepairCalls calls, final RepairScope scope)
             throws IOException, InterruptedException {
-        final RepairState before = calls.ask(scope, ANSWER_LIMIT);
+        final RepairState before = calls.ask(scope, ANSWER_TIMEOUT);
         final long wantedCount = before.endedCount() + (before.isRunning() ? 2 : 1);
         while (true) {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-            final RepairState state = calls.ask(null, ANSWER_LIMIT);
+            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
+            final RepairState state = calls.ask(null, ANSWER_TIMEOUT);
             if (state.endedCount() < before.endedCount()) {
                 throw new IOException("the node has been restarted meanwhile");
             }
-            // Somebody else may have been faster with another range.
+            // Another caller may have started a repair of a different range first.
             if (state.endedCount() >= wantedCount && state.scope().equals(scope)) {
                 return state;
             }
             if (!state.isRunning()) {
-                calls.ask(scope, ANSWER_LIMIT);
+                calls.ask(scope, ANSWER_TIMEOUT);
             }
         }
     }

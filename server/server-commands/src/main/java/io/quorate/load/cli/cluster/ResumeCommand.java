@@ -4,7 +4,7 @@ import io.quorate.node.MemberChange;
 import io.quorate.ring.RingState;
 import picocli.CommandLine.Command;
 
-/** Goes on with a change. */
+/** Resumes the membership change that is under way. */
 @Command(
         name = "resume",
         description = {

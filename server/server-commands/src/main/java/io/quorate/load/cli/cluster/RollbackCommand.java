@@ -4,7 +4,7 @@ import io.quorate.node.MemberChange;
 import io.quorate.ring.RingState;
 import picocli.CommandLine.Command;
 
-/** Takes a change back. */
+/** Rolls back the membership change that is under way. */
 @Command(
         name = "rollback",
         description = {

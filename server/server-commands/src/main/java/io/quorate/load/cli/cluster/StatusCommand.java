@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Shows the ring that is in force, the change of members that is under way, and which members serve it. */
+/** Shows the current ring, any membership change under way, and which members serve the ring. */
 @Command(
         name = "status",
         description = {

@@ -12,16 +12,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Waits for the request to stop a node: a signal or, under a parent process, the end of standard input.
  *
- * <p>Under a parent, signals are ignored: Ctrl-C reaches every process of a terminal, and the parent still needs the node to finish
- * operations in flight.
+ * <p>Under a parent, signals are ignored: Ctrl-C reaches every process of a terminal, and the parent still needs the
+ * node to finish operations in flight.
  */
 final class StopSignal {
 
     private static final Logger LOG = LoggerFactory.getLogger(StopSignal.class);
-    private static final int NOT_YET = -1;
+    private static final int NO_EXIT_CODE = -1;
 
-    private final AtomicInteger exitCode = new AtomicInteger(NOT_YET);
-    private final CountDownLatch asked = new CountDownLatch(1);
+    private final AtomicInteger exitCode = new AtomicInteger(NO_EXIT_CODE);
+    private final CountDownLatch stopRequested = new CountDownLatch(1);
     private @Nullable Thread starting;
 
     StopSignal(final boolean withInput) {
@@ -37,18 +37,18 @@ final class StopSignal {
 
     /** Waits for the request, and returns the exit code for it. */
     int await() throws InterruptedException {
-        asked.await();
+        stopRequested.await();
         return exitCode.get();
     }
 
     /**
-     * Runs the start of a node, which may wait for long; a request to stop interrupts it.
+     * Runs the start of a node, which may block for a long time; a stop request interrupts it.
      *
      * @throws InterruptedException if it was interrupted
      */
     <T> T start(final Start<T> start) throws InterruptedException {
         synchronized (this) {
-            if (exitCode.get() != NOT_YET) {
+            if (exitCode.get() != NO_EXIT_CODE) {
                 throw new InterruptedException();
             }
             starting = Thread.currentThread();
@@ -59,7 +59,7 @@ final class StopSignal {
             synchronized (this) {
                 starting = null;
                 if (isAsked()) {
-                    // It has done its work, and must not interrupt the wait for the end.
+                    // The start is over, so clear the interrupt: it must not disturb the shutdown.
                     Thread.interrupted();
                 }
             }
@@ -73,13 +73,13 @@ final class StopSignal {
 
     /** Whether the node was asked to stop. */
     boolean isAsked() {
-        return exitCode.get() != NOT_YET;
+        return exitCode.get() != NO_EXIT_CODE;
     }
 
-    /** Makes the node stop. The first exit code counts. */
+    /** Asks the node to stop. The first exit code wins. */
     void stop(final int code) {
-        exitCode.compareAndSet(NOT_YET, code);
-        asked.countDown();
+        exitCode.compareAndSet(NO_EXIT_CODE, code);
+        stopRequested.countDown();
         synchronized (this) {
             if (starting != null) {
                 starting.interrupt();

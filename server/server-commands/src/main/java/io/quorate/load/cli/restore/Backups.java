@@ -29,7 +29,7 @@ final class Backups implements AutoCloseable {
 
     private final Map<Path, StoreReader> readers = new LinkedHashMap<>();
 
-    /** Opens folders, and says what each holds. */
+    /** Opens the folders, and prints what each one holds. */
     void open(final List<Path> folders, final Consumer<String> say) {
         for (final Path folder : folders) {
             try {
@@ -48,10 +48,10 @@ final class Backups implements AutoCloseable {
     }
 
     /**
-     * Tells what the backups are copies of.
+     * Describes each backup as a {@link Copy}.
      *
-     * @param lists members that the operator has named, for backups that hold none
-     * @param assumedGraceMs the grace of a cluster whose backups do not tell it
+     * @param lists member lists from the operator, for backups that contain none
+     * @param assumedGraceMs the tombstone grace period to assume if no backup records one
      */
     List<Copy> copies(final Placements placements, final MemberLists lists, final long assumedGraceMs) {
         final List<StoreLabel> labels =
@@ -92,7 +92,10 @@ final class Backups implements AutoCloseable {
                 .min();
     }
 
-    /** Most often there is a backup of each member, and all have the same weight. */
+    /**
+     * Adds candidate member lists: those in the backups, and a guess. Usually each member has a backup, and all weights
+     * are equal.
+     */
     private static void addListsOf(final List<StoreLabel> labels, final MemberLists lists) {
         for (final StoreLabel label : labels) {
             final RingState ring = label.origin().ring();

@@ -13,9 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file that says how far a restore has got, so that the next one goes on there.
+ * A file that records the progress of a restore, so that the next run can resume there.
  *
- * <p>It is never ahead of what all replicas have acknowledged. Records may be written twice, so a file that is lost or late costs only time.
+ * <p>It is never ahead of the records that all replicas have acknowledged. Writing a record twice is harmless, so a
+ * lost or outdated file costs only time.
  */
 final class Checkpoint {
 
@@ -25,11 +26,11 @@ final class Checkpoint {
             Pattern.compile(SCHEMA + " (\\S+) ([0-9]{1,9}) ([0-9]{1,18}) ((?:[0-9a-f]{2})*+)\n");
 
     /**
-     * How far a restore has got.
+     * The progress of a restore.
      *
-     * @param source index of the cluster that is being read
-     * @param position of the last key that was written; empty if there is none yet
-     * @param restoredCount keys written so far, of all clusters
+     * @param source the index of the cluster that is being read
+     * @param position the position of the last written key; empty if there is none yet
+     * @param restoredCount the number of keys written so far, from all clusters
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Point(int source, byte[] position, long restoredCount) {
@@ -37,23 +38,23 @@ final class Checkpoint {
     }
 
     private final Path file;
-    private final String restore;
+    private final String restoreId;
     private final Consumer<String> warn;
     private boolean isUsable = true;
 
     /**
-     * Uses a file.
+     * Creates a checkpoint in the given file.
      *
      * @param identity a text that is the same only for restores that write the same records to the same stores
      */
     Checkpoint(final Path file, final String identity, final Consumer<String> warn) {
         this.file = file.toAbsolutePath();
-        this.restore = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
+        this.restoreId = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
                 .toString();
         this.warn = warn;
     }
 
-    /** {@return where to go on} */
+    /** {@return the point to resume from} */
     Point read() {
         try {
             if (!isUsable || !Files.exists(file)) {
@@ -65,13 +66,13 @@ final class Checkpoint {
             }
             final long size = Files.size(file);
             final String text = size > MAX_BYTES ? "" : Files.readString(file, StandardCharsets.ISO_8859_1);
-            // A power loss may leave it empty.
+            // A power loss may leave the file empty.
             if (size > 0 && !text.startsWith(SCHEMA)) {
                 giveUp(file + " is some other file");
                 return Point.START;
             }
             final Matcher saved = FORM.matcher(text);
-            if (saved.matches() && saved.group(1).equals(restore)) {
+            if (saved.matches() && saved.group(1).equals(restoreId)) {
                 return new Point(
                         Integer.parseInt(saved.group(2)),
                         HexFormat.of().parseHex(saved.group(4)),
@@ -89,12 +90,12 @@ final class Checkpoint {
             return;
         }
         try {
-            // A temporary file is for its owner alone, and the position holds a key.
+            // The position contains a key, and only the owner can read a temporary file.
             final Path next = Files.createTempFile(file.getParent(), file.getFileName() + ".", "");
             try {
                 Files.writeString(
                         next,
-                        SCHEMA + " " + restore + " " + point.source() + " " + point.restoredCount() + " "
+                        SCHEMA + " " + restoreId + " " + point.source() + " " + point.restoredCount() + " "
                                 + HexFormat.of().formatHex(point.position()) + "\n",
                         StandardCharsets.ISO_8859_1);
                 Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -106,7 +107,7 @@ final class Checkpoint {
         }
     }
 
-    /** The restore is complete. */
+    /** Deletes the file once the restore is complete. */
     void delete() {
         try {
             if (isUsable) {
@@ -117,12 +118,12 @@ final class Checkpoint {
         }
     }
 
-    /** Neither reads nor writes the file, and says nothing of it. */
+    /** Disables the checkpoint silently. */
     void ignore() {
         isUsable = false;
     }
 
-    /** Goes on without the file. */
+    /** Disables the checkpoint with a warning. */
     void giveUp(final String why) {
         isUsable = false;
         warn.accept("if this restore is stopped, the next one begins at the start, because " + why

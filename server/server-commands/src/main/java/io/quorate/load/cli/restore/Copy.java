@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What one member held at one time: a backup, or a running node. */
+/** One member's data at one point in time: a backup, or a running node. */
 final class Copy {
 
     /**
-     * Whose data it is.
+     * Where the data comes from.
      *
-     * @param history null if its release knows none
-     * @param isComplete whether it had all its keys of that ring
+     * @param history the id of the cluster's history; null if the release that wrote the data has none
+     * @param isComplete whether the store had all the keys that it owns in that ring
      */
     record Origin(
             String member,
@@ -26,13 +26,13 @@ final class Copy {
             boolean isComplete) {}
 
     /**
-     * When it was made.
+     * When the copy was made.
      *
-     * @param isExact false if it may be older
-     * @param graceMs after how long its cluster may have forgotten a deleted key
+     * @param isExact false if the copy may be older than {@code timeMs}
+     * @param graceMs the time after which its cluster may have purged a tombstone
      */
     record Age(long timeMs, boolean isExact, long graceMs) {
-        /** Of a running node: a tombstone goes only when no replica has anything older. */
+        /** The age of a running node. Its cluster purges a tombstone only when no replica has an older version. */
         static final Age LIVE = new Age(0, true, NodeConfig.KEEP_TOMBSTONES);
     }
 
@@ -47,7 +47,7 @@ final class Copy {
     /**
      * Describes a copy.
      *
-     * @param name what the operator calls it
+     * @param name the name shown to the operator
      * @param identity differs between any two copies with different records
      */
     Copy(final String name, final String identity, final Origin origin, final Age age, final Records records) {
@@ -79,13 +79,18 @@ final class Copy {
         return records;
     }
 
-    /** The member's rank among the replicas of a token; -1 if it was none. What it holds of such tokens may have been deleted long ago. */
+    /**
+     * Returns the member's rank among the replicas of a token, or -1 if it was not a replica. Keys that it holds
+     * without being a replica may have been deleted long ago.
+     */
     int rankAt(final long token) {
         final RingSnapshot ring = origin.ring();
         return ring.rankOf(ring.slotOf(token), memberIndex);
     }
 
-    /** Whether it has all that its member had acknowledged for a token, so that a missing key means something. */
+    /**
+     * Whether the copy has every write that its member acknowledged for a token. Only then is a missing key evidence.
+     */
     boolean vouchesFor(final long token) {
         return origin.isComplete()
                 && rankAt(token) >= 0
@@ -101,7 +106,7 @@ final class Copy {
         return damage;
     }
 
-    /** Whether nothing says that the two are of different clusters. */
+    /** Whether the two copies may come from the same cluster: true unless there is evidence against it. */
     boolean mayShareClusterWith(final Copy other) {
         final Origin theirs = other.origin;
         if (!settingsOf(origin).equals(settingsOf(theirs))) {

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Of how many replicas there is a copy, for each range of the ring. */
+/** Counts, for each range of the ring, how many replicas have a copy. */
 final class Coverage {
 
     private static final long LAST_TOKEN = -1;
@@ -39,7 +39,7 @@ final class Coverage {
         }
     }
 
-    /** The tokens behind which the number of copies may change. */
+    /** Returns the tokens after which the number of copies may change. */
     private static SortedSet<Long> endsOfRanges(final List<Copy> copies) {
         final SortedSet<Long> ends = new TreeSet<>(Long::compareUnsigned);
         ends.add(LAST_TOKEN);
@@ -57,7 +57,10 @@ final class Coverage {
         return ends;
     }
 
-    /** The replicas with a copy. While members change, a write has a quorum in the old and in the new placement, but not in a mix of both. */
+    /**
+     * Returns the replicas of a token that have a copy. During a membership change, a write has a quorum in the old
+     * placement and in the new one, but not in a mix of both.
+     */
     static Set<String> membersAt(final List<Copy> copies, final long token) {
         final Set<String> present = new HashSet<>();
         final Set<String> former = new HashSet<>();
@@ -136,7 +139,7 @@ final class Coverage {
         return copyCount == 0 ? "keys are missing" : "may lack acknowledged writes";
     }
 
-    /** Never rounds a part of the ring to none or all of it. */
+    /** Formats the share of some ranges; never rounds to 0% or 100%. */
     static String shareOf(final List<Part> some) {
         final double percent =
                 100 * some.stream().mapToDouble(part -> part.range().share()).sum();

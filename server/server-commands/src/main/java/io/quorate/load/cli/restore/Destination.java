@@ -18,14 +18,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** The cluster that takes the records. Each goes to all replicas of its key, so that nothing is left for a repair. One thread. */
+/**
+ * The cluster that receives the records. Each record goes to all replicas of its key, so that no repair is needed
+ * afterwards. Not thread-safe.
+ */
 final class Destination implements AutoCloseable {
 
-    private static final int MOST_CALLS_AT_ONCE = 32;
+    private static final int MAX_CONCURRENT_CALLS = 32;
     private static final int BATCH_BYTES = 512 << 10;
-    /** What any node takes in one message beside its longest value. */
+    /** The room that every node allows in a message in addition to its longest value. */
     private static final int SPARE_BYTES = 32 << 10;
-    /** Version, lengths and field numbers of a record. */
+    /** The bytes of a record's version, lengths and field tags. */
     private static final int RECORD_OVERHEAD_BYTES = 40;
 
     private final RingState state;
@@ -33,13 +36,13 @@ final class Destination implements AutoCloseable {
     /** By node index. */
     private final List<Member> members = new ArrayList<>();
 
-    private final ExecutorService callers = Executors.newFixedThreadPool(MOST_CALLS_AT_ONCE, task -> {
+    private final ExecutorService callers = Executors.newFixedThreadPool(MAX_CONCURRENT_CALLS, task -> {
         final Thread thread = new Thread(task, "quorate-restore");
         thread.setDaemon(true);
         return thread;
     });
 
-    /** Connects to all members, and waits until they take records. */
+    /** Connects to all members, and waits until they accept records. */
     Destination(final Nodes nodes, final RingState state, final Placements placements) {
         if (!state.former().isEmpty()) {
             throw new CommandFailure(
@@ -64,7 +67,7 @@ final class Destination implements AutoCloseable {
         }
     }
 
-    /** {@return what the members have said of themselves} */
+    /** {@return each member's description of itself} */
     List<Description> descriptions() {
         return members.stream().map(member -> member.description).toList();
     }
@@ -73,7 +76,7 @@ final class Destination implements AutoCloseable {
         return members.stream().map(member -> member.name).toList();
     }
 
-    /** {@return a text that differs for another ring, and when a member has lost what was written to it} */
+    /** {@return an identity that changes with the ring, and when a member loses its store} */
     String identity() {
         return state.epoch() + " " + state.fingerprintText() + " "
                 + descriptions().stream().map(Description::store).toList();
@@ -84,14 +87,14 @@ final class Destination implements AutoCloseable {
         return replicasOf(record).stream().allMatch(member -> member.hasRoomFor(record));
     }
 
-    /** Keeps a record for the next {@link #flush}. */
+    /** Buffers a record for the next {@link #flush}. */
     void add(final PeerEntry record) throws IOException {
         for (final Member member : replicasOf(record)) {
             member.add(record);
         }
     }
 
-    /** Returns when all that was added is durable at all its replicas. Each call has a deadline of its own. */
+    /** Returns when every added record is durable on all its replicas. Each call to a member has its own deadline. */
     void flush() throws IOException, InterruptedException {
         final List<Callable<Member>> calls = members.stream()
                 .filter(member -> !member.batch.isEmpty())
@@ -121,12 +124,12 @@ final class Destination implements AutoCloseable {
         callers.shutdownNow();
     }
 
-    /** A member, and what waits to be sent to it. */
+    /** A member, and its batch of unsent records. */
     private static final class Member {
         private final String name;
         private final RestoreCalls calls;
         private final Description description;
-        private final long mostBytes;
+        private final long maxBytes;
         private final List<PeerEntry> batch = new ArrayList<>();
         private long bytes;
 
@@ -134,15 +137,15 @@ final class Destination implements AutoCloseable {
             this.name = name;
             this.calls = calls;
             this.description = description;
-            this.mostBytes = Math.min(BATCH_BYTES, (long) description.maxValueBytes() + SPARE_BYTES);
+            this.maxBytes = Math.min(BATCH_BYTES, (long) description.maxValueBytes() + SPARE_BYTES);
         }
 
         boolean hasRoomFor(final PeerEntry record) {
-            return batch.isEmpty() || (batch.size() < RecordImport.MAX_RECORDS && bytes + sizeOf(record) <= mostBytes);
+            return batch.isEmpty() || (batch.size() < RecordImport.MAX_RECORDS && bytes + sizeOf(record) <= maxBytes);
         }
 
         void add(final PeerEntry record) throws IOException {
-            // Here too, since gRPC would refuse a message that is too large with words that say nothing.
+            // The node checks this too, but gRPC would refuse an oversized message first, with an unhelpful error.
             final String problem =
                     RecordImport.problemOf(record, description.maxKeyBytes(), description.maxValueBytes());
             if (problem != null) {

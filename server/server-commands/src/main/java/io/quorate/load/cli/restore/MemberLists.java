@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Finds the members of a ring of which only the fingerprint is known, among lists that may be right. */
+/** Recovers the members of a ring from its fingerprint, by trying candidate lists. */
 final class MemberLists {
 
     static final String OPTION = "--from-members";
@@ -47,7 +47,9 @@ final class MemberLists {
         }
     }
 
-    /** The ring with this fingerprint: of one list, or of a change from one to another. Null if there is none. */
+    /**
+     * Returns the ring with this fingerprint, built from one list or from a change between two; null if none matches.
+     */
     @Nullable
     RingState find(final long epoch, final RingFingerprint fingerprint) {
         final List<List<NodeDescriptor>> formers = new ArrayList<>(lists);

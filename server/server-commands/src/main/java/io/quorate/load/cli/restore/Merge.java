@@ -12,27 +12,29 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the copies of a cluster side by side, and gives the highest version of each key. It keeps one record of each copy in memory.
+ * Merges the copies of one cluster, and returns the highest version of each key. It keeps one record per copy in
+ * memory.
  *
- * <p><b>Why no deleted key comes back.</b> A tombstone is a version like any other, and wins against the values that it has deleted. That leaves two
- * ways:
+ * <p><b>Why no deleted key comes back.</b> A tombstone is a version like any other, and wins against the values that it
+ * has deleted. That leaves two risks:
  *
  * <ul>
- *   <li>A member keeps keys that it no longer owns, and hears of no delete. Such records are left out.
- *   <li>An older copy has the value, and the cluster had forgotten the tombstone when the newer ones were made. Then these lack the key although it
- *       is older than the grace. If as many replicas lack it as a get would ask, it was deleted or never acknowledged. If fewer do, they may just
- *       as well have missed the write: the key is doubtful.
+ *   <li>A member keeps keys that it no longer owns, and misses their deletes. Such records are left out.
+ *   <li>An older copy has the value, and the cluster had purged the tombstone before the newer copies were made. Then
+ *       the newer copies lack a value that is older than the grace period. If a read quorum of replicas lacks it, it
+ *       was deleted or never acknowledged. If fewer lack it, they may simply have missed the write, so the key is
+ *       doubtful.
  * </ul>
  */
 final class Merge {
 
-    /** What the copies say of a key. */
+    /** The verdict of the copies on a key. */
     enum Fate {
-        /** This is its last version. */
+        /** This is the key's latest version. */
         CERTAIN,
-        /** It may have been deleted since this version. */
+        /** The key may have been deleted since this version. */
         DOUBTFUL,
-        /** It has been deleted since. */
+        /** The key has been deleted since this version. */
         DELETED
     }
 
@@ -52,7 +54,7 @@ final class Merge {
             new PriorityQueue<>((one, other) -> Arrays.compareUnsigned(one.position(), other.position()));
     private long unownedCount;
 
-    /** Begins behind a position; behind the empty one are all keys. */
+    /** Starts after a position; the empty position precedes all keys. */
     Merge(final Source source, final byte[] after) throws IOException {
         this.source = source;
         this.hash = source.hash();
@@ -64,7 +66,7 @@ final class Merge {
         }
     }
 
-    /** Null at the end. */
+    /** Returns the next key, or null at the end. */
     @Nullable
     Merged next() throws IOException {
         Head highest = heads.peek();
@@ -132,7 +134,10 @@ final class Merge {
                 : Fate.DOUBTFUL;
     }
 
-    /** Whether a copy may lack a key because its tombstone has come and gone since the others had the value. */
+    /**
+     * Whether a copy may lack a key because the key was deleted, and its tombstone purged, after the holders' copies
+     * were made.
+     */
     private static boolean mayHaveForgotten(final Copy copy, final Head value, final List<Copy> holders) {
         final long timeMs = copy.age().timeMs();
         return timeMs - HybridLogicalClock.wallMsOf(value.record().timestamp())

@@ -15,26 +15,26 @@ import java.util.List;
 final class Nodes implements AutoCloseable {
 
     private final GrpcTransport transport;
-    private final Duration patience;
+    private final Duration timeout;
     private final List<RestoreCalls> opened = new ArrayList<>();
 
-    /** Takes over the transport. */
-    Nodes(final GrpcTransport transport, final Duration patience) {
+    /** Takes ownership of the transport. */
+    Nodes(final GrpcTransport transport, final Duration timeout) {
         this.transport = transport;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     RestoreCalls callsTo(final NodeDescriptor node) {
-        final RestoreCalls calls = new RestoreCalls(transport, node, patience);
+        final RestoreCalls calls = new RestoreCalls(transport, node, timeout);
         opened.add(calls);
         return calls;
     }
 
-    /** The ring of the first server that answers; {@code option} names them in errors. */
+    /** Returns the ring of the first server that answers; errors refer to the servers as {@code option}. */
     RingState ringOfAny(final List<NodeDescriptor> servers, final String option) {
         final List<String> problems = new ArrayList<>();
         for (final NodeDescriptor server : servers) {
-            try (RestoreCalls calls = new RestoreCalls(transport, server, patience)) {
+            try (RestoreCalls calls = new RestoreCalls(transport, server, timeout)) {
                 return calls.ring();
             } catch (final IOException e) {
                 problems.add(server.name() + ": " + e.getMessage());

@@ -2,7 +2,7 @@ package io.quorate.load.cli.restore;
 
 import io.quorate.node.RingPlace;
 
-/** In which order a store lists its keys: the unsigned order of their positions. */
+/** The order in which a store lists its keys. Positions are compared as unsigned bytes. */
 enum Order {
     /** By token, then by key. */
     RING,

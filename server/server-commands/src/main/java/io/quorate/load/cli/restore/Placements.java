@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Builds rings from what their fingerprints say. Only the key of a keyed hash is not in there. */
+/** Builds rings from their fingerprints, which contain every setting except the key of a keyed hash. */
 final class Placements {
 
     private final List<KeyHash> keyedHashes;
@@ -27,20 +27,20 @@ final class Placements {
         return RingFingerprint.parse(Objects.requireNonNull(ring.fingerprintText(), "the ring has no fingerprint"));
     }
 
-    /** Builds a ring; {@code whose} names it in errors. */
-    RingSnapshot of(final RingState ring, final String whose) {
+    /** Builds a ring; errors refer to its owner as {@code owner}. */
+    RingSnapshot of(final RingState ring, final String owner) {
         return built.computeIfAbsent(ring.epoch() + " " + ring.fingerprintText(), name -> {
             final RingFingerprint fingerprint = fingerprintOf(ring);
             return RingSnapshot.of(
                     ring,
                     new RingConfig(
-                            hashOf(fingerprint, whose),
+                            hashOf(fingerprint, owner),
                             fingerprint.vnodesPerWeight(),
                             fingerprint.replicationFactor()));
         });
     }
 
-    private KeyHash hashOf(final RingFingerprint fingerprint, final String whose) {
+    private KeyHash hashOf(final RingFingerprint fingerprint, final String owner) {
         if (fingerprint.hashKeyDigest() == 0) {
             return KeyHash.byName(fingerprint.hashName());
         }
@@ -49,7 +49,7 @@ final class Placements {
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.USAGE,
-                        whose + " places keys by " + fingerprint.hashName() + " with the key of digest "
+                        owner + " places keys by " + fingerprint.hashName() + " with the key of digest "
                                 + HexFormat.of().toHexDigits(fingerprint.hashKeyDigest())
                                 + ": add --hash-key-file with that key"));
     }

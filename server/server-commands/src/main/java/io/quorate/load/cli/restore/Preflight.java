@@ -11,28 +11,31 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Says what a restore would bring, before anything is written, and refuses one that would lose keys or bring deleted ones back. */
+/**
+ * The checks before a restore writes anything. Prints what would be restored, and refuses a restore that would lose
+ * keys or bring deleted ones back.
+ */
 final class Preflight {
 
-    private static final int MOST_GAPS_SHOWN = 5;
+    private static final int MAX_GAPS_SHOWN = 5;
 
     private final boolean acceptsLoss;
     private final DoubtfulKeys doubtful;
     private final boolean listsRanges;
     private final Consumer<String> say;
-    private final Pulse pulse;
+    private final ProgressPrinter progress;
 
     Preflight(
             final boolean acceptsLoss,
             final DoubtfulKeys doubtful,
             final boolean listsRanges,
             final Consumer<String> say,
-            final Pulse pulse) {
+            final ProgressPrinter progress) {
         this.acceptsLoss = acceptsLoss;
         this.doubtful = doubtful;
         this.listsRanges = listsRanges;
         this.say = say;
-        this.pulse = pulse;
+        this.progress = progress;
     }
 
     static void requireOneCluster(final List<Source> sources) {
@@ -48,7 +51,7 @@ final class Preflight {
     }
 
     /**
-     * Refuses to put backups into their own cluster when that may have had the time to forget the deletes since.
+     * Refuses to restore backups into their own cluster if it may have purged the tombstones of later deletes.
      *
      * @param members the names of the destination's members
      */
@@ -68,28 +71,29 @@ final class Preflight {
         }
     }
 
-    /** Why a backup is not safe for a node that has forgotten tombstones; null if it is. */
+    /** Returns why a backup is unsafe for a node that has purged tombstones, or null if it is safe. */
     private static @Nullable String riskOf(
             final Copy copy, final List<String> members, final Description node, final long nowMs) {
         final UUID history = copy.origin().history();
         final boolean areIdsKnown = history != null && node.history() != null;
-        // Without IDs only the names are left. They may be those of a new cluster, but that has seldom purged.
+        // Without history ids, only the member names can be compared. A new cluster may reuse the names, but it has
+        // rarely purged anything yet.
         final boolean isOwn = areIdsKnown
                 ? Objects.equals(history, node.history())
                 : members.stream().anyMatch(name -> copy.origin().ring().indexOf(name) >= 0);
         if (!isOwn) {
             return null;
         }
-        final String whose =
+        final String relation =
                 areIdsKnown ? " is a backup of this very cluster" : " may be a backup of this very cluster";
         final Copy.Age age = copy.age();
         if (nowMs - age.timeMs() > Math.min(node.tombstoneGraceMs(), age.graceMs())) {
-            return whose + ", and older than its --tombstone-grace, so keys that were deleted since would";
+            return relation + ", and older than its --tombstone-grace, so keys that were deleted since would";
         }
-        return age.isExact() ? null : whose + ", and does not tell its age, so keys that were deleted since may";
+        return age.isExact() ? null : relation + ", and does not tell its age, so keys that were deleted since may";
     }
 
-    /** Reads backups to their end, and returns how many keys they will bring. */
+    /** Reads the backups completely, and returns how many keys would be restored. */
     long checkBackups(final Source source) throws IOException {
         final List<String> incomplete = source.copies().stream()
                 .filter(copy -> !copy.origin().isComplete())
@@ -100,7 +104,7 @@ final class Preflight {
                     + " --accept-loss to take what they have");
         }
         if (!acceptsLoss && !new Coverage(source).gaps().isEmpty()) {
-            // No need to read for hours first.
+            // Fail now, rather than after hours of reading.
             checkCoverage(source);
         }
         final Survey survey = survey(source);
@@ -108,7 +112,7 @@ final class Preflight {
             copy.damage().forEach((range, why) -> say.accept(copy.name() + " is damaged in " + range + ": " + why));
         }
         checkCoverage(source);
-        survey.tell();
+        survey.print();
         if (survey.doubtfulCount > 0 && doubtful == DoubtfulKeys.REFUSE) {
             throw refusal("newer backups lack " + Numbers.counted(survey.doubtfulCount, "key")
                     + " of older ones, which may have been deleted in between: use backups of one day, or add "
@@ -118,13 +122,13 @@ final class Preflight {
         return survey.restoredCount;
     }
 
-    /** Says which ranges are covered how often. */
+    /** Prints how many copies cover each range, and refuses gaps unless the loss is accepted. */
     void checkCoverage(final Source source) {
         final Coverage coverage = new Coverage(source);
         coverage.summary().forEach(say);
         final List<Coverage.Part> shown = listsRanges
                 ? coverage.parts()
-                : coverage.gaps().stream().limit(MOST_GAPS_SHOWN).toList();
+                : coverage.gaps().stream().limit(MAX_GAPS_SHOWN).toList();
         shown.forEach(part -> say.accept("  " + part.range() + " " + Numbers.counted(part.copyCount(), "time")));
         if (shown.size() < coverage.gaps().size()) {
             say.accept("  and " + (coverage.gaps().size() - shown.size()) + " more; --dry-run lists all ranges");
@@ -135,7 +139,7 @@ final class Preflight {
         }
     }
 
-    /** {@return what is wrong with the coverage, and what helps; empty if it is enough, or the loss is accepted} */
+    /** {@return the gaps in the coverage, with advice; empty if there are none, or the loss is accepted} */
     String gapsOf(final Source source) {
         final Coverage coverage = new Coverage(source);
         if (acceptsLoss || coverage.gaps().isEmpty()) {
@@ -155,8 +159,8 @@ final class Preflight {
         for (Merge.Merged key = merge.next(); key != null; key = merge.next()) {
             survey.count(key);
             readCount++;
-            if (pulse.isDue()) {
-                pulse.tell("checked " + Numbers.counted(readCount, "key"));
+            if (progress.isDue()) {
+                progress.print("checked " + Numbers.counted(readCount, "key"));
             }
         }
         survey.unownedCount = merge.unownedCount();
@@ -167,7 +171,7 @@ final class Preflight {
         return new CommandFailure(ExitCode.USAGE, message + "; nothing was written");
     }
 
-    /** What the backups hold. */
+    /** Counts of the keys in the backups. */
     private final class Survey {
         private long restoredCount;
         private long tombstoneCount;
@@ -182,7 +186,7 @@ final class Preflight {
             deletedCount += key.fate() == Merge.Fate.DELETED ? 1 : 0;
         }
 
-        void tell() {
+        void print() {
             say.accept("to restore: " + Numbers.counted(restoredCount - tombstoneCount, "value") + " and "
                     + Numbers.counted(tombstoneCount, "tombstone"));
             if (unownedCount > 0) {

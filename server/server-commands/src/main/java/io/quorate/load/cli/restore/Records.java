@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** The values and tombstones of one store, in the {@link Order} of its cluster. */
 interface Records {
 
-    /** Goes to a position, or to somewhere before it. Empty is the first one. */
+    /** Seeks to a position, or to an earlier one. The empty position is the start. */
     void seek(byte[] position, DamageListener listener);
 
-    /** Null at the end. */
+    /** Returns the next record, or null at the end. */
     @Nullable
     PeerEntry next() throws IOException;
 }

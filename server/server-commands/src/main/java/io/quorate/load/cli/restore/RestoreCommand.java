@@ -203,8 +203,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private int restore(final List<Source> sources, final @Nullable Destination destination)
             throws IOException, InterruptedException {
-        final Pulse pulse = new Pulse(this::tell);
-        final Preflight preflight = new Preflight(acceptsLoss, doubtful, isDryRun, this::say, pulse);
+        final ProgressPrinter progress = new ProgressPrinter(this::sayOnStderr);
+        final Preflight preflight = new Preflight(acceptsLoss, doubtful, isDryRun, this::say, progress);
         final OptionalLong totalCount = check(sources, destination, preflight);
         if (isDryRun || destination == null) {
             say("dry run: nothing was written");
@@ -213,7 +213,7 @@ public final class RestoreCommand implements Callable<Integer> {
         final double keysPerS = rate == null ? Double.POSITIVE_INFINITY : rate;
         final Checkpoint checkpoint = checkpointOf(sources, destination, totalCount);
         final long restoredCount =
-                new Transfer(destination, checkpoint, doubtful, keysPerS, totalCount, pulse).run(sources);
+                new Transfer(destination, checkpoint, doubtful, keysPerS, totalCount, progress).run(sources);
         for (final Source source : sources) {
             final String gaps = preflight.gapsOf(source);
             if (!gaps.isEmpty()) {
@@ -225,7 +225,7 @@ public final class RestoreCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Returns how many keys there are, if that can be known. */
+    /** Runs the preflight checks. Returns the number of keys, which is unknown for a running cluster. */
     private OptionalLong check(
             final List<Source> sources, final @Nullable Destination destination, final Preflight preflight)
             throws IOException {
@@ -253,9 +253,11 @@ public final class RestoreCommand implements Callable<Integer> {
                 .flatMap(source -> source.copies().stream().map(copy -> source.order() + " " + copy.identity()))
                 .toList();
         final Checkpoint checkpoint = new Checkpoint(
-                checkpointFile, copies + " " + doubtful + " " + totalCount + " " + destination.identity(), this::tell);
+                checkpointFile,
+                copies + " " + doubtful + " " + totalCount + " " + destination.identity(),
+                this::sayOnStderr);
         if (from.folders().isEmpty()) {
-            // A running cluster may have changed the keys that an earlier run has passed.
+            // In a running cluster, keys that an earlier run has copied may have changed since.
             checkpoint.ignore();
         }
         final Path place = checkpointFile.toAbsolutePath().getParent();
@@ -271,7 +273,7 @@ public final class RestoreCommand implements Callable<Integer> {
         print(spec.commandLine().getOut(), line);
     }
 
-    private void tell(final String line) {
+    private void sayOnStderr(final String line) {
         print(spec.commandLine().getErr(), line);
     }
 

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the nodes of a running cluster, of any release, for copies. */
+/** Reads the nodes of a running cluster, of any release, as copies. */
 final class RunningCluster {
 
     static final String OPTION = "--from";
@@ -37,9 +37,9 @@ final class RunningCluster {
     private RunningCluster() {}
 
     /**
-     * Asks all members, and says what each is. Those that cannot be read are left out, which the coverage shows.
+     * Asks all members, and prints the state of each. Unreadable members are left out, and show up as missing coverage.
      *
-     * @param writeQuorum gives the W to count on, from what the cluster tells
+     * @param writeQuorum chooses the W to assume, given the one that the cluster reports
      */
     static Source read(
             final Nodes nodes,
@@ -50,13 +50,13 @@ final class RunningCluster {
         final RingState state = asPlaced(nodes.ringOfAny(servers, OPTION));
         final RingSnapshot ring = placements.of(state, "the cluster of " + OPTION);
         final List<Copy> copies = new ArrayList<>();
-        final List<RingState> told = new ArrayList<>(List.of(state));
+        final List<RingState> reportedRings = new ArrayList<>(List.of(state));
         final Set<Order> orders = EnumSet.noneOf(Order.class);
         for (final NodeDescriptor member : ring.nodes()) {
             try {
                 final RestoreCalls calls = nodes.callsTo(member);
                 final RingState own = Nodes.ringOf(member, calls);
-                told.add(own);
+                reportedRings.add(own);
                 requireVote(own, state);
                 final RestoreCalls.Page first = calls.scan(FIRST, 1);
                 final byte[] next = first.next();
@@ -86,17 +86,20 @@ final class RunningCluster {
         return new Source(
                 copies,
                 orders.contains(Order.KEYS) ? Order.KEYS : Order.RING,
-                writeQuorum.applyAsInt(lowWriteQuorumOf(told)));
+                writeQuorum.applyAsInt(lowWriteQuorumOf(reportedRings)));
     }
 
-    /** The lowest W that any node tells, if it is below the usual one. A higher one may only be what N suggests, and no client's. */
+    /**
+     * Returns the lowest W that any node reports, if it is below the default. A higher one may just be derived from N,
+     * and not be used by any client.
+     */
     static OptionalInt lowWriteQuorumOf(final List<RingState> states) {
         return states.stream()
                 .mapToInt(state -> {
                     final ClusterFacts cluster = state.cluster();
                     return cluster == null ? 0 : cluster.safeWriteQuorum();
                 })
-                .filter(quorum -> quorum > 0 && quorum < SourceOptions.USUAL_WRITE_QUORUM)
+                .filter(quorum -> quorum > 0 && quorum < SourceOptions.DEFAULT_WRITE_QUORUM)
                 .min();
     }
 
@@ -122,7 +125,10 @@ final class RunningCluster {
         }
     }
 
-    /** By where a node begins its second page: at a key, or at its token and the key. */
+    /**
+     * Infers a node's order from the start of its second page, which is either a bare key or a token followed by the
+     * key.
+     */
     private static Order orderOf(final byte[] next, final KeyHash hash) {
         final boolean isPlace = next.length > Long.BYTES
                 && Arrays.equals(
@@ -136,7 +142,7 @@ final class RunningCluster {
         private final String member;
         private final RestoreCalls calls;
         private final long epoch;
-        /** False if the node has too few keys to show its order. */
+        /** False if the node has too few keys to reveal its order. */
         private final boolean canSeek;
 
         private final Queue<PeerEntry> page = new ArrayDeque<>();

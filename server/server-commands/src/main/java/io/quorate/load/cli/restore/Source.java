@@ -10,11 +10,11 @@ import java.util.List;
  * The copies of one cluster, which are merged.
  *
  * @param copies one or more
- * @param writeQuorum the smallest W that its clients have used
+ * @param writeQuorum the smallest W that the cluster's clients have used
  */
 record Source(List<Copy> copies, Order order, int writeQuorum) {
 
-    /** Sorts backups by their clusters. */
+    /** Groups backups by cluster. */
     static List<Source> ofBackups(final List<Copy> backups, final int writeQuorum) {
         final List<Source> sources = new ArrayList<>();
         for (final Copy backup : backups) {
@@ -42,7 +42,10 @@ record Source(List<Copy> copies, Order order, int writeQuorum) {
                 .orElseThrow();
     }
 
-    /** Of how many replicas of a key one surely has its last acknowledged write: W have it, so all but W - 1 are needed. */
+    /**
+     * Returns how many replicas of a key must be read to be sure of its last acknowledged write. W replicas have that
+     * write, so at most W - 1 may be left out.
+     */
     int neededCopies() {
         final int replicas = copies.stream()
                 .map(copy -> copy.origin().ring())

@@ -16,12 +16,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Where a restore reads, and what the operator knows of that cluster. */
+/** The options that name the source of a restore, and describe its cluster. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class SourceOptions {
 
-    /** That of clients that were not told otherwise. */
-    static final int USUAL_WRITE_QUORUM = 2;
+    /** The clients' default write quorum. */
+    static final int DEFAULT_WRITE_QUORUM = 2;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -46,7 +46,7 @@ final class SourceOptions {
             paramLabel = "W",
             description =
                     "The smallest W that clients of the old cluster have used. Each key needs the data of N - W + 1"
-                            + " replicas (default: what was declared, or else " + USUAL_WRITE_QUORUM + ").")
+                            + " replicas (default: what was declared, or else " + DEFAULT_WRITE_QUORUM + ").")
     private @Nullable Integer writeQuorum;
 
     @Option(
@@ -96,7 +96,7 @@ final class SourceOptions {
     }
 
     int writeQuorum(final OptionalInt declared) {
-        return writeQuorum == null ? declared.orElse(USUAL_WRITE_QUORUM) : writeQuorum;
+        return writeQuorum == null ? declared.orElse(DEFAULT_WRITE_QUORUM) : writeQuorum;
     }
 
     MemberLists memberLists() {

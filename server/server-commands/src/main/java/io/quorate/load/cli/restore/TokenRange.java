@@ -2,7 +2,7 @@ package io.quorate.load.cli.restore;
 
 import java.util.HexFormat;
 
-/** A part of the ring. Tokens are unsigned, and both are included. */
+/** A range of the ring. Tokens are unsigned, and both ends are included. */
 record TokenRange(long first, long last) {
 
     boolean has(final long token) {
@@ -14,7 +14,7 @@ record TokenRange(long first, long last) {
         return (((last - first) >>> 1) + 0.5) / 0x1p63;
     }
 
-    /** As {@code cluster repair --range} takes it. */
+    /** Formats the range as {@code cluster repair --range} expects it. */
     @Override
     public String toString() {
         return HexFormat.of().toHexDigits(first) + "-" + HexFormat.of().toHexDigits(last);

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** Writes the merged records of clusters to the destination, batch by batch, and notes how far it has got. */
+/** Writes the merged records to the destination in batches, and checkpoints its progress. */
 final class Transfer {
 
-    /** With a limit on the rate, so that the nodes get an even load. */
+    /** Under a rate limit, small batches spread the load on the nodes evenly. */
     private static final int BATCHES_PER_S = 10;
 
     private final Destination destination;
@@ -17,17 +17,17 @@ final class Transfer {
     private final DoubtfulKeys doubtful;
     private final double keysPerS;
     private final OptionalLong totalCount;
-    private final Pulse pulse;
+    private final ProgressPrinter progress;
 
-    /** Behind the last key that was given to the destination. */
+    /** The point after the last key that was handed to the destination. */
     private Checkpoint.Point added = Checkpoint.Point.START;
-    /** Behind the last key that it has acknowledged. */
+    /** The point after the last key that the destination has acknowledged. */
     private Checkpoint.Point written = Checkpoint.Point.START;
 
     private long batchBeganNs;
 
     /**
-     * Prepares it.
+     * Prepares a transfer.
      *
      * @param keysPerS the highest rate; may be infinite
      * @param totalCount how many keys there are; empty for a running cluster
@@ -38,22 +38,23 @@ final class Transfer {
             final DoubtfulKeys doubtful,
             final double keysPerS,
             final OptionalLong totalCount,
-            final Pulse pulse) {
+            final ProgressPrinter progress) {
         this.destination = destination;
         this.checkpoint = checkpoint;
         this.doubtful = doubtful;
         this.keysPerS = keysPerS;
         this.totalCount = totalCount;
-        this.pulse = pulse;
+        this.progress = progress;
     }
 
-    /** Returns how many keys were written, with those of earlier runs. */
+    /** Returns how many keys were written, including those of earlier runs. */
     long run(final List<Source> sources) throws IOException, InterruptedException {
         final Checkpoint.Point start = checkpoint.read();
         added = start;
         written = start;
         if (start.restoredCount() > 0) {
-            pulse.tell("goes on behind the " + Numbers.counted(start.restoredCount(), "key") + " of an earlier run");
+            progress.print(
+                    "goes on behind the " + Numbers.counted(start.restoredCount(), "key") + " of an earlier run");
         }
         batchBeganNs = System.nanoTime();
         try {
@@ -75,7 +76,7 @@ final class Transfer {
             if (!doubtful.restores(key.fate())) {
                 continue;
             }
-            if (waitingCount() >= keysPerS / BATCHES_PER_S || !destination.hasRoomFor(key.record())) {
+            if (unflushedCount() >= keysPerS / BATCHES_PER_S || !destination.hasRoomFor(key.record())) {
                 flush();
             }
             destination.add(key.record());
@@ -83,20 +84,20 @@ final class Transfer {
         }
     }
 
-    private long waitingCount() {
+    private long unflushedCount() {
         return added.restoredCount() - written.restoredCount();
     }
 
     private void flush() throws IOException, InterruptedException {
-        final long leastNs = (long) (waitingCount() / keysPerS * TimeUnit.SECONDS.toNanos(1));
+        final long minDurationNs = (long) (unflushedCount() / keysPerS * TimeUnit.SECONDS.toNanos(1));
         destination.flush();
         written = added;
-        if (pulse.isDue()) {
+        if (progress.isDue()) {
             checkpoint.save(written);
-            pulse.tell("restored " + written.restoredCount()
+            progress.print("restored " + written.restoredCount()
                     + (totalCount.isPresent() ? " of " + totalCount.getAsLong() : "") + " keys");
         }
-        TimeUnit.NANOSECONDS.sleep(leastNs - (System.nanoTime() - batchBeganNs));
+        TimeUnit.NANOSECONDS.sleep(minDurationNs - (System.nanoTime() - batchBeganNs));
         batchBeganNs = System.nanoTime();
     }
 }

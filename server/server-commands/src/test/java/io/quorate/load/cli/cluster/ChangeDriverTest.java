@@ -33,6 +33,7 @@ class ChangeDriverTest {
     private static final RingState CHANGING = MemberChange.begin(FIRST, List.of(A, B, C, D), 0);
 
     private final StringWriter out = new StringWriter();
+    private final List<List<NodeDescriptor>> proposed = new ArrayList<>();
 
     @Test
     void shouldFailWhenSomebodyElseTakesTheChangeBack() {
@@ -55,6 +56,9 @@ class ChangeDriverTest {
         final RingState done = MemberChange.finish(CHANGING, 0);
 
         driver(FIRST, CHANGING, MemberChange.begin(done, List.of(B, C, D), 0)).change(ChangeDriverTest::add);
+
+        assertEquals(List.of(CHANGING.nodes()), proposed, "the driver must leave the other change alone");
+        assertTrue(out.toString().startsWith(MemberChange.describe(FIRST.nodes(), CHANGING.nodes())), out::toString);
     }
 
     @Test
@@ -101,8 +105,8 @@ class ChangeDriverTest {
         return new ChangeDriver(new Script(rings), transport, false, new PrintWriter(out));
     }
 
-    /** Others publish these rings, one after each look; the last one stays. */
-    private static final class Script implements RingSource {
+    /** Other drivers publish these rings, one after each read; the last one stays. */
+    private final class Script implements RingSource {
 
         private final Deque<RingState> rings;
 
@@ -117,6 +121,7 @@ class ChangeDriverTest {
 
         @Override
         public boolean publish(final RingState next) {
+            proposed.add(next.nodes());
             return false;
         }
 
