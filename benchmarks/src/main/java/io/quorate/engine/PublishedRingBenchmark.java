@@ -2,6 +2,8 @@ package io.quorate.engine;
 
 import io.quorate.bench.Keys;
 import io.quorate.bench.ShortOperation;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;

@@ -1,16 +1,18 @@
 package io.quorate.engine;
 
+import io.quorate.engine.internal.operation.RepairQueue;
+import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.Lingering;
 import io.quorate.metrics.Gauges;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The live gauges of an engine.
  *
  * @param operations operations in flight
  * @param decided decided operations whose last send has not ended
- * @param repairer read repairs
+ * @param repairs read repairs
  */
-record EngineGauges(InFlight operations, AtomicInteger decided, ReadRepairer repairer) implements Gauges {
+record EngineGauges(InFlight operations, Lingering decided, RepairQueue repairs) implements Gauges {
 
     @Override
     public int inFlight() {
@@ -24,11 +26,11 @@ record EngineGauges(InFlight operations, AtomicInteger decided, ReadRepairer rep
 
     @Override
     public int lingering() {
-        return decided.get();
+        return decided.count();
     }
 
     @Override
     public int pendingRepairs() {
-        return repairer.size();
+        return repairs.size();
     }
 }

@@ -1,5 +1,11 @@
 package io.quorate.engine;
 
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.operation.OperationSlot;
+import io.quorate.engine.internal.operation.ReadRepairer;
+import io.quorate.engine.internal.ring.RingManager;
+import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.slot.Turns;
 import io.quorate.time.Env;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +20,27 @@ final class Heartbeat {
     private static final String TIMER = "the timer";
     private static final long AFTER_FAULT_NS = 10_000_000;
 
-    private final QuorumEngine engine;
+    private final SlotPool<OperationSlot> slots;
+    private final RingManager rings;
+    private final ReadRepairer repairer;
+    private final Turns turns;
+    private final GuardedListener listener;
     private final Env env;
     private volatile @Nullable Thread thread;
 
-    Heartbeat(final QuorumEngine engine) {
-        this.engine = engine;
-        this.env = engine.env();
+    Heartbeat(
+            final SlotPool<OperationSlot> slots,
+            final RingManager rings,
+            final ReadRepairer repairer,
+            final Turns turns,
+            final GuardedListener listener,
+            final Env env) {
+        this.slots = slots;
+        this.rings = rings;
+        this.repairer = repairer;
+        this.turns = turns;
+        this.listener = listener;
+        this.env = env;
     }
 
     /** Whether the current thread is the timer thread inside {@link #beat}. */
@@ -33,17 +53,17 @@ final class Heartbeat {
         thread = Thread.currentThread();
         final long nowNs = env.nowNs();
         boolean faultless = true;
-        for (int i = 0; i < engine.slots().size(); i++) {
-            faultless &= wake(engine.slots().getIfMade(i), nowNs);
+        for (int i = 0; i < slots.size(); i++) {
+            faultless &= wake(slots.getIfMade(i), nowNs);
         }
         try {
-            engine.rings().tick(nowNs);
-            engine.repairer().run(nowNs);
+            rings.tick(nowNs);
+            repairer.run(nowNs);
         } catch (final Throwable fault) {
             faultless = false;
-            engine.fault(TIMER, fault);
+            listener.onFault(TIMER, fault);
         }
-        engine.turns().runHandedOver();
+        turns.runHandedOver();
         if (!faultless) {
             // Wake up again soon, for anything that could not request its next wake-up.
             env.wakeAt(nowNs + AFTER_FAULT_NS);
@@ -64,7 +84,7 @@ final class Heartbeat {
             }
             return true;
         } catch (final Throwable fault) {
-            engine.fault(TIMER, fault);
+            listener.onFault(TIMER, fault);
             return false;
         }
     }

@@ -1,12 +1,33 @@
 package io.quorate.engine;
 
+import io.quorate.engine.internal.node.Correlation;
+import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.operation.Admission;
+import io.quorate.engine.internal.operation.Burst;
+import io.quorate.engine.internal.operation.OperationAccounting;
+import io.quorate.engine.internal.operation.OperationCodes;
+import io.quorate.engine.internal.operation.OperationSetup;
+import io.quorate.engine.internal.operation.OperationSlot;
+import io.quorate.engine.internal.operation.OperationStart;
+import io.quorate.engine.internal.operation.ReadRepairer;
+import io.quorate.engine.internal.operation.RepairQueue;
+import io.quorate.engine.internal.operation.ReplyRouter;
+import io.quorate.engine.internal.operation.RetryBudget;
+import io.quorate.engine.internal.operation.Stamps;
+import io.quorate.engine.internal.ring.RingManager;
+import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.Lingering;
+import io.quorate.engine.internal.slot.LingeringTable;
+import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.slot.Turns;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.ClientMetrics;
-import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.OperationState;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Transport;
@@ -14,7 +35,9 @@ import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,41 +54,32 @@ import org.jspecify.annotations.Nullable;
 public final class QuorumEngine implements Engine {
 
     /** Code of a get. */
-    public static final byte GET = 1;
+    public static final byte GET = OperationCodes.GET;
 
     /** Code of a put. */
-    public static final byte PUT = 2;
+    public static final byte PUT = OperationCodes.PUT;
 
     /** Code of a delete. */
-    public static final byte DELETE = 3;
-
-    /** Code of a read repair, which only the engine starts. */
-    static final byte REPAIR = 4;
+    public static final byte DELETE = OperationCodes.DELETE;
 
     private static final int REPAIR_SLOTS = 64;
     private static final byte[] NO_BYTES = {};
-    private static final int RUNNING = 0;
-    private static final int CLOSING = 1;
+    private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final EngineConfig config;
     private final Env env;
     private final Transport transport;
     private final ClientMetrics metrics;
-    private final GuardedListener listener;
-    private final InFlight inFlight;
-    private final AtomicInteger lingering = new AtomicInteger();
-    private final LingeringTable lingeringTable;
-    private final SlotPool slots;
-    private final OperationAccounting accounting;
-    private final ReadRepairer repairer;
-    private final RingManager rings;
-    private final OperationStart start;
-    private final Heartbeat heartbeat;
-    private final Burst burst = new Burst();
     private final Turns turns;
-    private final RetryBudget retryBudget;
-    private final AtomicInteger phase = new AtomicInteger(RUNNING);
-    private volatile @Nullable Topology topology;
+    private final InFlight inFlight;
+    private final SlotPool<OperationSlot> slots;
+    private final Lingering lingering;
+    private final ReadRepairer repairer;
+    private final OperationStart start;
+    private final RingManager rings;
+    private final Heartbeat heartbeat;
+    private final AtomicBoolean running = new AtomicBoolean(true);
+    private final CurrentTopology topology = new CurrentTopology();
+    private final Burst burst = new Burst();
 
     /**
      * Creates an engine; {@link #start} starts it.
@@ -95,23 +109,74 @@ public final class QuorumEngine implements Engine {
             final Transport transport,
             final ClientListener clientListener,
             final Protocol protocol) {
-        this.config = config;
         this.env = env;
         this.transport = transport;
-        this.turns = new Turns(() -> env.wakeAt(env.nowNs()));
+
+        // What is in progress, and who watches it.
         final EngineConfig.Limits limits = config.limits();
+        final LingeringTable lingeringTable = new LingeringTable(limits.maxLingering());
+        final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
+        this.turns = new Turns(() -> env.wakeAt(env.nowNs()));
         this.inFlight = new InFlight(limits.maxInFlight(), limits.maxInFlightBytes());
-        this.lingeringTable = new LingeringTable(limits.maxLingering());
-        this.slots = new SlotPool(this, limits.maxInFlight() + lingeringTable.capacity() + REPAIR_SLOTS);
-        this.repairer = new ReadRepairer(this, limits.maxPendingRepairs(), limits.repairsPerSecond());
-        this.metrics = new ClientMetrics(new EngineGauges(inFlight, lingering, repairer));
-        this.retryBudget = new RetryBudget(metrics, env.nowNs());
-        this.listener = new GuardedListener(clientListener, metrics);
-        this.rings = new RingManager(this);
+        this.slots = new SlotPool<>(limits.maxInFlight() + lingeringTable.capacity() + REPAIR_SLOTS);
+        this.lingering = new Lingering(lingeringTable, slots);
+        this.metrics = new ClientMetrics(new EngineGauges(inFlight, lingering, repairQueue));
+        final GuardedListener listener = new GuardedListener(clientListener, metrics);
+
+        // Operations.
+        final long attemptTimeoutNs = config.timing().attemptTimeoutNs();
+        final RetryBudget retryBudget = new RetryBudget(metrics, env.nowNs());
+        final Admission admission = new Admission(config);
         final Stamps stamps = new Stamps(env);
-        this.start = new OperationStart(this, protocol, stamps);
-        this.heartbeat = new Heartbeat(this);
-        this.accounting = new OperationAccounting(env, stamps, config.timing().attemptTimeoutNs(), metrics, listener);
+        final OperationAccounting accounting =
+                new OperationAccounting(env, stamps, attemptTimeoutNs, metrics, listener, topology);
+        final OperationSetup setup = new OperationSetup(config, protocol, env, admission, stamps, accounting);
+        this.repairer = new ReadRepairer(
+                repairQueue, attemptTimeoutNs, env, running, topology, slots, setup, accounting, metrics, listener);
+        this.start = new OperationStart(
+                config,
+                protocol,
+                env,
+                running,
+                topology,
+                admission,
+                inFlight,
+                slots,
+                setup,
+                stamps,
+                accounting,
+                turns,
+                listener);
+
+        // Nodes and their ring.
+        final ReplyRouter replies = new ReplyRouter(slots, metrics);
+        this.rings = new RingManager(
+                config,
+                env,
+                metrics,
+                listener,
+                topology,
+                (descriptor, watcher) ->
+                        new Node(descriptor, config, env, transport, metrics, listener, watcher, replies),
+                start::longestTimeoutNs,
+                () -> slots.forEach(OperationSlot::ringChanged));
+        this.heartbeat = new Heartbeat(slots, rings, repairer, turns, listener, env);
+
+        slots.makeSlotsWith(index -> new OperationSlot(
+                index,
+                turns,
+                slots,
+                inFlight,
+                lingering,
+                topology,
+                setup,
+                retryBudget,
+                burst,
+                repairer,
+                accounting,
+                env,
+                metrics,
+                listener));
     }
 
     @Override
@@ -227,16 +292,15 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public void endBurst() {
-        burst.end(this);
+        burst.end();
     }
 
     @Override
-    public void cancel(final long operationName) {
-        final int index = Correlation.slot(operationName);
-        final OperationSlot slot =
-                operationName != NO_OPERATION && index < slots.size() ? slots.getIfMade(index) : null;
+    public void cancel(final long operationId) {
+        final int index = Correlation.slot(operationId);
+        final OperationSlot slot = operationId != NO_OPERATION && index < slots.size() ? slots.getIfMade(index) : null;
         if (slot != null) {
-            slot.cancel(operationName);
+            slot.cancel(operationId);
         }
     }
 
@@ -247,7 +311,7 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public Explanation explain(final byte[] key) {
-        final Topology current = topology;
+        final Topology current = topology.get();
         if (current == null) {
             throw new NoNodesException("there is no ring yet", ErrorDetails.TRANSIENT);
         }
@@ -279,17 +343,11 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public void close(final long drainNs) {
-        if (!phase.compareAndSet(RUNNING, CLOSING)) {
+        if (!running.compareAndSet(true, false)) {
             return;
         }
-        final Drain drain = new Drain(inFlight, lingering);
-        drain.awaitIdle(env, drainNs);
-        for (int i = 0; i < slots.size(); i++) {
-            final OperationSlot slot = slots.getIfMade(i);
-            if (slot != null) {
-                slot.closeClient();
-            }
-        }
+        awaitIdle(drainNs);
+        slots.forEach(OperationSlot::closeClient);
         repairer.close();
         rings.close();
         transport.close();
@@ -297,38 +355,20 @@ public final class QuorumEngine implements Engine {
         turns.close();
     }
 
-    // ---- inside the engine
-
-    EngineConfig config() {
-        return config;
+    /** Waits for a limited time until no operation is in progress. An interrupt ends the wait and stays set. */
+    private void awaitIdle(final long maxNs) {
+        final long deadlineNs = env.nowNs() + maxNs;
+        while (inFlight.operations() + lingering.count() > 0
+                && deadlineNs - env.nowNs() > 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(this, DRAIN_POLL_NS);
+        }
     }
 
-    Env env() {
-        return env;
-    }
+    // ---- for tests
 
-    Transport transport() {
-        return transport;
-    }
-
-    GuardedListener listener() {
-        return listener;
-    }
-
-    OperationAccounting accounting() {
-        return accounting;
-    }
-
-    InFlight inFlight() {
-        return inFlight;
-    }
-
-    SlotPool slots() {
+    SlotPool<OperationSlot> slots() {
         return slots;
-    }
-
-    ReadRepairer repairer() {
-        return repairer;
     }
 
     RingManager rings() {
@@ -337,106 +377,10 @@ public final class QuorumEngine implements Engine {
 
     @Nullable
     Topology topology() {
-        return topology;
+        return topology.get();
     }
 
-    void publish(final Topology next) {
-        topology = next;
-    }
-
-    OperationStart start() {
-        return start;
-    }
-
-    long nowNs() {
-        return env.nowNs();
-    }
-
-    static String nameOf(final byte operation) {
-        return switch (operation) {
-            case GET -> "get";
-            case PUT -> "put";
-            case DELETE -> "delete";
-            default -> "repair";
-        };
-    }
-
-    /** Tells operations that a ring was published, so that those refused for a stale epoch can continue. */
-    void ringChanged() {
-        for (int i = 0; i < slots.size(); i++) {
-            final OperationSlot slot = slots.getIfMade(i);
-            if (slot != null) {
-                slot.ringChanged();
-            }
-        }
-    }
-
-    void handlerFault(final Throwable fault) {
-        metrics.increment(Counter.HANDLER_FAULTS);
-        fault("the handler of an operation", fault);
-    }
-
-    Burst burst() {
-        return burst;
-    }
-
-    void flush(final Node node) {
-        try {
-            node.connection().flush();
-        } catch (final Throwable fault) {
-            transportFault("a flush of the transport", fault);
-        }
-    }
-
-    void transportFault(final String where, final Throwable fault) {
-        metrics.increment(Counter.TRANSPORT_FAULTS);
-        fault(where, fault);
-    }
-
-    void fault(final String where, final Throwable fault) {
-        listener.onFault(where, fault);
-    }
-
-    RetryBudget retryBudget() {
-        return retryBudget;
-    }
-
-    Turns turns() {
-        return turns;
-    }
-
-    /** Records a decision. The operation counts as lingering until its last send has ended. */
-    void decided() {
-        lingering.incrementAndGet();
-    }
-
-    /** Adds a decided operation with outstanding sends. This may force the oldest one to stop waiting for late replies. */
-    void linger(final long operationName) {
-        final long pushedOut = lingeringTable.enter(operationName);
-        if (pushedOut != LingeringTable.NONE) {
-            slots.get(Correlation.slot(pushedOut)).disown(pushedOut);
-        }
-    }
-
-    /** Records that the last send of a decided operation has ended. */
-    void ended() {
-        lingering.decrementAndGet();
-    }
-
-    /** Handles a retired operation: its late replies may call for read repair. */
-    void retired(final OperationSlot slot, final byte operation, final OperationState state) {
-        if (operation == REPAIR) {
-            repairer.ended(slot.repair());
-        } else if (operation == GET) {
-            accounting.retired(slot, state);
-            if (isRunning()) {
-                repairer.consider(slot, state);
-            }
-        }
-    }
-
-    /** Whether the engine accepts operations. */
-    boolean isRunning() {
-        return phase.get() == RUNNING;
+    long longestTimeoutNs() {
+        return start.longestTimeoutNs();
     }
 }

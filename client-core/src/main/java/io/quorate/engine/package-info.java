@@ -1,6 +1,6 @@
 /**
- * The coordinator: runs the quorum state machines over a transport. Operation slots, timers, connections, ring refresh, node health and read
- * repair.
+ * The coordinator: runs the quorum state machines over a transport. {@link io.quorate.engine.QuorumEngine} assembles
+ * it from the packages below {@code internal}.
  */
 @NullMarked
 package io.quorate.engine;

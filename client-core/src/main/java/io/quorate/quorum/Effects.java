@@ -50,6 +50,10 @@ public interface Effects {
      */
     void decide(int decision);
 
-    /** Retires the operation: no send is outstanding. Called exactly once, after {@link #decide}. */
-    void retire();
+    /**
+     * Tells that no send is outstanding. Called exactly once, after {@link #decide}; model checks verify that. The
+     * engine asks {@link OperationState#isRetired} instead, because it may reuse a slot only after the machine has
+     * returned.
+     */
+    default void retire() {}
 }

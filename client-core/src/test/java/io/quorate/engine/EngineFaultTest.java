@@ -6,6 +6,7 @@ import static io.quorate.transport.FakeReply.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.quorate.engine.internal.slot.SlotEvents;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -130,7 +131,7 @@ class EngineFaultTest {
                 outcome.failure(OperationCancelledException.class);
                 rig.replicas(KEY).forEach(peer -> peer.next().reply(absent()));
                 if (i == 0) {
-                    generation.setVolatile(rig.engine().slots().get(0), from);
+                    generation.setVolatile(rig.engine().slots().getIfMade(0), from);
                 }
             }
         }

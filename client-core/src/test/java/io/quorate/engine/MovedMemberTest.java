@@ -75,7 +75,7 @@ class MovedMemberTest {
         after.assertOk();
         rig.peer("c:1").pending.forEach(MovedMemberTest::acknowledge);
 
-        rig.env.advance(2 * rig.engine().start().longestTimeoutNs() + MS);
+        rig.env.advance(2 * rig.engine().longestTimeoutNs() + MS);
         assertTrue(rig.peer("a:1").isClosed());
         assertEquals(
                 List.of("a:1", "b:1", "c:1"),

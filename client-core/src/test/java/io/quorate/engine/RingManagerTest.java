@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.engine.internal.node.Topology;
 import io.quorate.metrics.Counter;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingMember;

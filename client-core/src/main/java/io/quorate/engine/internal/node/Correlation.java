@@ -1,0 +1,51 @@
+package io.quorate.engine.internal.node;
+
+import io.quorate.quorum.OperationLimits;
+
+/**
+ * The correlation id that a transport returns with each callback. Packs generation, slot, replica and attempt into 63 bits.
+ *
+ * <p>The sign bit marks requests outside operations (ring refreshes, probes).
+ */
+public final class Correlation {
+
+    public static final int MAX_SLOTS = 1 << 20;
+
+    private static final int ATTEMPT_BITS = 8;
+    private static final int REPLICA_BITS = 3;
+    private static final int SLOT_BITS = 20;
+    private static final int REPLICA_SHIFT = ATTEMPT_BITS;
+    private static final int SLOT_SHIFT = REPLICA_SHIFT + REPLICA_BITS;
+    private static final int GENERATION_SHIFT = SLOT_SHIFT + SLOT_BITS;
+
+    private Correlation() {}
+
+    public static long of(final int generation, final int slot, final int replica, final int attempt) {
+        return operation(generation, slot) | ((long) replica << REPLICA_SHIFT) | attempt;
+    }
+
+    /** The id of an operation itself, without a replica; used to cancel it or to end its lingering. */
+    public static long operation(final int generation, final int slot) {
+        return (((long) generation << GENERATION_SHIFT) & Long.MAX_VALUE) | ((long) slot << SLOT_SHIFT);
+    }
+
+    static boolean isBackground(final long correlationId) {
+        return correlationId < 0;
+    }
+
+    public static long background(final long sequence) {
+        return sequence | Long.MIN_VALUE;
+    }
+
+    public static int slot(final long correlationId) {
+        return (int) (correlationId >>> SLOT_SHIFT) & (MAX_SLOTS - 1);
+    }
+
+    public static int replica(final long correlationId) {
+        return (int) (correlationId >>> REPLICA_SHIFT) & ((1 << REPLICA_BITS) - 1);
+    }
+
+    public static int attempt(final long correlationId) {
+        return (int) correlationId & (OperationLimits.ATTEMPT_NUMBERS - 1);
+    }
+}

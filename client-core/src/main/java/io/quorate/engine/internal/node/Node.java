@@ -1,0 +1,537 @@
+package io.quorate.engine.internal.node;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.NodeStatus;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.metrics.LatencySnapshot;
+import io.quorate.metrics.NodeLatency;
+import io.quorate.quorum.Consistency;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.time.Env;
+import io.quorate.transport.Capabilities;
+import io.quorate.transport.ReplicaConnection;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.Transport;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The engine's view of one node: its connection, its health, and when to dial or probe it next.
+ *
+ * <p><b>Threads.</b> Listener methods run on any thread, {@link #tick} only on the timer thread.
+ */
+public final class Node {
+
+    private final EngineConfig.Timing timing;
+    private final Env env;
+    private final Transport transport;
+    private final ClientMetrics metrics;
+    private final GuardedListener listener;
+    private final RingWatcher rings;
+    private final ReplyReceiver replies;
+
+    private final NodeHealth health;
+    private final NodeTrust trust;
+    private final NodeAddresses addresses = new NodeAddresses();
+    private volatile NodeDescriptor descriptor;
+    /** Replaced only by the timer thread, under this object's lock. */
+    private volatile Route route;
+    /** The same member at its former address, which is used until this connection is ready. */
+    private volatile @Nullable Node former;
+
+    private volatile NodeLatency latency;
+    private volatile boolean connected;
+    private volatile boolean closed;
+    /** The capabilities at the last connection; unknown while {@link #everConnected} is false. */
+    private volatile long lastCapabilities;
+
+    private volatile boolean everConnected;
+    private volatile boolean dialFailed;
+    /** How often its roster was wanted since it was last asked for it. */
+    private final AtomicInteger rosterWishes = new AtomicInteger();
+
+    private final AtomicLong refusedEpoch = new AtomicLong();
+    private final AtomicBoolean isRingWanted = new AtomicBoolean();
+
+    private volatile @Nullable String lastProblem = "not connected yet";
+    /** Whether the first ring request on this connection has ended, and why it failed, if it did. */
+    private volatile boolean ringAnswered;
+
+    private volatile @Nullable String ringProblem;
+    private final ProbeSchedule probes;
+
+    /** Whether it is in the current burst's list. Owned by the burst's owner. */
+    private boolean held;
+
+    /** Opens the connection, but does not dial yet. */
+    public Node(
+            final NodeDescriptor descriptor,
+            final EngineConfig config,
+            final Env env,
+            final Transport transport,
+            final ClientMetrics metrics,
+            final GuardedListener listener,
+            final RingWatcher rings,
+            final ReplyReceiver replies) {
+        this.descriptor = descriptor;
+        this.timing = config.timing();
+        this.env = env;
+        this.transport = transport;
+        this.metrics = metrics;
+        this.listener = listener;
+        this.rings = rings;
+        this.replies = replies;
+        this.health = new NodeHealth(config.limits().failuresUntilSick());
+        this.latency = metrics.node(descriptor.name());
+        this.trust = new NodeTrust(config.consistency() == Consistency.LINEARIZABLE);
+        this.probes = new ProbeSchedule(timing, env);
+        this.route = new Route(descriptor);
+    }
+
+    /** Makes a new node that of a ring member. {@code before} is the member's node at its former address, if any. */
+    public void becomeMember(final @Nullable Node before) {
+        addresses.identify(descriptor.address(), descriptor.address());
+        former = before;
+    }
+
+    public NodeDescriptor descriptor() {
+        return descriptor;
+    }
+
+    public String name() {
+        return descriptor.name();
+    }
+
+    /**
+     * Whether the member's address in the ring state has changed. A dialled address that always differed from the ring state is not a move: the
+     * user's own address may lead through a tunnel. But a seed that has only the member's name, and has not proved to be it, may be a server that
+     * was replaced.
+     */
+    public boolean hasMovedTo(final String address) {
+        return !addresses.isOwn(address) && !descriptor.address().equals(address);
+    }
+
+    /** Whether a ring state has told this node's address. */
+    public boolean isIdentified() {
+        return addresses.isIdentified();
+    }
+
+    /** Adopts the member's name and weight from the ring state, but keeps the dialled address. */
+    public synchronized void identify(final NodeDescriptor member) {
+        if (!member.name().equals(descriptor.name())) {
+            metrics.removeNode(descriptor.name());
+            latency = metrics.node(member.name());
+        }
+        descriptor = new NodeDescriptor(member.name(), descriptor.address(), member.weight(), member.zone());
+        addresses.identify(descriptor.address(), member.address());
+    }
+
+    /** Whether it is dialled at an address of the user's that is not the member's own. That may lead to any node next time. */
+    public boolean isAtSeedAddress() {
+        return addresses.isSeed(descriptor.address());
+    }
+
+    /** For a burst's owner: whether this node is in the burst's list. */
+    public boolean isHeld() {
+        return held;
+    }
+
+    public void hold() {
+        held = true;
+    }
+
+    public void release() {
+        held = false;
+    }
+
+    public ReplicaConnection connection() {
+        return route.connection;
+    }
+
+    /** Sends a request of an operation, but only to a peer that has proved to be this member. */
+    public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
+        if (trust.isOpen()) {
+            return connection().send(correlationId, request, deadlineNs);
+        }
+        final Node before = former;
+        if (before != null && before.trust.isOpen() && !before.closed) {
+            final int result = before.connection().send(correlationId, request, deadlineNs);
+            // Flush here, because bursts flush only the connection to the new address.
+            before.connection().flush();
+            return result;
+        }
+        return closed ? ReplicaConnection.CLOSED : ReplicaConnection.NOT_CONNECTED;
+    }
+
+    /** Flushes what was sent. Does not throw. */
+    public void flush() {
+        try {
+            connection().flush();
+        } catch (final Throwable fault) {
+            listener.onTransportFault("a flush of the transport", fault);
+        }
+    }
+
+    /** Whether an answer comes from this member's known store. If not, asks the peer for its identity. */
+    public boolean isItsStore(final long high, final long low) {
+        if (trust.isFrom(high, low)) {
+            return true;
+        }
+        final Node before = former;
+        if (before != null && before.trust.isFrom(high, low)) {
+            return true;
+        }
+        trust.doubt();
+        probes.planSoon();
+        return false;
+    }
+
+    /** Which peer may take operations, and which store it has. */
+    public NodeTrust trust() {
+        return trust;
+    }
+
+    /** The roster number of the peer that {@link #send} sends to. */
+    public int roster() {
+        final Node before = former;
+        return before == null || trust.isOpen() ? trust.roster() : before.trust.roster();
+    }
+
+    /**
+     * Asks for its ring state: this member, or one that it knows, has a new store. If a question is under way, another one follows, because the
+     * answer may be from before.
+     */
+    public void askAtOnce() {
+        if (rosterWishes.getAndIncrement() == 0) {
+            rings.ask(this);
+        }
+    }
+
+    /** The peer at the present address is trusted: the former one is not needed any more. */
+    public void arrived() {
+        former = null;
+        addresses.arrivedAt(descriptor.address());
+    }
+
+    public boolean isConnected() {
+        return connected;
+    }
+
+    /** Whether it may take requests at any moment: it is being dialled for the first time, or has yet to prove that it is this member. */
+    public boolean mayTakeSoon() {
+        return connected ? !trust.isOpen() && !trust.isRefuted() : !dialFailed;
+    }
+
+    /** Whether the node is known to be unreachable, or has answered the ring request. */
+    public boolean isSettled() {
+        return connected ? ringAnswered : dialFailed;
+    }
+
+    /** Handles the end of a ring request. {@code problem} says why there is no usable ring, or is null. */
+    public void ringAnswered(final @Nullable String problem) {
+        final int wishes = rosterWishes.getAndSet(0);
+        if (connected && !trust.isOpen()) {
+            if (Capabilities.has(lastCapabilities, Capabilities.EPOCH)) {
+                trust.distrust(problem);
+                probes.planSoon();
+            } else {
+                trust.older();
+            }
+        }
+        ringProblem = problem;
+        ringAnswered = true;
+        if (problem == null && wishes > 1) {
+            askAtOnce();
+        } else if (problem != null && wishes > 0 && connected) {
+            // Operations wait for the answer. The probe asks again.
+            rosterWishes.incrementAndGet();
+            probes.planSoon();
+        }
+    }
+
+    /** Why this node could not provide a ring at startup. */
+    public String startProblem() {
+        final String told = ringProblem;
+        if (connected && told != null) {
+            return "connected, but sent no usable ring: " + told;
+        }
+        if (connected || !dialFailed) {
+            return (connected ? "connected, but sent no ring within" : "no answer to the handshake within")
+                    + " dialTimeout ("
+                    + TimeUnit.NANOSECONDS.toMillis(timing.dialTimeoutNs()) + " ms)";
+        }
+        return String.valueOf(lastProblem);
+    }
+
+    public boolean isSick() {
+        return health.isSick();
+    }
+
+    public @Nullable String lastProblem() {
+        if (!connected || trust.isOpen()) {
+            return lastProblem;
+        }
+        final String why = trust.problem();
+        return why == null ? "connected, but its ring is not known yet" : why;
+    }
+
+    /**
+     * The node's capabilities. Before the first connection they are assumed: a member named by Quorate nodes is a Quorate node. Any other counts
+     * as a server that stamps puts itself, which is the safe assumption.
+     */
+    public long capabilities(final boolean namedByQuorateNodes) {
+        if (everConnected) {
+            return lastCapabilities;
+        }
+        return namedByQuorateNodes ? Capabilities.QUORATE_NODE : Capabilities.OWN_TIMESTAMPS;
+    }
+
+    /** Whether the node stamps puts with its own clock. Clients must not follow such timestamps. */
+    public boolean stampsItself() {
+        return Capabilities.has(lastCapabilities, Capabilities.OWN_TIMESTAMPS);
+    }
+
+    /** Requests one dial. There is no other until that has failed or is given up. */
+    public void dial() {
+        dial(probes.failures());
+    }
+
+    private void dial(final int failures) {
+        metrics.increment(Counter.DIALS);
+        probes.dial(failures);
+        try {
+            connection().connect();
+        } catch (final Throwable fault) {
+            probes.dialEnded();
+            listener.onTransportFault("a dial of " + name(), fault);
+        }
+    }
+
+    public void close() {
+        closed = true;
+        close(route);
+    }
+
+    private void close(final Route ended) {
+        try {
+            ended.connection.close();
+        } catch (final Throwable fault) {
+            listener.onTransportFault("the close of the connection to " + name(), fault);
+        }
+    }
+
+    /** Closes the connection because the node has left the ring. */
+    public void forget() {
+        close();
+        metrics.removeNode(name());
+    }
+
+    /** Dials or probes if due, and requests the next wake-up from the environment. */
+    public void tick(final long nowNs) {
+        if (isRingWanted.getAndSet(false) && connected) {
+            rings.ask(this);
+        }
+        if (closed || !probes.takeDue(nowNs, connected)) {
+            return;
+        }
+        if (hasLedNowhere()) {
+            tryOtherAddress();
+        }
+        if (!connected) {
+            // A dial without a reported outcome by then counts as failed too.
+            dial(probes.failures() + (probes.isDialling() ? 1 : 0));
+        } else if (isSick() || rosterWishes.get() > 0 || (!trust.isOpen() && ringAnswered)) {
+            metrics.increment(Counter.PROBES);
+            probes.planNext();
+            rings.ask(this);
+        }
+    }
+
+    /** Whether a peer at this address is not trusted, or a dial has failed. A lost connection alone counts as the first failure. */
+    private boolean hasLedNowhere() {
+        return connected ? ringAnswered && trust.problem() != null : !probes.isDialling() && probes.failures() > 1;
+    }
+
+    /** Replaces the connection by one to the member's other address, if it has one. */
+    private void tryOtherAddress() {
+        final String other = addresses.otherThan(descriptor.address(), rings.memberCount());
+        if (other == null) {
+            return;
+        }
+        final boolean toOwn = isAtSeedAddress();
+        final NodeDescriptor next = descriptor.withAddress(other);
+        final Route before = route;
+        // As at the start, a certificate at the user's address has to name that address.
+        final Route opened = new Route(toOwn ? next : NodeDescriptor.of(other));
+        synchronized (this) {
+            trust.doubt();
+            descriptor = next;
+            route = opened;
+            connected = false;
+        }
+        close(before);
+        if (closed) {
+            close(opened);
+        }
+    }
+
+    public void replied(final long nowNs, final long replyNs) {
+        latency.recordReply(replyNs);
+        answered(nowNs);
+    }
+
+    /** Records an answer, even if it does not belong to an operation. */
+    public void answered(final long nowNs) {
+        if (health.succeeded(nowNs)) {
+            probes.forgetFailures();
+            metrics.increment(Counter.NODES_RECOVERED);
+            listener.onRecovered(name());
+        }
+    }
+
+    /**
+     * Handles a send that timed out. It counts as a failure only if the node has been silent for a whole attempt timeout: a single deadline may
+     * have been too short for any node, but many short ones in a row add up.
+     */
+    public void unanswered(final long sentNs, final long nowNs) {
+        if (health.unanswered(sentNs, nowNs) >= timing.attemptTimeoutNs()) {
+            failed("no answer within the attempt timeout");
+        }
+    }
+
+    public void failed(final @Nullable String detail) {
+        if (health.failed()) {
+            metrics.increment(Counter.NODES_SICK);
+            final String cause = detail == null ? lastProblem() : detail;
+            listener.onSick(name(), health.failuresInRow(), cause, health.isWorthALine(env.nowNs()));
+            if (connected) {
+                probes.plan(1);
+            }
+            rings.refreshSoon();
+        }
+    }
+
+    /** If it has refused the epoch, operations wait for its ring: asks ahead of the next refresh. Once for each epoch, since the node may lie. */
+    public void failedInEpoch(final long epoch, final int code) {
+        if (code == ReplicaListener.CODE_STALE_EPOCH && refusedEpoch.getAndAccumulate(epoch, Math::max) < epoch) {
+            isRingWanted.set(true);
+            env.wakeAt(env.nowNs());
+        }
+    }
+
+    /** Handles a report that this node's ring is newer than the client's. */
+    public void knowsNewerRing() {
+        rings.refreshSoonFrom(this);
+    }
+
+    public NodeStatus status(final long nowNs) {
+        final LatencySnapshot replyLatency = latency.reply();
+        return new NodeStatus(
+                name(),
+                descriptor.address(),
+                connected,
+                everConnected && !Capabilities.has(lastCapabilities, Capabilities.EPOCH),
+                isSick(),
+                health.failuresInRow(),
+                health.everSucceeded() ? Math.max(0, nowNs - health.lastSuccessNs()) : -1,
+                lastProblem(),
+                trust.noVote(),
+                replyLatency);
+    }
+
+    private void onConnected(final Route by, final @Nullable String warning) {
+        synchronized (this) {
+            if (by != route) {
+                return;
+            }
+            trust.connected();
+            lastCapabilities = by.connection.capabilities();
+            everConnected = true;
+            ringAnswered = false;
+            connected = true;
+        }
+        lastProblem = null;
+        probes.dialEnded();
+        probes.forgetFailures();
+        probes.cancel();
+        metrics.increment(Counter.CONNECTS);
+        rings.onWarning(this, warning);
+        listener.onConnected(name());
+        // A sick node has recovered once it answers; the ring request finds that out.
+        rings.onConnected(this);
+    }
+
+    private void onDisconnected(final Route by, final int state, final @Nullable String detail) {
+        final boolean was;
+        synchronized (this) {
+            if (by != route) {
+                return;
+            }
+            was = connected;
+            connected = false;
+        }
+        dialFailed = true;
+        lastProblem = detail == null ? "connection is closed" : detail;
+        if (state == ReplicaListener.CLOSED || closed) {
+            return;
+        }
+        // First, because the rest may run out of memory. Also before the dial counts as ended, so that no other
+        // dial precedes the scheduled one.
+        probes.planNext();
+        probes.dialEnded();
+        if (was) {
+            metrics.increment(Counter.DISCONNECTS);
+            listener.onDisconnected(name(), detail);
+        }
+        if (state == ReplicaListener.UNFIT) {
+            rings.onUnfit(this, String.valueOf(detail));
+        }
+        failed(detail);
+        rings.onDisconnected(this);
+    }
+
+    /** The connection to one address of the node, and its listener. Once it is replaced, its sends still end, but its state means nothing. */
+    private final class Route implements ReplicaListener {
+        private final ReplicaConnection connection;
+
+        Route(final NodeDescriptor to) {
+            this.connection = transport.open(to, this);
+        }
+
+        @Override
+        public void onReply(final long correlationId, final ReplicaReply reply) {
+            if (Correlation.isBackground(correlationId)) {
+                rings.onReply(Node.this, correlationId, reply);
+            } else if (!replies.onReply(correlationId, reply)) {
+                answered(env.nowNs());
+            }
+        }
+
+        @Override
+        public void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
+            if (Correlation.isBackground(correlationId)) {
+                rings.onFailure(Node.this, correlationId, code, detail);
+            } else if (!replies.onFailure(correlationId, fate, code, detail) && code == CODE_DEADLINE) {
+                // Its operation is gone, as is usual at high rates. The silence still counts.
+                final long nowNs = env.nowNs();
+                unanswered(nowNs, nowNs);
+            }
+        }
+
+        @Override
+        public void onState(final NodeDescriptor node, final int state, final @Nullable String detail) {
+            if (state == CONNECTED) {
+                onConnected(this, detail);
+            } else {
+                onDisconnected(this, state, detail);
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.quorate.engine.internal.observe;
+
+import io.quorate.engine.OperationView;
+import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.Decision;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records which nodes answered an operation and when, for a {@link io.quorate.metrics.ReplyListener} or a
+ * {@link io.quorate.metrics.TracingListener}. Slots have one only if there is such a listener.
+ *
+ * <p><b>Threads.</b> Not thread-safe; confined to the drainer of its slot. <b>Allocation.</b> None, except for operations that are followed.
+ */
+public final class ReplyTrace {
+
+    private final GuardedListener listener;
+    /** Null for a read repair, which is not a caller's operation. */
+    private @Nullable OperationKind operation;
+
+    private @Nullable GuardedTrace follower;
+
+    private @Nullable String last;
+    private long lastNs;
+    private @Nullable String decider;
+    private long decidedNs;
+    private boolean complete;
+
+    public ReplyTrace(final GuardedListener listener) {
+        this.listener = listener;
+    }
+
+    /** Begins with an operation, or a read repair if the kind is null. Returns who follows it, or null. */
+    public @Nullable GuardedTrace begin(final @Nullable OperationKind kind) {
+        operation = kind;
+        follower = kind == null ? null : listener.onStart(kind);
+        last = null;
+        decider = null;
+        complete = true;
+        return follower;
+    }
+
+    /** Records a reply, before the machine handles it. */
+    public void replied(final String node, final byte request, final long latencyNs, final long sinceBeginNs) {
+        final OperationKind kind = operation;
+        if (kind != null) {
+            last = node;
+            lastNs = sinceBeginNs;
+            listener.onReply(node, kind, request, latencyNs);
+            if (follower != null) {
+                follower.onReply(node, request, latencyNs);
+            }
+        }
+    }
+
+    public void failed(final String node, final byte request, final long latencyNs, final int code) {
+        final OperationKind kind = operation;
+        if (kind != null) {
+            complete = false;
+            listener.onNoReply(node, kind, request, code);
+            if (follower != null) {
+                follower.onNoReply(node, request, latencyNs, code);
+            }
+        }
+    }
+
+    /** Records that the operation stops waiting for its outstanding sends. */
+    public void disowned() {
+        complete = false;
+    }
+
+    /** Records the decision. The last reply so far decided a successful operation. */
+    public void decided(final int decision, final OperationView view) {
+        if (follower != null) {
+            follower.onEnd(view.error());
+        }
+        if (decision == Decision.OK) {
+            decider = last;
+            decidedNs = lastNs;
+        }
+    }
+
+    /** Handles the end of the last send. */
+    public void ended() {
+        follower = null;
+        final OperationKind kind = operation;
+        final String slowest = decider;
+        final String latest = last;
+        if (kind != null && slowest != null && latest != null) {
+            listener.onReplies(kind, slowest, decidedNs, latest, lastNs, complete);
+        }
+    }
+}

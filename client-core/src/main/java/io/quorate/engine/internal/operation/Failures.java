@@ -1,0 +1,249 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.error.ClientClosedException;
+import io.quorate.error.ClockSkewException;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.NoNodesException;
+import io.quorate.error.NodeAnswer;
+import io.quorate.error.OperationCancelledException;
+import io.quorate.error.Outcome;
+import io.quorate.error.OverloadedException;
+import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.UnsupportedException;
+import io.quorate.error.ValidationException;
+import io.quorate.quorum.Decision;
+import io.quorate.quorum.OperationState;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.validation.KeyText;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the exception of a failed operation, with a message that explains what happened. */
+final class Failures {
+
+    private Failures() {}
+
+    /** The text of an exception, or only its class if the text cannot be created (out of memory, or a broken {@code toString}). */
+    static String textOf(final Throwable fault) {
+        try {
+            return fault.toString();
+        } catch (final Throwable another) {
+            return fault.getClass().getName();
+        }
+    }
+
+    /** The error of a retry that was refused before it was sent: the original write stays in doubt. */
+    static QuorateException stillOpen(final QuorateException refusal, final Version version) {
+        final String message =
+                refusal.getMessage() + "; the write was not sent again, and may have been applied before";
+        final ErrorDetails details =
+                new ErrorDetails(Outcome.INDETERMINATE, version, refusal.retryable(), refusal.answers(), null);
+        if (refusal instanceof OverloadedException) {
+            return new OverloadedException(message, details);
+        }
+        if (refusal instanceof ClientClosedException) {
+            return new ClientClosedException(message, details);
+        }
+        if (refusal instanceof NoNodesException) {
+            return new NoNodesException(message, details);
+        }
+        return refusal instanceof UnsupportedException
+                ? new UnsupportedException(message, details)
+                : new ValidationException(message, details);
+    }
+
+    static QuorateException of(final OperationFacts facts, final OperationState state) {
+        final boolean isWrite = facts.operation() != OperationCodes.GET;
+        final Outcome outcome = isWrite && state.mayHaveApplied() ? Outcome.INDETERMINATE : Outcome.NOT_APPLIED;
+        final Version version = isWrite && state.write().isStoring()
+                ? new Version(state.write().timestamp(), state.write().writerId())
+                : null;
+        final List<NodeAnswer> answers = answers(facts, state);
+        final String what = describe(facts, outcome, isWrite);
+        if (version != null && isRefusedByClocks(facts, state)) {
+            return new ClockSkewException(
+                    what + " was refused: its version is dated " + dateOf(version.timestamp())
+                            + ", too far ahead of the nodes' clocks; correct the wrong clock" + list(answers),
+                    details(outcome, version, false, answers));
+        }
+        return switch (state.decision()) {
+            case Decision.CANCELLED ->
+                new OperationCancelledException(
+                        what + " was cancelled" + after(facts) + list(answers),
+                        details(outcome, version, true, answers));
+            case Decision.CLOSED ->
+                new ClientClosedException(
+                        what + " was not decided when the client was closed" + list(answers),
+                        details(outcome, version, false, answers));
+            case Decision.CLOCK ->
+                new ClockSkewException(
+                        what
+                                + " could not be given a version: this client's clock says "
+                                + Instant.ofEpochMilli(facts.wallMs())
+                                + ", the nodes' "
+                                + Instant.ofEpochMilli(state.write().nodeWallMs())
+                                + ", and the key's newest version is dated "
+                                + dateOf(state.write().seenTimestamp())
+                                + "; they may be at most " + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS
+                                + " ms apart: correct the wrong clock" + list(answers),
+                        details(outcome, version, false, answers));
+            case Decision.REPLICAS -> ofReplicas(facts, state, what, details(outcome, version, true, answers));
+            default -> quorumNotMet(facts, state, what, details(outcome, version, true, answers));
+        };
+    }
+
+    /** Whether so many replicas refused the version as too far ahead that the quorum is impossible, whatever the others say. */
+    private static boolean isRefusedByClocks(final OperationFacts facts, final OperationState state) {
+        if (state.decision() != Decision.REPLICAS && state.decision() != Decision.DEADLINE) {
+            return false;
+        }
+        int refusals = 0;
+        for (int i = 0; i < facts.replicaCount(); i++) {
+            refusals += facts.failures().code(i) == ReplicaListener.CODE_CLOCK_AHEAD ? 1 : 0;
+        }
+        return refusals > facts.replicaCount() - state.needed();
+    }
+
+    private static Instant dateOf(final long timestamp) {
+        return Instant.ofEpochMilli(HybridLogicalClock.wallMsOf(timestamp));
+    }
+
+    /** The specific error, if all replicas failed for the same reason and it has an exception of its own. */
+    private static QuorateException ofReplicas(
+            final OperationFacts facts, final OperationState state, final String what, final ErrorDetails details) {
+        int invalid = -1;
+        int unsupported = -1;
+        boolean isDenied = false;
+        int overloaded = 0;
+        int failed = 0;
+        for (int i = 0; i < facts.replicaCount(); i++) {
+            final int code = facts.failures().code(i);
+            if (facts.failures().fate(i) != 0 && !state.held(i).isKnown()) {
+                failed++;
+            }
+            if (facts.failures().fate(i) == ReplicaListener.REFUSED) {
+                invalid = code == ReplicaListener.CODE_INVALID || code == ReplicaListener.CODE_TOO_LARGE ? i : invalid;
+                unsupported = code == ReplicaListener.CODE_UNSUPPORTED ? i : unsupported;
+                isDenied |=
+                        code == ReplicaListener.CODE_UNAUTHENTICATED || code == ReplicaListener.CODE_PERMISSION_DENIED;
+            }
+            overloaded += isOverloaded(facts, i) && !state.held(i).isKnown() ? 1 : 0;
+        }
+        final ErrorDetails permanent =
+                new ErrorDetails(details.outcome(), details.version(), false, details.answers(), null);
+        if (invalid >= 0) {
+            return new ValidationException(what + " was refused" + list(details.answers()), permanent);
+        }
+        if (unsupported >= 0) {
+            return new UnsupportedException(
+                    what + " is not supported by " + facts.node(unsupported).name() + list(details.answers()),
+                    permanent);
+        }
+        if (overloaded > 0 && overloaded == failed) {
+            return new OverloadedException(what + " met nodes without room" + list(details.answers()), details);
+        }
+        return quorumNotMet(facts, state, what, isDenied ? permanent : details);
+    }
+
+    private static QuorumNotMetException quorumNotMet(
+            final OperationFacts facts, final OperationState state, final String what, final ErrorDetails details) {
+        final QuorumNotMetException.Reason reason =
+                switch (state.decision()) {
+                    case Decision.DEADLINE -> QuorumNotMetException.Reason.DEADLINE;
+                    case Decision.CONFIRM -> QuorumNotMetException.Reason.CONFIRM;
+                    default -> QuorumNotMetException.Reason.REPLICAS;
+                };
+        final String need = reason == QuorumNotMetException.Reason.CONFIRM
+                ? " found a version that could not be copied to enough replicas: "
+                : " did not reach its quorum: ";
+        return new QuorumNotMetException(
+                what + need + "needed " + state.needed() + " of " + facts.replicaCount() + " replicas, got "
+                        + state.got() + " (" + reason + ')' + after(facts) + list(details.answers()),
+                reason,
+                state.needed(),
+                state.got(),
+                details);
+    }
+
+    private static String describe(final OperationFacts facts, final Outcome outcome, final boolean isWrite) {
+        final byte[] key = facts.request().copyOfKey();
+        return (facts.request().isPurge() ? "purge" : OperationCodes.nameOf(facts.operation())) + " of key \""
+                + KeyText.of(key) + '"' + (isWrite ? " (" + outcome + ')' : "");
+    }
+
+    private static String after(final OperationFacts facts) {
+        return " after " + TimeUnit.NANOSECONDS.toMillis(facts.elapsedNs()) + " ms";
+    }
+
+    private static String list(final List<NodeAnswer> answers) {
+        final StringBuilder text = new StringBuilder(64 * answers.size());
+        for (final NodeAnswer answer : answers) {
+            text.append(text.length() == 0 ? ": " : "; ").append(answer);
+        }
+        return text.toString();
+    }
+
+    private static ErrorDetails details(
+            final Outcome outcome,
+            final @Nullable Version version,
+            final boolean retryable,
+            final List<NodeAnswer> answers) {
+        return new ErrorDetails(outcome, version, retryable, answers, null);
+    }
+
+    private static List<NodeAnswer> answers(final OperationFacts facts, final OperationState state) {
+        final List<NodeAnswer> answers = new ArrayList<>(facts.replicaCount());
+        for (int i = 0; i < facts.replicaCount(); i++) {
+            final NodeAnswer.Kind kind = kind(facts, state, i);
+            // A replica that answered the read may still have failed the store that followed.
+            final boolean showsDetail = kind != NodeAnswer.Kind.ANSWERED
+                    || state.decision() == Decision.CONFIRM
+                    || facts.failures().fate(i) == ReplicaListener.REFUSED;
+            answers.add(new NodeAnswer(
+                    facts.node(i).name(),
+                    kind,
+                    state.sends(i),
+                    isEnded(kind) && facts.failures().isHereOnly(i),
+                    state.held(i).hasVersion()
+                            ? new Version(
+                                    state.held(i).timestamp(), state.held(i).writerId())
+                            : null,
+                    showsDetail ? facts.failures().detail(i) : null));
+        }
+        return List.copyOf(answers);
+    }
+
+    private static boolean isEnded(final NodeAnswer.Kind kind) {
+        return kind != NodeAnswer.Kind.ANSWERED && kind != NodeAnswer.Kind.SILENT;
+    }
+
+    private static NodeAnswer.Kind kind(final OperationFacts facts, final OperationState state, final int replica) {
+        if (state.held(replica).isKnown()) {
+            return NodeAnswer.Kind.ANSWERED;
+        }
+        if (state.isOutstanding(replica)) {
+            return NodeAnswer.Kind.SILENT;
+        }
+        if (isOverloaded(facts, replica)) {
+            return NodeAnswer.Kind.OVERLOADED;
+        }
+        return switch (facts.failures().fate(replica)) {
+            case 0 -> NodeAnswer.Kind.SILENT;
+            case ReplicaListener.REFUSED -> NodeAnswer.Kind.REFUSED;
+            case ReplicaListener.STALE_EPOCH -> NodeAnswer.Kind.STALE_EPOCH;
+            default -> NodeAnswer.Kind.FAILED;
+        };
+    }
+
+    /** Whether the node or the connection to it was overloaded. */
+    private static boolean isOverloaded(final OperationFacts facts, final int replica) {
+        return facts.failures().fate(replica) == ReplicaListener.OVERLOADED
+                || facts.failures().code(replica) == ReplicaListener.CODE_OVERLOADED;
+    }
+}

@@ -1,0 +1,60 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.quorum.OperationLimits;
+import io.quorate.transport.ReplicaListener;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last failure of each replica of an operation, for its error message.
+ *
+ * <p><b>Threads.</b> Confined to the drainer of its slot. <b>Allocation.</b> None.
+ */
+final class LastFailures {
+
+    private final int[] fates = new int[OperationLimits.MAX_REPLICAS];
+    private final int[] codes = new int[OperationLimits.MAX_REPLICAS];
+    private final @Nullable String[] details = new String[OperationLimits.MAX_REPLICAS];
+    /** Bit mask of replicas with a recorded failure. */
+    private int notedMask;
+    /** Bit mask of replicas with a failed send that left this process, or may have. */
+    private int outsideMask;
+
+    void clear() {
+        for (int rest = notedMask; rest != 0; rest &= rest - 1) {
+            details[Integer.numberOfTrailingZeros(rest)] = null;
+        }
+        notedMask = 0;
+        outsideMask = 0;
+    }
+
+    void note(final int replica, final int fate, final int code, final @Nullable String detail) {
+        notedMask |= 1 << replica;
+        outsideMask |= fate == ReplicaListener.NOT_SENT ? 0 : 1 << replica;
+        fates[replica] = fate;
+        codes[replica] = code;
+        details[replica] = detail;
+    }
+
+    /** One of the fates of {@link ReplicaListener}, 0 if nothing failed. */
+    int fate(final int replica) {
+        return isNoted(replica) ? fates[replica] : 0;
+    }
+
+    int code(final int replica) {
+        return isNoted(replica) ? codes[replica] : ReplicaListener.CODE_UNKNOWN;
+    }
+
+    @Nullable
+    String detail(final int replica) {
+        return details[replica];
+    }
+
+    /** Whether none of the failed sends to a replica ever left this process. */
+    boolean isHereOnly(final int replica) {
+        return isNoted(replica) && (outsideMask & 1 << replica) == 0;
+    }
+
+    private boolean isNoted(final int replica) {
+        return (notedMask & 1 << replica) != 0;
+    }
+}

@@ -1,0 +1,276 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.observe.GuardedTrace;
+import io.quorate.engine.internal.observe.ReplyMedian;
+import io.quorate.error.ClockSkewException;
+import io.quorate.error.NoNodesException;
+import io.quorate.error.OperationCancelledException;
+import io.quorate.error.OverloadedException;
+import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.UnsupportedException;
+import io.quorate.error.ValidationException;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.metrics.FlightEvents;
+import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.Decision;
+import io.quorate.quorum.OperationState;
+import io.quorate.quorum.QuorumMachine;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.HybridLogicalClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The side effects of operations: counters, latencies, node health, clock updates and listener events.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None, except for failure events to a user's listener.
+ */
+public final class OperationAccounting {
+
+    private static final long INITIAL_MEDIAN_NS = 1_000_000;
+    private static final long MIN_MEDIAN_NS = 50_000;
+
+    private final Env env;
+    private final Stamps stamps;
+    private final ClientMetrics metrics;
+    private final GuardedListener listener;
+    private final CurrentTopology topology;
+    private final ReplyMedian median;
+
+    public OperationAccounting(
+            final Env env,
+            final Stamps stamps,
+            final long attemptTimeoutNs,
+            final ClientMetrics metrics,
+            final GuardedListener listener,
+            final CurrentTopology topology) {
+        this.env = env;
+        this.stamps = stamps;
+        this.metrics = metrics;
+        this.listener = listener;
+        this.topology = topology;
+        this.median = new ReplyMedian(INITIAL_MEDIAN_NS, MIN_MEDIAN_NS, attemptTimeoutNs);
+    }
+
+    /** The median reply time. */
+    long medianReplyNs() {
+        return median.medianNs();
+    }
+
+    void begun(final byte operation) {
+        metrics.increment(
+                operation == OperationCodes.GET
+                        ? Counter.GETS
+                        : operation == OperationCodes.PUT ? Counter.PUTS : Counter.DELETES);
+    }
+
+    void refused(final byte operation, final QuorateException error) {
+        metrics.increment(failureCounter(error));
+        if (error instanceof OverloadedException) {
+            metrics.increment(Counter.OVERLOADED);
+            FlightEvents.overload(operation, error);
+        }
+        if (!listener.isSilent()) {
+            final OperationKind kind = OperationKind.of(operation);
+            final GuardedTrace follower = listener.onStart(kind);
+            if (follower != null) {
+                follower.onEnd(error);
+            }
+            listener.onFailure(kind, 0, error);
+        }
+    }
+
+    /** Counts special kinds of sends. The slot itself counts {@link Counter#SENDS}, several at once. */
+    void sent(
+            final Node node,
+            final byte kind,
+            final byte operation,
+            final boolean isRetry,
+            final OutgoingRequest request) {
+        if (operation == OperationCodes.REPAIR) {
+            metrics.increment(Counter.REPAIRS_SENT);
+            FlightEvents.repair(node.name(), null);
+            if (!listener.isSilent()) {
+                final byte[] key = request.copyOfKey();
+                listener.onRepairSent(node.name(), key, 0, key.length);
+            }
+        } else if (operation == OperationCodes.GET && kind == ReplicaRequest.REPAIR) {
+            metrics.increment(Counter.WRITE_BACKS);
+        } else if (isRetry) {
+            metrics.increment(Counter.RETRIES);
+            FlightEvents.retry(operation, node.name());
+        }
+    }
+
+    /** Handles a reply. The slot itself counts {@link Counter#REPLIES}, several at once. */
+    void replied(
+            final Node node,
+            final byte kind,
+            final byte operation,
+            final OperationState state,
+            final long sentNs,
+            final ReplicaReply reply,
+            final boolean isRetry) {
+        final long nowNs = state.nowNs();
+        final long replyNs = nowNs - sentNs;
+        node.replied(nowNs, replyNs);
+        median.record(replyNs);
+        if (operation == OperationCodes.REPAIR) {
+            metrics.recordRepair(replyNs);
+        } else if (operation == OperationCodes.GET && kind == ReplicaRequest.REPAIR) {
+            metrics.recordWriteBack(replyNs);
+        } else if (isRetry) {
+            metrics.recordRetry(replyNs);
+        }
+        if (state.decision() != Decision.NONE && operation != OperationCodes.REPAIR) {
+            metrics.increment(Counter.LATE_REPLIES);
+            if (!listener.isSilent()) {
+                listener.onLateReply(node.name(), replyNs);
+            }
+        }
+        final HybridLogicalClock clock = stamps.clock();
+        if (Long.compareUnsigned(reply.timestamp(), clock.latest()) > 0 && !node.stampsItself()) {
+            if (!clock.observe(reply.timestamp(), wallMs())) {
+                metrics.increment(Counter.CLOCK_DRIFTS);
+            }
+        }
+        final Topology current = topology.get();
+        if (current != null && reply.ringEpoch() > current.ring().epoch()) {
+            metrics.increment(Counter.STALE_EPOCHS);
+            node.knowsNewerRing();
+        }
+    }
+
+    /** The wall clock, clamped to the range of versions: a wrong clock on this machine must not lose a reply. */
+    private long wallMs() {
+        return Math.max(0, Math.min(env.wallMs(), HybridLogicalClock.MAX_WALL_MS));
+    }
+
+    void failed(
+            final Node node,
+            final byte operation,
+            final long sentNs,
+            final long nowNs,
+            final int fate,
+            final int code,
+            final @Nullable String detail) {
+        metrics.increment(Counter.SEND_FAILURES);
+        if (operation == OperationCodes.REPAIR) {
+            if (fate == ReplicaListener.NOT_SENT || fate == QuorumMachine.NOT_YET) {
+                repairDropped(node, detail == null ? "it could not be sent" : detail);
+            } else {
+                metrics.increment(Counter.REPAIRS_FAILED);
+            }
+        }
+        if (fate == QuorumMachine.NOT_YET) {
+            // The node has not been tried yet.
+            return;
+        }
+        switch (code) {
+            case ReplicaListener.CODE_DEADLINE -> node.unanswered(sentNs, nowNs);
+            case ReplicaListener.CODE_DISCONNECTED,
+                    ReplicaListener.CODE_NODE_FAULT,
+                    ReplicaListener.CODE_PROTOCOL,
+                    ReplicaListener.CODE_UNKNOWN -> node.failed(detail);
+            case ReplicaListener.CODE_CLOCK_AHEAD -> metrics.increment(Counter.CLOCK_DRIFTS);
+            case ReplicaListener.CODE_STALE_EPOCH -> {
+                metrics.increment(Counter.STALE_EPOCHS);
+                node.knowsNewerRing();
+            }
+            case ReplicaListener.CODE_STALE_ROSTER -> {
+                metrics.increment(Counter.STALE_EPOCHS);
+                node.askAtOnce();
+            }
+            default -> {
+                // Refusals, overload and cancellation say nothing about the node's health.
+            }
+        }
+    }
+
+    /** Records that the repair of one replica was dropped before it was sent. */
+    void repairDropped(final Node node, final String cause) {
+        metrics.increment(Counter.REPAIRS_DROPPED);
+        FlightEvents.repair(node.name(), cause);
+        if (!listener.isSilent()) {
+            listener.onRepairDropped(node.name(), cause);
+        }
+    }
+
+    void decided(
+            final byte operation,
+            final int decision,
+            final OperationState state,
+            final OperationView view,
+            final long latencyNs) {
+        final boolean ok = decision == Decision.OK;
+        metrics.recordDecision(operation, ok, latencyNs);
+        final QuorateException error = view.error();
+        FlightEvents.operation(operation, latencyNs, error);
+        if (error != null) {
+            metrics.increment(failureCounter(error));
+            if (error instanceof ClockSkewException) {
+                stamps.refused();
+            }
+        } else if (operation == OperationCodes.GET && !state.confirmed()) {
+            metrics.increment(Counter.UNCONFIRMED_GETS);
+        } else if (operation != OperationCodes.GET && state.write().superseded()) {
+            metrics.increment(Counter.SUPERSEDED_WRITES);
+        }
+        if (!listener.isSilent()) {
+            if (error == null) {
+                listener.onSuccess(OperationKind.of(operation), latencyNs);
+            } else {
+                listener.onFailure(OperationKind.of(operation), latencyNs, error);
+            }
+        }
+    }
+
+    /** Records that the last send of a get has ended. */
+    void retired(final OutgoingRequest request, final OperationState state) {
+        if (state.tied()) {
+            metrics.increment(Counter.TIES);
+            if (!listener.isSilent()) {
+                final byte[] key = request.copyOfKey();
+                listener.onTie(key, 0, key.length);
+            }
+        }
+        if (state.wroteBack()) {
+            metrics.increment(Counter.CONFIRMING_GETS);
+        }
+    }
+
+    private static Counter failureCounter(final QuorateException error) {
+        if (error instanceof final QuorumNotMetException notMet) {
+            return switch (notMet.reason()) {
+                case REPLICAS -> Counter.FAILED_REPLICAS;
+                case DEADLINE -> Counter.FAILED_DEADLINE;
+                case CONFIRM -> Counter.FAILED_CONFIRM;
+            };
+        }
+        if (error instanceof ValidationException) {
+            return Counter.FAILED_VALIDATION;
+        }
+        if (error instanceof UnsupportedException) {
+            return Counter.FAILED_UNSUPPORTED;
+        }
+        if (error instanceof OverloadedException) {
+            return Counter.FAILED_OVERLOADED;
+        }
+        if (error instanceof NoNodesException) {
+            return Counter.FAILED_NO_NODES;
+        }
+        if (error instanceof ClockSkewException) {
+            return Counter.FAILED_CLOCK;
+        }
+        return error instanceof OperationCancelledException ? Counter.FAILED_CANCELLED : Counter.FAILED_CLOSED;
+    }
+}

@@ -1,0 +1,23 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.engine.internal.node.Node;
+
+/** What the error of an operation tells, besides the state of its machine. Valid only for the drainer of its slot. */
+interface OperationFacts {
+
+    /** One of {@link OperationCodes}. */
+    byte operation();
+
+    OutgoingRequest request();
+
+    int replicaCount();
+
+    Node node(int replica);
+
+    LastFailures failures();
+
+    long elapsedNs();
+
+    /** This client's wall clock. */
+    long wallMs();
+}

@@ -1,0 +1,112 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.quorum.Consistency;
+import io.quorate.quorum.OperationState;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.time.Env;
+import io.quorate.version.HybridLogicalClock;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Gives an operation its quorums, limits, request id and version: at its start, and when it moves to another ring.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> Only in {@link #canMove}.
+ */
+public final class OperationSetup {
+
+    private final EngineConfig config;
+    private final Protocol protocol;
+    private final Env env;
+    private final Admission admission;
+    private final Stamps stamps;
+    private final OperationAccounting accounting;
+    private final AtomicLong requestIds;
+
+    public OperationSetup(
+            final EngineConfig config,
+            final Protocol protocol,
+            final Env env,
+            final Admission admission,
+            final Stamps stamps,
+            final OperationAccounting accounting) {
+        this.config = config;
+        this.protocol = protocol;
+        this.env = env;
+        this.admission = admission;
+        this.stamps = stamps;
+        this.accounting = accounting;
+        this.requestIds = new AtomicLong(env.random());
+    }
+
+    /** Prepares a slot's state and request for an operation. */
+    void prepare(
+            final OperationState state,
+            final OutgoingRequest request,
+            final int n,
+            final int required,
+            final int confirm,
+            final long deadlineNs) {
+        final EngineConfig.Timing timing = config.timing();
+        state.reset(n, required, confirm, config.consistency() == Consistency.EVENTUAL, env.random());
+        state.limits(
+                deadlineNs,
+                timing.attemptTimeoutNs(),
+                timing.maxRetries() + 1,
+                timing.backoffBaseNs(),
+                timing.backoffCapNs(),
+                accounting.medianReplyNs());
+        request.limits(timing.attemptTimeoutNs(), deadlineNs);
+    }
+
+    /** Sets the request fields that identify the operation and its sender. */
+    void identify(final OutgoingRequest request, final long ringEpoch) {
+        request.identity(ringEpoch, requestIds.getAndIncrement(), stamps.clock().writerId());
+    }
+
+    /** The number of replies or acks that the operation's next phase needs. */
+    int required(final byte operation, final boolean hasVersion) {
+        return operation == OperationCodes.GET || !hasVersion ? config.readQuorum() : config.writeQuorum();
+    }
+
+    /** The number of replicas that must hold a get's result, or of acks that a put finally needs. */
+    int confirmCount(final byte operation, final RingSnapshot ring) {
+        final int n = Math.max(ring.replicaCount(), ring.formerReplicaCount());
+        final int readers = config.readQuorum();
+        return operation == OperationCodes.GET ? protocol.confirmCount().applyAsInt(n, readers) : config.writeQuorum();
+    }
+
+    /** Whether an operation from an older ring can continue on this one. */
+    boolean canMove(
+            final byte operation,
+            final OutgoingRequest request,
+            final byte[] key,
+            final Topology current,
+            final int ringSlot) {
+        final byte[] value = request.copyOfValue();
+        return admission.tooFewMembers(operation, current.ring(), key, 0, key.length) == null
+                && admission.incapable(operation, current, ringSlot, key, 0, key.length, value, 0, value.length)
+                        == null;
+    }
+
+    /** Gives an operation a version above a timestamp; false if the clocks differ too much for the nodes to accept it. */
+    boolean stamp(final OperationState state, final long aboveTimestamp, final long nodeWallMs) {
+        final long wallMs = env.wallMs();
+        final HybridLogicalClock clock = stamps.clock();
+        final long newestMs = Math.max(
+                wallMs,
+                Math.max(HybridLogicalClock.wallMsOf(clock.latest()), HybridLogicalClock.wallMsOf(aboveTimestamp)));
+        // Before the clock is touched: a time that the nodes refuse would stay in it after the wall clock has been
+        // corrected.
+        if (nodeWallMs != 0 && newestMs - nodeWallMs > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS) {
+            return false;
+        }
+        if (!clock.observe(aboveTimestamp, wallMs)) {
+            return false;
+        }
+        state.write().version(clock.next(wallMs), clock.writerId());
+        return true;
+    }
+}

@@ -1,0 +1,241 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.engine.DecisionHandler;
+import io.quorate.engine.Engine;
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.slot.Turns;
+import io.quorate.error.ClientClosedException;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.NoNodesException;
+import io.quorate.error.QuorateException;
+import io.quorate.quorum.Consistency;
+import io.quorate.quorum.OperationState;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.time.Env;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts operations: checks them, places their keys, acquires a slot and prepares the state machine.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None, except for refusals.
+ */
+public final class OperationStart {
+
+    /** The purpose of an operation. */
+    public enum Intent {
+        NEW,
+        /** Writes a version that was chosen before. */
+        RESUME,
+        /** Makes all replicas forget a version. */
+        PURGE,
+        /** Reads a confirmed result, whatever the client's consistency level. */
+        CONFIRM
+    }
+
+    private final EngineConfig config;
+    private final Protocol protocol;
+    private final Env env;
+    private final AtomicBoolean running;
+    private final CurrentTopology topology;
+    private final Admission admission;
+    private final InFlight inFlight;
+    private final SlotPool<OperationSlot> slots;
+    private final OperationSetup setup;
+    private final Stamps stamps;
+    private final OperationAccounting accounting;
+    private final Turns turns;
+    private final GuardedListener listener;
+
+    /** Longest timeout of any operation so far: that long, former members may still be needed. */
+    private volatile long longestTimeoutNs;
+
+    public OperationStart(
+            final EngineConfig config,
+            final Protocol protocol,
+            final Env env,
+            final AtomicBoolean running,
+            final CurrentTopology topology,
+            final Admission admission,
+            final InFlight inFlight,
+            final SlotPool<OperationSlot> slots,
+            final OperationSetup setup,
+            final Stamps stamps,
+            final OperationAccounting accounting,
+            final Turns turns,
+            final GuardedListener listener) {
+        this.config = config;
+        this.protocol = protocol;
+        this.env = env;
+        this.running = running;
+        this.topology = topology;
+        this.admission = admission;
+        this.inFlight = inFlight;
+        this.slots = slots;
+        this.setup = setup;
+        this.stamps = stamps;
+        this.accounting = accounting;
+        this.turns = turns;
+        this.listener = listener;
+        this.longestTimeoutNs = config.timing().requestTimeoutNs();
+    }
+
+    public long longestTimeoutNs() {
+        return longestTimeoutNs;
+    }
+
+    /** Starts or refuses an operation; see the engine's methods that call this. */
+    public long begin(
+            final byte operation,
+            final Intent intent,
+            final long givenTimestamp,
+            final long givenWriterId,
+            final byte[] key,
+            final int keyOffset,
+            final int keyLength,
+            final byte[] value,
+            final int valueOffset,
+            final int valueLength,
+            final boolean wantPrevious,
+            final long timeoutNs,
+            final DecisionHandler handler,
+            final Object attachment) {
+        final boolean resumed = intent == Intent.RESUME;
+        final boolean hasVersion = resumed || intent == Intent.PURGE;
+        final Topology current = topology.get();
+        QuorateException error =
+                admission.invalid(operation, key, keyOffset, keyLength, value, valueOffset, valueLength);
+        if (error == null) {
+            error = notReady(current);
+        }
+        if (error != null || current == null) {
+            final QuorateException told = Objects.requireNonNull(error);
+            return refuse(operation, refusal(told, resumed, givenTimestamp, givenWriterId), handler, attachment);
+        }
+        final RingSnapshot ring = current.ring();
+        final int ringSlot = ring.slotOf(ring.hash(key, keyOffset, keyLength));
+        error = admission.tooFewMembers(operation, ring, key, keyOffset, keyLength);
+        if (error == null) {
+            error = admission.incapable(
+                    operation, current, ringSlot, key, keyOffset, keyLength, value, valueOffset, valueLength);
+        }
+        if (error == null && intent != Intent.NEW) {
+            error = admission.withoutWriterIds(operation, current, ringSlot, key, keyOffset, keyLength);
+        }
+        if (error != null) {
+            return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
+        }
+        final boolean isGet = operation == OperationCodes.GET;
+        // Before anything is acquired, because a clock out of range throws.
+        final boolean stampedLater = config.consistency() == Consistency.LINEARIZABLE && !hasVersion;
+        final HybridLogicalClock clock = stamps.clock();
+        final long timestamp = hasVersion ? givenTimestamp : isGet || stampedLater ? 0 : clock.next(env.wallMs());
+        final long bytes = (long) keyLength + valueLength;
+        if (!inFlight.enter(bytes)) {
+            error = Admission.overloaded(inFlight.describe());
+            return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
+        }
+        final OperationSlot slot = acquireSlot(bytes);
+        if (slot == null) {
+            error = Admission.overloaded("every slot is in use");
+            return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
+        }
+        final long operationId = slot.occupy();
+        final long nowNs = env.nowNs();
+        try {
+            final OperationState state = slot.state();
+            setup.prepare(
+                    state,
+                    slot.request(),
+                    ring.replicaCount(ringSlot),
+                    setup.required(operation, !stampedLater),
+                    setup.confirmCount(operation, ring),
+                    nowNs + timeoutNs);
+            if (intent == Intent.CONFIRM) {
+                state.confirmAlways();
+            } else if (resumed) {
+                state.sentBefore();
+            }
+            slot.request().key(key, keyOffset, keyLength);
+            setup.identify(slot.request(), ring.epoch());
+            if (!isGet) {
+                slot.request()
+                        .value(
+                                value,
+                                valueOffset,
+                                operation == OperationCodes.PUT ? valueLength : 0,
+                                operation == OperationCodes.DELETE);
+                slot.request().wantPrevious(wantPrevious);
+                if (intent == Intent.PURGE) {
+                    slot.request().purge();
+                    state.needAll();
+                }
+                if (!stampedLater) {
+                    state.write().version(timestamp, hasVersion ? givenWriterId : clock.writerId());
+                }
+            }
+            slot.replicas(current, ringSlot);
+        } catch (final Throwable fault) {
+            // Most likely there is no memory for the value. Nothing was sent, so release everything.
+            slot.giveUp();
+            inFlight.leave(bytes);
+            throw fault;
+        }
+        if (timeoutNs > longestTimeoutNs) {
+            longestTimeoutNs = timeoutNs;
+        }
+        slot.answerTo(operation, handler, attachment, bytes);
+        accounting.begun(operation);
+        slot.begin(isGet ? protocol.get() : stampedLater ? protocol.linearizablePut() : protocol.put(), nowNs);
+        if (!running.get()) {
+            // {@code close} may have gone through the slots before this one was acquired.
+            slot.closeClient();
+        }
+        return operationId;
+    }
+
+    private @Nullable QuorateException notReady(final @Nullable Topology current) {
+        if (!running.get()) {
+            return new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
+        }
+        return current == null ? new NoNodesException("the client is not connected yet", ErrorDetails.TRANSIENT) : null;
+    }
+
+    /** Acquires a slot for an operation that is already counted as in flight. Undoes the count if there is no slot. */
+    private @Nullable OperationSlot acquireSlot(final long bytes) {
+        OperationSlot slot = null;
+        try {
+            slot = slots.acquire();
+            return slot;
+        } finally {
+            if (slot == null) {
+                inFlight.leave(bytes);
+            }
+        }
+    }
+
+    /** The error of a refused operation. A resumed write stays in doubt. */
+    private static QuorateException refusal(
+            final QuorateException error, final boolean resumed, final long timestamp, final long writerId) {
+        return resumed ? Failures.stillOpen(error, new Version(timestamp, writerId)) : error;
+    }
+
+    private long refuse(
+            final byte operation,
+            final QuorateException error,
+            final DecisionHandler handler,
+            final Object attachment) {
+        accounting.refused(operation, error);
+        turns.run(new Refusal(listener, new RefusedView(error), handler, attachment));
+        return Engine.NO_OPERATION;
+    }
+}

@@ -1,0 +1,225 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.quorum.OperationState;
+import io.quorate.quorum.ValueBuffer;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import java.nio.ByteBuffer;
+
+/**
+ * The reusable request of a slot: key and value in one buffer, and a kind that changes from send to send.
+ *
+ * <p><b>Threads.</b> Not thread-safe; confined to the drainer of its slot. <b>Allocation.</b> Only if a value is larger than all before it.
+ */
+final class OutgoingRequest implements ReplicaRequest {
+
+    private final OperationState state;
+    private final ValueBuffer buffer = new ValueBuffer();
+    private byte kind;
+    private boolean isGet;
+    private boolean tombstone;
+    private boolean wantPrevious;
+    private boolean purge;
+    private boolean writeBackReady;
+    private long epoch;
+    private int roster;
+    private long requestId;
+    private long readerId;
+    private int keyLength;
+    private int valueLength;
+    private long silenceNs;
+    private long finalDeadlineNs;
+
+    OutgoingRequest(final OperationState state) {
+        this.state = state;
+    }
+
+    /** Sets how long a node may be silent before a retry, and the final deadline. */
+    void limits(final long newSilenceNs, final long newFinalDeadlineNs) {
+        silenceNs = newSilenceNs;
+        finalDeadlineNs = newFinalDeadlineNs;
+    }
+
+    void key(final byte[] key, final int offset, final int length) {
+        keyLength = length;
+        valueLength = 0;
+        System.arraycopy(key, offset, buffer.resize(length), 0, length);
+        isGet = true;
+        tombstone = false;
+        wantPrevious = false;
+        purge = false;
+        writeBackReady = false;
+    }
+
+    /** Adds a value to the request that {@link #key} has started, which makes it a store. */
+    void value(final byte[] value, final int offset, final int length, final boolean isTombstone) {
+        System.arraycopy(value, offset, withRoomForValue(length), keyLength, length);
+        isGet = false;
+        tombstone = isTombstone;
+    }
+
+    void identity(final long newEpoch, final long newRequestId, final long newReaderId) {
+        epoch = newEpoch;
+        requestId = newRequestId;
+        readerId = newReaderId;
+    }
+
+    /** Gives the request an id that means something to who follows the operation. */
+    void requestId(final long newRequestId) {
+        requestId = newRequestId;
+    }
+
+    /** Prepares the request for another ring. Drops the value that a get was writing back. */
+    void restart(final long newEpoch) {
+        epoch = newEpoch;
+        if (isGet) {
+            valueLength = 0;
+            tombstone = false;
+            writeBackReady = false;
+        }
+    }
+
+    void wantPrevious(final boolean wanted) {
+        wantPrevious = wanted;
+    }
+
+    /** Turns the store of a version into its purge. */
+    void purge() {
+        purge = true;
+    }
+
+    boolean isGet() {
+        return isGet;
+    }
+
+    boolean isPurge() {
+        return purge;
+    }
+
+    /** Sets the roster number of the replica that the next send goes to. */
+    void roster(final int newRoster) {
+        roster = newRoster;
+    }
+
+    /** Sets the kind of the next send. A get's write-back includes its candidate. */
+    void kind(final byte newKind) {
+        kind = newKind;
+        if (isGet && newKind == REPAIR && !writeBackReady) {
+            final ValueBuffer candidate = state.candidateValue();
+            final int length = candidate.length();
+            candidate.view().get(0, withRoomForValue(length), keyLength, length);
+            tombstone = state.writtenBack().result() == ReplicaReply.TOMBSTONE;
+            writeBackReady = true;
+        }
+    }
+
+    void release(final int largestKeptBytes) {
+        buffer.release(largestKeptBytes);
+    }
+
+    byte[] copyOfKey() {
+        final byte[] key = new byte[keyLength];
+        buffer.view().get(0, key);
+        return key;
+    }
+
+    byte[] copyOfValue() {
+        final byte[] value = new byte[valueLength];
+        buffer.view().get(keyLength, value);
+        return value;
+    }
+
+    private byte[] withRoomForValue(final int length) {
+        final byte[] before = buffer.resize(keyLength);
+        final byte[] bytes = buffer.resize(keyLength + length);
+        if (bytes != before) {
+            System.arraycopy(before, 0, bytes, 0, keyLength);
+        }
+        valueLength = length;
+        return bytes;
+    }
+
+    @Override
+    public byte kind() {
+        return kind;
+    }
+
+    @Override
+    public int flags() {
+        if (purge) {
+            return FLAG_PURGE;
+        }
+        final int tombstoneFlag = isStore() && tombstone ? FLAG_TOMBSTONE : 0;
+        return kind == STORE && wantPrevious ? tombstoneFlag | FLAG_WANT_PREVIOUS : tombstoneFlag;
+    }
+
+    @Override
+    public long ringEpoch() {
+        return epoch;
+    }
+
+    @Override
+    public int roster() {
+        return roster;
+    }
+
+    @Override
+    public long timestamp() {
+        if (isGet) {
+            return isStore() ? state.writtenBack().timestamp() : 0;
+        }
+        return state.write().timestamp();
+    }
+
+    @Override
+    public long writerId() {
+        if (isGet) {
+            return isStore() ? state.writtenBack().writerId() : readerId;
+        }
+        return state.write().writerId();
+    }
+
+    @Override
+    public long requestId() {
+        return requestId;
+    }
+
+    @Override
+    public ByteBuffer bytes() {
+        return buffer.view();
+    }
+
+    @Override
+    public int keyOffset() {
+        return 0;
+    }
+
+    @Override
+    public int keyLength() {
+        return keyLength;
+    }
+
+    @Override
+    public int valueOffset() {
+        return keyLength;
+    }
+
+    @Override
+    public int valueLength() {
+        return isStore() ? valueLength : 0;
+    }
+
+    @Override
+    public long silenceNs() {
+        return silenceNs;
+    }
+
+    @Override
+    public long finalDeadlineNs() {
+        return finalDeadlineNs;
+    }
+
+    private boolean isStore() {
+        return kind == STORE || kind == REPAIR;
+    }
+}

@@ -1,0 +1,141 @@
+package io.quorate.engine.internal.ring;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.StartHandler;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.error.ConnectionFailedException;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.QuorateException;
+import io.quorate.time.Env;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a client's start ends. It succeeds once there is a ring and the reachability of its members is known, and fails once no server is
+ * left that could provide a ring.
+ *
+ * <p><b>Threads.</b> Guarded by the lock of its {@link RingManager}.
+ */
+final class ClusterStart {
+
+    /*
+     * The start waits for the members, so that the first operations do not hit unfinished connections. It always waits a moment, and up to the
+     * dial timeout while so many members are silent that some key could miss its quorum.
+     */
+    private static final long SETTLE_NS = 1_000_000_000L;
+
+    /** The outcome of the start, and the handler to tell. */
+    record End(StartHandler handler, @Nullable QuorateException error) {}
+
+    private final EngineConfig config;
+    private final Env env;
+    private @Nullable StartHandler handler;
+    private @Nullable QuorateException refusal;
+    private boolean settling;
+    private long settleAtNs;
+    private long deadlineNs;
+
+    ClusterStart(final EngineConfig config, final Env env) {
+        this.config = config;
+        this.env = env;
+    }
+
+    void begin(final StartHandler newHandler, final long nowNs) {
+        handler = newHandler;
+        deadlineNs = nowNs + config.timing().dialTimeoutNs();
+    }
+
+    boolean isUnderWay() {
+        return handler != null;
+    }
+
+    /** The latest end of the start. */
+    long deadlineNs() {
+        return deadlineNs;
+    }
+
+    /** Records that the cluster cannot be used. The start fails with this error, unless a usable ring arrives first. */
+    void refuse(final QuorateException error) {
+        refusal = error;
+    }
+
+    /** Ends the start from outside; returns null if it has already ended. */
+    @Nullable
+    End abandon(final QuorateException error) {
+        return handler == null ? null : end(handler, error);
+    }
+
+    /** Ends the start if it is time. Returns null otherwise, and always after the end. */
+    @Nullable
+    End poll(final long nowNs, final @Nullable Topology found, final Collection<Node> nodes) {
+        if (handler == null) {
+            return null;
+        }
+        if (found != null) {
+            return mustSettle(nowNs, found) || mayBeStray(nowNs, found, nodes) ? null : end(handler, null);
+        }
+        if (refusal != null) {
+            return end(handler, refusal);
+        }
+        return deadlineNs - nowNs <= 0 || noneIsLeft(nodes) ? end(handler, unreachable(nodes)) : null;
+    }
+
+    private End end(final StartHandler told, final @Nullable QuorateException error) {
+        handler = null;
+        return new End(told, error);
+    }
+
+    private boolean mustSettle(final long nowNs, final Topology found) {
+        if (!settling) {
+            settling = true;
+            final long settledNs = nowNs + SETTLE_NS;
+            settleAtNs = settledNs - deadlineNs < 0 ? settledNs : deadlineNs;
+            env.wakeAt(settleAtNs);
+        }
+        final int unsettled = unsettledMembers(found);
+        final boolean patient = deadlineNs - nowNs > 0 && (settleAtNs - nowNs > 0 || quorumMayMiss(unsettled));
+        if (unsettled == 0 || !patient) {
+            return false;
+        }
+        env.wakeAt(settleAtNs - nowNs > 0 ? settleAtNs : deadlineNs);
+        return true;
+    }
+
+    /** Whether a node that calls itself a whole cluster may be a member of the one that another of the user's servers has yet to report. */
+    private boolean mayBeStray(final long nowNs, final Topology found, final Collection<Node> nodes) {
+        return found.ring().nodeCount() == 1 && deadlineNs - nowNs > 0 && !noneIsLeft(nodes);
+    }
+
+    /** The number of members whose reachability is still unknown. */
+    private static int unsettledMembers(final Topology topology) {
+        int count = 0;
+        for (int i = 0; i < topology.ring().nodeCount(); i++) {
+            count += topology.node(i).isSettled() ? 0 : 1;
+        }
+        return count;
+    }
+
+    /** Whether some key may have so many of these members as replicas that it cannot meet its quorum without them. */
+    private boolean quorumMayMiss(final int members) {
+        return members > config.ring().replicationFactor() - Math.max(config.readQuorum(), config.writeQuorum());
+    }
+
+    /** Whether every node is known to be unreachable or without a ring. */
+    private static boolean noneIsLeft(final Collection<Node> nodes) {
+        return nodes.stream().allMatch(Node::isSettled);
+    }
+
+    private static ConnectionFailedException unreachable(final Collection<Node> nodes) {
+        final StringBuilder text = new StringBuilder(128).append("no server could be reached:");
+        for (final Node node : nodes) {
+            text.append(' ')
+                    .append(node.descriptor().address())
+                    .append(" (")
+                    .append(node.startProblem())
+                    .append(");");
+        }
+        text.setLength(text.length() - 1);
+        return new ConnectionFailedException(text.toString(), ErrorDetails.TRANSIENT);
+    }
+}

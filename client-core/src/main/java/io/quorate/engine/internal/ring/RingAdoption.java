@@ -1,0 +1,269 @@
+package io.quorate.engine.internal.ring;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.StoreId;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.RingMismatchException;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
+import io.quorate.ring.Roster;
+import io.quorate.ring.StoreRecord;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates the ring state that a node has sent: publishes a newer ring, and decides whether the node is trusted.
+ *
+ * <p><b>Threads.</b> Guarded by the lock of its {@link RingManager}, except for {@link #prepare}. What must happen
+ * outside the lock is added to {@code afterwards}.
+ */
+final class RingAdoption {
+
+    /*
+     * The ring's members change only with a higher epoch from Quorate nodes. If no Quorate node has answered, they are the user's own server
+     * list. A node that is down, missing from an answer or reported inactive is sick, not gone: dropping it would move quorums and hide
+     * acknowledged writes.
+     */
+
+    private final EngineConfig config;
+    private final ClientMetrics metrics;
+    private final GuardedListener listener;
+    private final CurrentTopology topology;
+    private final Members members;
+    private final RingTrust trust;
+    private final ClusterStart start;
+    private final Runnable onRingChanged;
+    private final RingClaims claims;
+    private final ClusterChoice choice = new ClusterChoice();
+
+    RingAdoption(
+            final EngineConfig config,
+            final ClientMetrics metrics,
+            final GuardedListener listener,
+            final CurrentTopology topology,
+            final Members members,
+            final RingTrust trust,
+            final ClusterStart start,
+            final Runnable onRingChanged) {
+        this.config = config;
+        this.metrics = metrics;
+        this.listener = listener;
+        this.topology = topology;
+        this.members = members;
+        this.trust = trust;
+        this.start = start;
+        this.onRingChanged = onRingChanged;
+        this.claims = new RingClaims(config);
+    }
+
+    /** Builds the ring of a state that is likely to be adopted, otherwise returns null. Needs no lock. */
+    @Nullable
+    RingSnapshot prepare(final RingState state) {
+        return !state.legacy() && RingClaims.isNewer(state, topology.get()) && claims.differenceOf(state) == null
+                ? RingSnapshot.of(state, config.ring())
+                : null;
+    }
+
+    /** Evaluates an answer. Returns why it does not support the current ring, or null if it does. */
+    @Nullable
+    String adopt(
+            final Node node,
+            final RingState state,
+            final StoreId store,
+            final @Nullable RingSnapshot prepared,
+            final List<Runnable> afterwards) {
+        return state.legacy() ? adoptLegacy(afterwards) : adoptQuorate(node, state, store, prepared, afterwards);
+    }
+
+    /** Whether a member with a vote has reported the ring in use. */
+    boolean isConfirmed() {
+        return choice.isConfirmed();
+    }
+
+    private @Nullable String adoptLegacy(final List<Runnable> afterwards) {
+        final Topology current = topology.get();
+        if (current != null) {
+            return current.quorate() ? "an older server cannot tell the ring of this cluster" : null;
+        }
+        publish(RingSnapshot.build(seedDescriptors(), config.ring(), 0), false, afterwards);
+        afterwards.add(() -> listener.onConfigurationWarning(
+                "the servers know no ring epoch: keys are placed on the servers that this client was given, so"
+                        + " give every client the same ones"));
+        return null;
+    }
+
+    private @Nullable String adoptQuorate(
+            final Node node,
+            final RingState state,
+            final StoreId store,
+            final @Nullable RingSnapshot prepared,
+            final List<Runnable> afterwards) {
+        final Topology current = topology.get();
+        final String difference = claims.differenceOf(state);
+        if (difference != null) {
+            final String problem = "node " + node.name() + " belongs to a cluster with different settings: "
+                    + difference + "; give client and nodes the same settings";
+            node.trust().refute(problem);
+            refuse(node, problem, afterwards);
+            return problem;
+        }
+        final boolean isThisMember = node.name().equals(state.selfName());
+        final UUID history = ClusterChoice.historyOf(state);
+        final boolean isNews = !node.trust().votesIn(history);
+        node.trust().noteVote(isThisMember && ClusterChoice.votes(state) ? history : null);
+        if (current != null && current.quorate()) {
+            if ((isThisMember || !current.includes(node)) && choice.startsOver(state, current)) {
+                startOver(node, state, afterwards);
+            } else {
+                final String objection = choice.objection(node, state, current);
+                if (objection != null) {
+                    if (isNews && node.trust().votesIn(history) && choice.isOfOtherHistory(state)) {
+                        // If all members say the same, the cluster has been founded anew.
+                        askOthers(node, afterwards);
+                    }
+                    node.trust().roster(state.roster());
+                    node.trust().forgetStores();
+                    return contradiction(node, objection, afterwards);
+                }
+            }
+        } else {
+            choice.start(state);
+        }
+        return adoptFromMember(node, state, store, prepared, afterwards);
+    }
+
+    /** Replaces the ring in use by this node's. Every other node has to prove again that it is a member. */
+    private void startOver(final Node node, final RingState state, final List<Runnable> afterwards) {
+        for (final Node other : members.all()) {
+            other.trust().doubt();
+            other.trust().forgetStores();
+        }
+        if (choice.isOfOtherHistory(state)) {
+            final String text = "node " + node.name() + " belongs to a cluster of another history, "
+                    + ClusterChoice.historyOf(state) + ", which this client uses from now on";
+            afterwards.add(() -> listener.onConfigurationWarning(text));
+        }
+        choice.start(state);
+        members.identify(node, state, afterwards);
+        askOthers(node, afterwards);
+        publish(RingSnapshot.of(state, config.ring()), true, afterwards);
+    }
+
+    private void askOthers(final Node node, final List<Runnable> afterwards) {
+        for (final Node other : members.all()) {
+            if (other != node && other.isConnected()) {
+                afterwards.add(other::askAtOnce);
+            }
+        }
+    }
+
+    private @Nullable String adoptFromMember(
+            final Node node,
+            final RingState state,
+            final StoreId store,
+            final @Nullable RingSnapshot prepared,
+            final List<Runnable> afterwards) {
+        final Topology current = topology.get();
+        final String wrong = claims.contradiction(node, state, store, current, members);
+        if (wrong != null) {
+            node.trust().refute(wrong);
+            return contradiction(node, wrong, afterwards);
+        }
+        members.identify(node, state, afterwards);
+        if (RingClaims.isNewer(state, current)) {
+            publish(prepared == null ? RingSnapshot.of(state, config.ring()) : prepared, true, afterwards);
+        }
+        final Topology used = Objects.requireNonNull(topology.get());
+        final String replaced = learnStores(node, state, store, used.ring().epoch(), afterwards);
+        if (replaced != null) {
+            return contradiction(node, "node " + node.name() + ": " + replaced, afterwards);
+        }
+        trust.agrees(node.name());
+        if (state.epoch() == used.ring().epoch()) {
+            choice.agreed(state);
+            final String unsafe = claims.unsafeWriteQuorum(state);
+            afterwards.add(() -> trust.warnOfCluster(unsafe));
+        }
+        return state.epoch() < used.ring().epoch() ? "its ring is of the older epoch " + state.epoch() : null;
+    }
+
+    /**
+     * Takes over what a node says of its own store and of others. Stores that were replaced lose their trust before the new roster number is used:
+     * no operation that knows the number may count on them. Returns why the node itself is not trusted, or null.
+     */
+    private @Nullable String learnStores(
+            final Node node,
+            final RingState state,
+            final StoreId store,
+            final long epoch,
+            final List<Runnable> afterwards) {
+        final Roster roster = state.roster();
+        for (final StoreRecord known : roster == null ? List.<StoreRecord>of() : roster.stores()) {
+            final Node member = members.named(known.member());
+            if (member == null || member == node) {
+                continue;
+            }
+            final StoreRecord own = member.trust().own();
+            if (own != null && !own.isSameStore(known) && known.isLaterThan(own)) {
+                member.trust().doubt();
+                afterwards.add(member::askAtOnce);
+            }
+        }
+        if (node.trust().roster(roster)) {
+            afterwards.add(onRingChanged);
+        }
+        final String problem =
+                node.trust().agreed(store, Members.toldOf(node.name(), node), members.latestStoreOf(node), epoch);
+        if (problem == null) {
+            members.trusted(store);
+            node.arrived();
+        }
+        return problem;
+    }
+
+    /** Handles a node whose claims do not fit the expected member: it gets no operations. */
+    private String contradiction(final Node node, final String problem, final List<Runnable> afterwards) {
+        metrics.increment(Counter.RING_CONFLICTS);
+        node.trust().distrust(problem);
+        afterwards.add(() -> trust.problem(node.name(), problem));
+        return problem;
+    }
+
+    private void refuse(final Node node, final String why, final List<Runnable> afterwards) {
+        if (topology.get() == null) {
+            start.refuse(new RingMismatchException(why, ErrorDetails.PERMANENT));
+        } else {
+            afterwards.add(() -> trust.problem(node.name(), why));
+        }
+    }
+
+    private void publish(final RingSnapshot ring, final boolean quorate, final List<Runnable> afterwards) {
+        final Topology before = topology.get();
+        final Node[] byIndex = new Node[ring.nodeCount()];
+        for (int i = 0; i < byIndex.length; i++) {
+            byIndex[i] = members.join(ring.node(i), afterwards);
+        }
+        if (before != null) {
+            members.leave(before, ring);
+        }
+        topology.publish(new Topology(ring, byIndex, quorate));
+        trust.adopted(ring);
+        metrics.increment(Counter.RING_CHANGES);
+        final long epochBefore = before == null ? 0 : before.ring().epoch();
+        afterwards.add(() -> listener.onRingChanged(epochBefore, ring.epoch(), RingClaims.names(ring.nodes())));
+        afterwards.add(onRingChanged);
+    }
+
+    private List<NodeDescriptor> seedDescriptors() {
+        return config.seeds().stream().map(NodeDescriptor::of).toList();
+    }
+}

@@ -1,0 +1,52 @@
+package io.quorate.engine.internal.ring;
+
+import io.quorate.engine.internal.node.Correlation;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outstanding ring requests: those of the current refresh (one at a time), and those that greet or probe a single node.
+ *
+ * <p><b>Threads.</b> Guarded by the lock of its {@link RingManager}.
+ */
+final class RingAsks {
+
+    /** By correlation id; true for requests of the refresh. */
+    private final Map<Long, Boolean> pending = new HashMap<>();
+
+    private long sequence;
+    private int ofRefresh;
+    private boolean usable;
+
+    /** Registers a request and returns its correlation id. All requests of a refresh are registered before the first one is sent. */
+    long enter(final boolean partOfRefresh) {
+        final long correlationId = Correlation.background(++sequence);
+        // First, because a refresh would never end if it counted a request that memory ran out for.
+        pending.put(correlationId, partOfRefresh);
+        if (partOfRefresh) {
+            usable &= ofRefresh > 0;
+            ofRefresh++;
+        }
+        return correlationId;
+    }
+
+    /** Claims the end of a request. Returns null if it has ended or never existed, otherwise whether it belongs to a refresh. */
+    @Nullable
+    Boolean claim(final long correlationId) {
+        return pending.remove(correlationId);
+    }
+
+    /** Ends a claimed request; true if it was the last one of a refresh without a usable answer. */
+    boolean endsRefreshInVain(final boolean partOfRefresh, final boolean hasUsableAnswer) {
+        if (!partOfRefresh) {
+            return false;
+        }
+        usable |= hasUsableAnswer;
+        return --ofRefresh == 0 && !usable;
+    }
+
+    boolean isRefreshing() {
+        return ofRefresh > 0;
+    }
+}

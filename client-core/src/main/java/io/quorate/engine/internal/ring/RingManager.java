@@ -1,0 +1,368 @@
+package io.quorate.engine.internal.ring;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.RingHealth;
+import io.quorate.engine.StartHandler;
+import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.RingWatcher;
+import io.quorate.engine.internal.node.StoreId;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.error.ClientClosedException;
+import io.quorate.error.ErrorDetails;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
+import io.quorate.ring.RingStateCodec;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaConnection;
+import io.quorate.transport.ReplicaReply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Discovers and refreshes the ring: dials the seeds, asks nodes for their ring state, and passes the answers to {@link RingAdoption}.
+ *
+ * <p><b>Threads.</b> Thread-safe, with one briefly held lock. Operations take it only if a node reports a newer ring or becomes sick. Sends and
+ * events happen outside the lock.
+ */
+public final class RingManager implements RingWatcher {
+
+    private static final int PERCENT = 100;
+    private static final int REFRESH_JITTER_PERCENT = 20;
+
+    private final EngineConfig config;
+    private final Env env;
+    private final ClientMetrics metrics;
+    private final GuardedListener listener;
+    private final CurrentTopology topology;
+    private final Function<NodeDescriptor, Node> newNode;
+    private final RingTrust trust;
+    private final ClusterStart start;
+    private final RingAsks asks = new RingAsks();
+    private final Members members;
+    private final RingAdoption adoption;
+    private boolean closed;
+    private long refreshAtNs;
+    private long lastAskedNs;
+    private boolean refreshPlanned;
+    /** The node that has reported a newer ring. */
+    private volatile @Nullable Node preferred;
+
+    /** A ring request, ready to be sent. */
+    private record Ask(Node node, long correlationId) {}
+
+    /**
+     * Creates a manager; {@link #start} starts it.
+     *
+     * @param newNode creates a node that reports to the given watcher
+     * @param longestTimeoutNs the longest timeout of any operation so far: that long, former members may be needed
+     * @param onRingChanged lets operations that wait for a newer ring or roster continue
+     */
+    public RingManager(
+            final EngineConfig config,
+            final Env env,
+            final ClientMetrics metrics,
+            final GuardedListener listener,
+            final CurrentTopology topology,
+            final BiFunction<NodeDescriptor, RingWatcher, Node> newNode,
+            final LongSupplier longestTimeoutNs,
+            final Runnable onRingChanged) {
+        this.config = config;
+        this.env = env;
+        this.metrics = metrics;
+        this.listener = listener;
+        this.topology = topology;
+        this.newNode = descriptor -> newNode.apply(descriptor, this);
+        this.trust = new RingTrust(env, metrics, listener);
+        this.start = new ClusterStart(config, env);
+        this.members = new Members(config.seeds(), env, longestTimeoutNs, this.newNode);
+        this.adoption = new RingAdoption(config, metrics, listener, topology, members, trust, start, onRingChanged);
+    }
+
+    public void start(final StartHandler handler) {
+        final List<Node> seeds = new ArrayList<>();
+        for (final String seed : config.seeds()) {
+            seeds.add(newNode.apply(NodeDescriptor.of(seed)));
+        }
+        final long nowNs = env.nowNs();
+        synchronized (this) {
+            seeds.forEach(members::add);
+            start.begin(handler, nowNs);
+            lastAskedNs = nowNs;
+        }
+        env.wakeAt(nowNs + config.timing().dialTimeoutNs());
+        for (final Node node : seeds) {
+            node.dial();
+        }
+    }
+
+    @Override
+    public void onConnected(final Node node) {
+        ask(node);
+        finishStart(env.nowNs());
+    }
+
+    @Override
+    public void onDisconnected(final Node node) {
+        finishStart(env.nowNs());
+        refreshSoon();
+    }
+
+    @Override
+    public void onUnfit(final Node node, final String why) {
+        trust.unfit(node.name(), "node " + node.name() + ": " + why);
+    }
+
+    @Override
+    public void onWarning(final Node node, final @Nullable String text) {
+        trust.warned(node.name(), text);
+    }
+
+    @Override
+    public void ask(final Node node) {
+        final long correlationId;
+        synchronized (this) {
+            correlationId = asks.enter(false);
+        }
+        send(new Ask(node, correlationId));
+    }
+
+    private void send(final Ask ask) {
+        final ReplicaConnection connection = ask.node().connection();
+        final long deadlineNs = env.nowNs() + config.timing().attemptTimeoutNs();
+        String problem = "the question for its ring could not be sent";
+        try {
+            if (connection.send(ask.correlationId(), RingRequest.INSTANCE, deadlineNs) == ReplicaConnection.ACCEPTED) {
+                connection.flush();
+                return;
+            }
+        } catch (final Throwable fault) {
+            listener.onTransportFault("a question for the ring to " + ask.node().name(), fault);
+            problem = fault.toString();
+        }
+        final Boolean partOfRefresh = claim(ask.correlationId());
+        if (partOfRefresh != null) {
+            ended(ask.node(), partOfRefresh, problem);
+        }
+    }
+
+    @Override
+    public void refreshSoonFrom(final Node node) {
+        preferred = node;
+        refreshSoon();
+    }
+
+    @Override
+    public void refreshSoon() {
+        final long atNs;
+        synchronized (this) {
+            if (topology.get() == null) {
+                return;
+            }
+            final long earliestNs = lastAskedNs + config.timing().refreshGapNs();
+            final long nowNs = env.nowNs();
+            atNs = earliestNs - nowNs > 0 ? earliestNs : nowNs;
+            if (refreshPlanned && refreshAtNs - atNs <= 0) {
+                return;
+            }
+            refreshAtNs = atNs;
+            refreshPlanned = true;
+        }
+        env.wakeAt(atNs);
+    }
+
+    public void tick(final long nowNs) {
+        finishStart(nowNs);
+        final List<Ask> toAsk = new ArrayList<>();
+        final List<Node> toDial = new ArrayList<>();
+        final List<Node> toClose;
+        final List<Node> toTick;
+        synchronized (this) {
+            if (start.isUnderWay()) {
+                env.wakeAt(start.deadlineNs());
+            }
+            toTick = List.copyOf(members.all());
+            if (refreshPlanned && refreshAtNs - nowNs <= 0) {
+                if (asks.isRefreshing()) {
+                    refreshAtNs = nowNs + config.timing().refreshGapNs();
+                    env.wakeAt(refreshAtNs);
+                } else {
+                    beginRefresh(nowNs, toAsk, toDial);
+                }
+            } else if (refreshPlanned) {
+                env.wakeAt(refreshAtNs);
+            }
+            toClose = members.takeLeft(nowNs);
+        }
+        toTick.forEach(node -> node.tick(nowNs));
+        toAsk.forEach(this::send);
+        toDial.forEach(Node::dial);
+        toClose.forEach(Node::forget);
+    }
+
+    private void beginRefresh(final long nowNs, final List<Ask> toAsk, final List<Node> toDial) {
+        planRefresh(nowNs);
+        lastAskedNs = nowNs;
+        metrics.increment(Counter.RING_REFRESHES);
+        final Node first = preferred;
+        preferred = null;
+        for (final Node node : members.someConnected(first)) {
+            toAsk.add(new Ask(node, asks.enter(true)));
+        }
+        if (toAsk.isEmpty()) {
+            trust.refreshFailed("no node is connected");
+        }
+        if (trust.isFailing()) {
+            // All members that this client knows may have left meanwhile, and be down. The user's servers may know
+            // others.
+            toDial.addAll(members.addMissingSeeds());
+        }
+    }
+
+    @Override
+    public void onReply(final Node node, final long correlationId, final ReplicaReply reply) {
+        final Boolean partOfRefresh = claim(correlationId);
+        if (partOfRefresh == null) {
+            metrics.increment(Counter.STRAY_REPLIES);
+            return;
+        }
+        String problem;
+        try {
+            final RingState state = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
+            problem = adopt(node, state, new StoreId(reply.incarnationHigh(), reply.incarnationLow()));
+        } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
+            problem = "its ring state is invalid: " + e.getMessage();
+            trust.problem(node.name(), "node " + node.name() + ": " + problem);
+        } catch (final Throwable fault) {
+            listener.onTransportFault("the adoption of a ring from " + node.name(), fault);
+            problem = fault.toString();
+        }
+        // After that, because only now may operations be sent to the node.
+        node.answered(env.nowNs());
+        ended(node, partOfRefresh, problem);
+    }
+
+    @Override
+    public void onFailure(final Node node, final long correlationId, final int code, final @Nullable String detail) {
+        final Boolean partOfRefresh = claim(correlationId);
+        if (partOfRefresh == null) {
+            metrics.increment(Counter.STRAY_REPLIES);
+            return;
+        }
+        node.failed(detail);
+        ended(node, partOfRefresh, detail == null ? "it did not answer, failure code " + code : detail);
+    }
+
+    public synchronized List<Node> nodes() {
+        return List.copyOf(members.all());
+    }
+
+    @Override
+    public int memberCount() {
+        final Topology current = topology.get();
+        return current == null ? 0 : current.ring().nodeCount();
+    }
+
+    public RingHealth health() {
+        return trust.health(topology.get(), env.nowNs());
+    }
+
+    public void close() {
+        final List<Node> all;
+        final ClusterStart.End end;
+        synchronized (this) {
+            closed = true;
+            all = members.clear();
+            end = start.abandon(new ClientClosedException(
+                    "the client was closed before it had found its cluster", ErrorDetails.PERMANENT));
+        }
+        all.forEach(Node::close);
+        tell(end);
+    }
+
+    private synchronized @Nullable Boolean claim(final long correlationId) {
+        return asks.claim(correlationId);
+    }
+
+    /** Handles the end of a ring request; {@code problem} is null on success. */
+    private void ended(final Node node, final boolean partOfRefresh, final @Nullable String problem) {
+        final boolean inVain;
+        final boolean isConfirmed;
+        final List<Node> toForget;
+        synchronized (this) {
+            inVain = asks.endsRefreshInVain(partOfRefresh, problem == null);
+            isConfirmed = adoption.isConfirmed();
+            final Topology current = topology.get();
+            toForget = problem == null && current != null && current.includes(node)
+                    ? members.takeExtraSeeds(current)
+                    : List.of();
+        }
+        toForget.forEach(Node::forget);
+        node.ringAnswered(problem);
+        if (problem == null) {
+            trust.confirmed(env.nowNs());
+            if (!isConfirmed) {
+                // Only a node with a vote can tell whether this is the cluster's ring and history.
+                refreshSoon();
+            }
+        } else if (inVain) {
+            trust.refreshFailed(node.name() + ": " + problem);
+        }
+        finishStart(env.nowNs());
+    }
+
+    private void planRefresh(final long nowNs) {
+        final long intervalNs = config.timing().refreshIntervalNs();
+        final long spread = 2 * REFRESH_JITTER_PERCENT + 1L;
+        final long percent = PERCENT - REFRESH_JITTER_PERCENT + Long.remainderUnsigned(env.random(), spread);
+        refreshAtNs = nowNs + intervalNs / PERCENT * percent;
+        refreshPlanned = true;
+        env.wakeAt(refreshAtNs);
+    }
+
+    /** Evaluates an answer. Returns why it does not support the current ring, or null if it does. */
+    private @Nullable String adopt(final Node node, final RingState state, final StoreId store) {
+        final List<Runnable> afterwards = new ArrayList<>();
+        // Outside the lock, because operations may wait for it and a large ring is slow to build.
+        final RingSnapshot prepared = adoption.prepare(state);
+        final String problem;
+        synchronized (this) {
+            if (closed) {
+                return "the client is closed";
+            }
+            problem = adoption.adopt(node, state, store, prepared, afterwards);
+        }
+        afterwards.forEach(Runnable::run);
+        return problem;
+    }
+
+    private void finishStart(final long nowNs) {
+        final ClusterStart.End end;
+        synchronized (this) {
+            end = start.poll(nowNs, topology.get(), members.all());
+            if (end != null && end.error() == null && !refreshPlanned) {
+                planRefresh(nowNs);
+            }
+        }
+        tell(end);
+    }
+
+    private void tell(final ClusterStart.@Nullable End end) {
+        if (end == null) {
+            return;
+        }
+        try {
+            end.handler().onStarted(end.error());
+        } catch (final Throwable fault) {
+            listener.onHandlerFault(fault);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.quorate.engine.internal.slot;
+
+import io.quorate.engine.internal.node.Correlation;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The slots of an engine: created on demand up to a limit, and reused last-in first-out, so that a few stay warm in the cache.
+ *
+ * <p><b>Threads.</b> Thread-safe and lock-free. <b>Allocation.</b> None once there are enough slots for the peak load.
+ *
+ * @param <S> the kind of slot
+ */
+public final class SlotPool<S extends SlotEvents> {
+
+    /*
+     * The free list is a Treiber stack over slot indices. The head packs the index of the top slot (plus one, 0 = empty) with a tag that grows
+     * on every change, which prevents the ABA problem: a head read before another thread's pop and push never compares equal. It also covers a
+     * link that was read while its slot was being handed out, because the head has changed by then.
+     */
+    private static final int TAG_SHIFT = 32;
+    private static final long INDEX_MASK = (1L << TAG_SHIFT) - 1;
+
+    private final AtomicReferenceArray<S> slots;
+    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicLong head = new AtomicLong();
+
+    private @Nullable IntFunction<S> factory;
+
+    public SlotPool(final int capacity) {
+        if (capacity > Correlation.MAX_SLOTS) {
+            throw new IllegalArgumentException("maxInFlight plus maxLingering = " + capacity + " is more than "
+                    + Correlation.MAX_SLOTS + ": lower one of them");
+        }
+        this.slots = new AtomicReferenceArray<>(capacity);
+    }
+
+    /**
+     * Sets what makes the slot of an index. Call it once, before the pool is shared. The constructor cannot take it,
+     * because slots know their pool.
+     */
+    public void makeSlotsWith(final IntFunction<S> newFactory) {
+        factory = newFactory;
+    }
+
+    /** Acquires a free slot, or returns null if all are in use. */
+    public @Nullable S acquire() {
+        while (true) {
+            final long top = head.get();
+            final int index = (int) (top & INDEX_MASK) - 1;
+            if (index < 0) {
+                return make();
+            }
+            final S slot = slots.get(index);
+            final long next = nextTag(top) | (slot.nextFree & INDEX_MASK);
+            if (head.compareAndSet(top, next)) {
+                return slot;
+            }
+        }
+    }
+
+    public void release(final S slot) {
+        while (true) {
+            final long top = head.get();
+            slot.nextFree = (int) (top & INDEX_MASK);
+            if (head.compareAndSet(top, nextTag(top) | (slot.index + 1))) {
+                return;
+            }
+        }
+    }
+
+    /** The slot of an id that was handed out earlier. */
+    public S get(final int index) {
+        return slots.get(index);
+    }
+
+    /** The slot of an untrusted index; null if there is none. */
+    public @Nullable S find(final int index) {
+        return index < slots.length() ? slots.get(index) : null;
+    }
+
+    /** The number of slots, for iteration. Slots still under construction read as null. */
+    public int size() {
+        return Math.min(made.get(), slots.length());
+    }
+
+    public @Nullable S getIfMade(final int index) {
+        return slots.get(index);
+    }
+
+    /** Visits every slot, whether it is in use or not. */
+    public void forEach(final Consumer<? super S> action) {
+        for (int i = 0; i < size(); i++) {
+            final S slot = getIfMade(i);
+            if (slot != null) {
+                action.accept(slot);
+            }
+        }
+    }
+
+    private @Nullable S make() {
+        final int index = made.get();
+        if (index >= slots.length()) {
+            return null;
+        }
+        // Before the index is taken: it would be lost if there were no memory for the slot.
+        final S slot = Objects.requireNonNull(factory).apply(index);
+        if (!made.compareAndSet(index, index + 1)) {
+            return acquire();
+        }
+        slots.set(index, slot);
+        return slot;
+    }
+
+    private static long nextTag(final long head) {
+        return ((head >>> TAG_SHIFT) + 1) << TAG_SHIFT;
+    }
+}
