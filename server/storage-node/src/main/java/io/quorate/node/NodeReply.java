@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Errors.</b> Throws an {@link IllegalStateException} if it is answered twice, or used for a second request before the first is answered.
  */
+@SuppressWarnings("deprecation") // released programs pass it as Refusals
 public final class NodeReply extends ReplyFields implements Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(NodeReply.class);
     private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0);

@@ -1,16 +1,16 @@
 package io.quorate.node;
 
+import io.quorate.transport.RefusalSink;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the refusal of a request. */
-public interface Refusals {
+/**
+ * Receives the refusal of a request.
+ *
+ * @deprecated use {@link RefusalSink}, which needs no storage node
+ */
+@Deprecated
+public interface Refusals extends RefusalSink {
 
-    /**
-     * Fails the request.
-     *
-     * @param fate as in {@link io.quorate.transport.ReplicaListener#onFailure}
-     * @param code as in {@link io.quorate.transport.ReplicaListener#onFailure}
-     * @param detail as in {@link io.quorate.transport.ReplicaListener#onFailure}
-     */
+    @Override
     void fail(int fate, int code, @Nullable String detail);
 }

@@ -5,6 +5,7 @@ import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
+import io.quorate.transport.RefusalSink;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
@@ -62,7 +63,7 @@ final class ServedRing {
     }
 
     /** Refuses what a store without its data cannot serve, and senders that may count on a lost store. */
-    boolean admits(final ReplicaRequest request, final Refusals reply, final boolean isStore) {
+    boolean admits(final ReplicaRequest request, final RefusalSink reply, final boolean isStore) {
         if (request.roster() != rosterNumber && request.ringEpoch() != 0) {
             reply.fail(
                     ReplicaListener.STALE_EPOCH,

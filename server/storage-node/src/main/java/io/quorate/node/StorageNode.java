@@ -8,6 +8,7 @@ import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.RequestValidator;
 import io.quorate.version.HybridLogicalClock;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -46,7 +47,7 @@ public final class StorageNode implements AutoCloseable {
     private final NodeConfig config;
     private final StorageEngine engine;
     private final Env env;
-    private final RequestChecks checks;
+    private final RequestValidator validator;
     private volatile ServedRing ring;
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable StoreSync sync;
@@ -72,7 +73,7 @@ public final class StorageNode implements AutoCloseable {
         this.config = config;
         this.engine = engine;
         this.env = env;
-        this.checks = new RequestChecks(config.maxKeyBytes(), config.maxValueBytes(), config.maxAheadMs(), env::wallMs);
+        this.validator = new RequestValidator(config.maxKeyBytes(), config.maxValueBytes(), config.maxAheadMs(), env::wallMs);
         final RingState first = config.ringState(Math.max(0, env.wallMs()));
         ServedEpoch.check(engine.facts(), first);
         // The folder of another cluster must stay as it is, and only a StoreSync can find out that it is one.
@@ -170,12 +171,12 @@ public final class StorageNode implements AutoCloseable {
             }
             switch (request.kind()) {
                 case ReplicaRequest.READ, ReplicaRequest.READ_VERSION -> {
-                    if (checks.admitsRead(request, reply, current.epoch) && current.admits(request, reply, false)) {
+                    if (validator.admitsRead(request, reply, current.epoch) && current.admits(request, reply, false)) {
                         engine.read(request, reply);
                     }
                 }
                 case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> {
-                    if (checks.admitsStore(request, reply, current.epoch) && current.admits(request, reply, true)) {
+                    if (validator.admitsStore(request, reply, current.epoch) && current.admits(request, reply, true)) {
                         engine.store(isLate(request, current) ? onlyIfHeld(request) : request, reply);
                     }
                 }
@@ -187,7 +188,7 @@ public final class StorageNode implements AutoCloseable {
                     reply.setValue(encoded, 0, encoded.limit());
                     reply.complete();
                 }
-                default -> checks.refuseKind(request, reply);
+                default -> validator.refuseKind(request, reply);
             }
         } catch (final Throwable e) {
             LOG.error("the storage engine of {} failed on a request of kind {}", config.selfName(), request.kind(), e);

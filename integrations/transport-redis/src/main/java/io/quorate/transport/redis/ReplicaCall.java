@@ -1,6 +1,5 @@
 package io.quorate.transport.redis;
 
-import io.quorate.node.Refusals;
 import io.quorate.redis.RedisCall;
 import io.quorate.redis.RedisConnection;
 import io.quorate.redis.RedisFailure;
@@ -8,6 +7,7 @@ import io.quorate.redis.RespReply;
 import io.quorate.redis.RespWriter;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
+import io.quorate.transport.RefusalSink;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> As {@link RedisCall}. <b>Allocation.</b> None, except for failures and the ring.
  */
-final class ReplicaCall extends RedisCall implements Refusals {
+final class ReplicaCall extends RedisCall implements RefusalSink {
     private static final byte[] MGET = RespWriter.encode(3, "MGET");
     private static final byte[] GETRANGE = RespWriter.encode(4, "GETRANGE");
     private static final int COMMAND_HEADER_BYTES = "*2\r\n".length();
@@ -114,13 +114,13 @@ final class ReplicaCall extends RedisCall implements Refusals {
         final long ringEpoch = on.id().epoch();
         switch (kind) {
             case ReplicaRequest.READ -> {
-                if (on.checks().admitsRead(request, this, ringEpoch)) {
+                if (on.validator().admitsRead(request, this, ringEpoch)) {
                     key(newCommand().encoded(MGET), request).text(Script.ID_KEY);
                     return 1;
                 }
             }
             case ReplicaRequest.READ_VERSION -> {
-                if (on.checks().admitsRead(request, this, ringEpoch)) {
+                if (on.validator().admitsRead(request, this, ringEpoch)) {
                     // In this order: an identity that is still the same afterwards vouches for what was read before.
                     key(newCommand().encoded(GETRANGE), request)
                             .encoded(HEADER_RANGE)
@@ -129,7 +129,7 @@ final class ReplicaCall extends RedisCall implements Refusals {
                 }
             }
             case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> {
-                if (on.checks().admitsStore(request, this, ringEpoch)) {
+                if (on.validator().admitsStore(request, this, ringEpoch)) {
                     encodeStore(on, request);
                     return 1;
                 }
@@ -138,7 +138,7 @@ final class ReplicaCall extends RedisCall implements Refusals {
                 newCommand().encoded(GET_MARKER);
                 return 1;
             }
-            default -> on.checks().refuseKind(request, this);
+            default -> on.validator().refuseKind(request, this);
         }
         return 0;
     }

@@ -1,12 +1,12 @@
 package io.quorate.transport.redis;
 
-import io.quorate.node.RequestChecks;
 import io.quorate.redis.RedisCall;
 import io.quorate.redis.RedisConnection;
 import io.quorate.redis.RedisFailure;
 import io.quorate.redis.RespReply;
 import io.quorate.redis.RespReply.Kind;
 import io.quorate.transport.ReplyFields;
+import io.quorate.transport.RequestValidator;
 import io.quorate.version.HybridLogicalClock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ final class Session {
     private final Witness witness;
     private final String keyPrefix;
     private final byte[] keyPrefixBytes;
-    private final RequestChecks checks;
+    private final RequestValidator validator;
     private final ReplyFields reply = new ReplyFields();
     private volatile StoreId id;
 
@@ -58,7 +58,7 @@ final class Session {
         this.keyPrefix = keyPrefix;
         this.keyPrefixBytes = keyPrefix.getBytes(StandardCharsets.US_ASCII);
         this.id = witness.marker().requireStore();
-        this.checks = new RequestChecks(
+        this.validator = new RequestValidator(
                 options.maxKeyBytes(),
                 options.maxValueBytes(),
                 HybridLogicalClock.DEFAULT_MAX_AHEAD_MS,
@@ -97,8 +97,8 @@ final class Session {
         }
     }
 
-    RequestChecks checks() {
-        return checks;
+    RequestValidator validator() {
+        return validator;
     }
 
     StoreId id() {
