@@ -146,7 +146,7 @@ public final class MemoryEngine implements StorageEngine {
         final MemoryEntry present = stripe.find(slotHash(keyHash), key, length);
         if ((request.flags() & FLAG_FORGET) != 0) {
             forget(stripe, present, request, reply);
-        } else if (present == null && (request.flags() & FLAG_IF_HELD) != 0) {
+        } else if (present == null && StorageEngine.refusesLateValue(request.flags(), ReplicaReply.ABSENT, true)) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
         } else if (present == null) {
             storeNew(stripe, slotHash(keyHash), key, request, reply);

@@ -139,7 +139,7 @@ final class MemoryEntry {
         if (isPurge(request)) {
             return purge(newTimestamp, newWriterId, order == 0, reply, capacity);
         }
-        if (order > 0 && valueLength < 0 && (request.flags() & StorageEngine.FLAG_IF_HELD) != 0) {
+        if (StorageEngine.refusesLateValue(request.flags(), stateOf(valueLength), order > 0)) {
             return false;
         }
         if (order > 0 && !isPurged(newTimestamp, newWriterId)) {

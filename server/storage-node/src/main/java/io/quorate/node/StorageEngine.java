@@ -32,6 +32,20 @@ public interface StorageEngine extends AutoCloseable {
     String MAY_BE_DELETED = "the version is so old that the key may have been deleted since";
 
     /**
+     * Whether an engine must refuse a store as {@link #MAY_BE_DELETED}: it has {@link #FLAG_IF_HELD}, and would give a
+     * value to a key that has none. An older tombstone is no better than none, since it may have arrived late too.
+     *
+     * @param flags the flags of the request
+     * @param heldState {@link ReplicaReply#VALUE}, {@link ReplicaReply#TOMBSTONE} or {@link ReplicaReply#ABSENT}
+     * @param isNewer whether the request's version is higher than the one held; ignored for an absent key
+     * @return true to refuse the store
+     */
+    static boolean refusesLateValue(final int flags, final int heldState, final boolean isNewer) {
+        return (flags & FLAG_IF_HELD) != 0
+                && (heldState == ReplicaReply.ABSENT || (heldState == ReplicaReply.TOMBSTONE && isNewer));
+    }
+
+    /**
      * Upper half of the store's UUID, which is drawn when the store is created and lives as long as its data.
      *
      * @return 64 bits; the two halves are never both 0

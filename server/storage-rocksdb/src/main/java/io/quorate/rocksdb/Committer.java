@@ -323,13 +323,14 @@ final class Committer implements Runnable {
         if (isForget) {
             return forget(batch, store, slot, held, reply);
         }
-        if ((batch.requestFlags(store) & StorageEngine.FLAG_IF_HELD) != 0 && revives(batch.record(store, sent), held)) {
+        final int order = compare(batch.record(store, sent), held);
+        if (StorageEngine.refusesLateValue(batch.requestFlags(store), held.state(), order > 0)) {
             batch.takeReply(store);
             refuse(reply, ReplicaListener.CODE_OVERLOADED, StorageEngine.MAY_BE_DELETED);
             return 0;
         }
         final boolean isNewKey = !held.isThere();
-        if (!replaces(batch, store, held, reply)) {
+        if (!replaces(batch, store, held, order, reply)) {
             return 0;
         }
         treeChanges[store] =
@@ -339,12 +340,11 @@ final class Committer implements Runnable {
         return isNewKey ? 1 : 0;
     }
 
-    /** Whether a request would give a value to a key that has none. */
-    private static boolean revives(final StoredRecord request, final StoredRecord held) {
+    /** Compares the version of a request with the one held. An absent key ranks below every version. */
+    private static int compare(final StoredRecord request, final StoredRecord held) {
         return held.state() == ReplicaReply.ABSENT
-                || (held.state() == ReplicaReply.TOMBSTONE
-                        && Versions.compare(request.timestamp(), request.writerId(), held.timestamp(), held.writerId())
-                                > 0);
+                ? 1
+                : Versions.compare(request.timestamp(), request.writerId(), held.timestamp(), held.writerId());
     }
 
     private int forget(
@@ -366,13 +366,11 @@ final class Committer implements Runnable {
     }
 
     /** Whether a store changes what its key holds. Its record in the batch is the new one then. */
-    private boolean replaces(final StoreBatch batch, final int store, final StoredRecord held, final NodeReply reply) {
+    private boolean replaces(
+            final StoreBatch batch, final int store, final StoredRecord held, final int order, final NodeReply reply) {
         final StoredRecord request = batch.record(store, sent);
         final long timestamp = request.timestamp();
         final long writerId = request.writerId();
-        final int order = held.state() == ReplicaReply.ABSENT
-                ? 1
-                : Versions.compare(timestamp, writerId, held.timestamp(), held.writerId());
         final boolean isPurged = held.isPurged(timestamp, writerId);
         if ((batch.requestFlags(store) & ReplicaRequest.FLAG_PURGE) != 0) {
             final boolean forgets = order == 0;

@@ -136,8 +136,10 @@ final class SimulatedStore implements StorageEngine {
             forget(key, held, version, reply);
             return;
         }
-        final boolean revives = held == null || (held.tombstone() && version.compareTo(held.version()) > 0);
-        if (revives && (request.flags() & FLAG_IF_HELD) != 0 && bug != PlantedBug.LATE_VERSION_TAKEN) {
+        final int heldState = held == null ? ReplicaReply.ABSENT : held.state();
+        final boolean isNewer = held == null || version.compareTo(held.version()) > 0;
+        if (StorageEngine.refusesLateValue(request.flags(), heldState, isNewer)
+                && bug != PlantedBug.LATE_VERSION_TAKEN) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
             return;
         }
