@@ -22,7 +22,12 @@ public record SyncOptions(
         long reclaimAfterNs,
         long repairEveryNs,
         int writeQuorum) {
-    /** Default speed of a pull: 16 MiB per second. */
+    /**
+     * A pull rate of 16 MiB per second.
+     *
+     * @deprecated the default is {@link #defaultBytesPerSecond()}
+     */
+    @Deprecated
     public static final long DEFAULT_BYTES_PER_SECOND = 16L << 20;
 
     /** No loss is accepted, no space reclaimed, or nothing repaired. */
@@ -35,7 +40,10 @@ public record SyncOptions(
     public static final long DEFAULT_REPAIR_EVERY_NS = TimeUnit.DAYS.toNanos(1);
 
     /** Clients read from a majority of the replicas; no loss is accepted. */
-    public static final SyncOptions DEFAULT = new SyncOptions(0, DEFAULT_BYTES_PER_SECOND, NEVER);
+    public static final SyncOptions DEFAULT = new SyncOptions(0, defaultBytesPerSecond(), NEVER);
+
+    private static final long BYTES_PER_SECOND_PER_PROCESSOR = 2_000_000;
+    private static final long MAX_DEFAULT_BYTES_PER_SECOND = 64_000_000;
 
     /** Checks the ranges. */
     public SyncOptions {
@@ -77,6 +85,20 @@ public record SyncOptions(
      */
     public SyncOptions(final int readQuorum, final long bytesPerSecond, final long acceptLossAfterNs) {
         this(readQuorum, bytesPerSecond, acceptLossAfterNs, DEFAULT_RECLAIM_AFTER_NS, DEFAULT_REPAIR_EVERY_NS);
+    }
+
+    /**
+     * The default pull rate: 2 MB per second for each processor after the first, from 2 to 64 MB per second. A pull
+     * takes processor time from the clients of its source, which is usually a machine like this one.
+     *
+     * @return bytes per second
+     */
+    public static long defaultBytesPerSecond() {
+        return defaultBytesPerSecond(Runtime.getRuntime().availableProcessors());
+    }
+
+    static long defaultBytesPerSecond(final int processors) {
+        return Math.min(MAX_DEFAULT_BYTES_PER_SECOND, BYTES_PER_SECOND_PER_PROCESSOR * Math.max(1, processors - 1));
     }
 
     /**

@@ -28,7 +28,7 @@ class OperatorSlipTest extends SyncedNodes {
     private static final int KEYS = 300;
     private static final long GRACE_MS = 3_600_000;
     private static final SyncOptions ACCEPTS_LOSS =
-            new SyncOptions(0, SyncOptions.DEFAULT_BYTES_PER_SECOND, 5 * SECOND_NS);
+            new SyncOptions(0, PULL_RATE, 5 * SECOND_NS);
 
     // ---- founding
 
@@ -112,7 +112,7 @@ class OperatorSlipTest extends SyncedNodes {
         assertAdvice("or on an empty one");
         assertEquals(1, ownStore(1).generation());
 
-        start(0, SyncOptions.DEFAULT);
+        start(0, OPTIONS);
         settle();
         assertAllVoteWithAllKeys();
     }
@@ -151,8 +151,8 @@ class OperatorSlipTest extends SyncedNodes {
     @Test
     void shouldDisplaceNoStoreWhenTwoStartOnEmptyFoldersAndGoBack() {
         final Disk[] real = found();
-        start(0, SyncOptions.DEFAULT);
-        start(1, SyncOptions.DEFAULT);
+        start(0, OPTIONS);
+        start(1, OPTIONS);
         settle();
         putBack(real, 0);
         putBack(real, 1);
@@ -168,7 +168,7 @@ class OperatorSlipTest extends SyncedNodes {
         source = new Source();
         final Disk[] old = found();
         for (int number = 0; number < 3; number++) {
-            start(number, SyncOptions.DEFAULT);
+            start(number, OPTIONS);
             settle();
         }
         stop(0, 1, 2);
@@ -181,7 +181,7 @@ class OperatorSlipTest extends SyncedNodes {
     void shouldWaitForItsOperatorWhenTheOnlyReplicaIsEmpty() {
         placement = placement.withReplicationFactor(1);
         final Disk[] real = found();
-        start(0, SyncOptions.DEFAULT);
+        start(0, OPTIONS);
         settle();
         assertEquals(Standing.ASKING, node(0).standing());
         assertAdvice("the only copy");
@@ -199,12 +199,12 @@ class OperatorSlipTest extends SyncedNodes {
         found();
         assertEquals(2, clusterOf(0).safeWriteQuorum());
         disks[2].boots++;
-        start(2, disks[2], SyncOptions.DEFAULT.withWriteQuorum(1));
+        start(2, disks[2], OPTIONS.withWriteQuorum(1));
         settle();
         assertEquals(1, clusterOf(0).safeWriteQuorum());
 
         startAgain(2);
-        start(0, SyncOptions.DEFAULT);
+        start(0, OPTIONS);
         settle();
         assertEquals(Standing.ASKING, node(0).standing());
         start(0, ACCEPTS_LOSS);
@@ -219,7 +219,7 @@ class OperatorSlipTest extends SyncedNodes {
         settle();
         store(3, "on the lost store and this one", 1);
         stop(3);
-        start(4, SyncOptions.DEFAULT);
+        start(4, OPTIONS);
         settle();
         assertEquals(Standing.ASKING, node(4).standing());
         startAgain(3);
@@ -237,7 +237,7 @@ class OperatorSlipTest extends SyncedNodes {
         found();
         final RingState later = raised(node(0).ringState(), 3);
         follow(later, 0, 1, 2);
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         settle();
         assertEquals(Standing.ASKING, node(2).standing());
         assertAdvice("an --epoch above 3");
@@ -281,7 +281,7 @@ class OperatorSlipTest extends SyncedNodes {
         members.add(NodeDescriptor.of("d:1"));
         present = MemberChange.begin(node(0).ringState(), List.of(members.get(0), members.get(1), members.get(3)), 0);
         follow(present, 0, 1);
-        start(3, SyncOptions.DEFAULT);
+        start(3, OPTIONS);
         settle();
         follow(present, 2);
         assertFalse(obstacles(present).isEmpty(), "the new member has yet to read the one that leaves");
@@ -299,7 +299,7 @@ class OperatorSlipTest extends SyncedNodes {
         final Disk backup = backupOf(0);
         store(1, "later", 1);
         pulledCount = 0;
-        start(0, backup, SyncOptions.DEFAULT);
+        start(0, backup, OPTIONS);
         settle();
 
         assertEquals(Standing.VOTES, node(0).standing());
@@ -331,11 +331,11 @@ class OperatorSlipTest extends SyncedNodes {
         final Disk backup = backupBeforeAPurge();
         tombstoneGraceMs = NodeConfig.KEEP_TOMBSTONES;
         stop(2);
-        start(0, backup, SyncOptions.DEFAULT);
+        start(0, backup, OPTIONS);
         settle();
         assertEquals(KEYS + 1, keyCount(0), "nothing goes before its replacement is complete");
         startAgain(2);
-        start(0, backup, acceptsLoss ? ACCEPTS_LOSS : SyncOptions.DEFAULT);
+        start(0, backup, acceptsLoss ? ACCEPTS_LOSS : OPTIONS);
         settle();
 
         assertAllVoteWithAllKeys();
@@ -361,7 +361,7 @@ class OperatorSlipTest extends SyncedNodes {
         assertEquals(KEYS, keyCount(0));
         assertAdvice(KEYS + " old records that no other member has");
 
-        start(0, keeps ? real : new Disk(new MemoryEngine(env)), keeps ? ACCEPTS_LOSS : SyncOptions.DEFAULT);
+        start(0, keeps ? real : new Disk(new MemoryEngine(env)), keeps ? ACCEPTS_LOSS : OPTIONS);
         settle();
         assertEquals(Standing.VOTES, node(0).standing());
         assertEquals(keeps ? KEYS : 0, keyCount(0));
@@ -397,7 +397,7 @@ class OperatorSlipTest extends SyncedNodes {
         store(0, "only in the backup", 1);
         final Disk backup = backupOf(0);
         backup.remember(StoreHistory.FACT, null);
-        start(0, backup, SyncOptions.DEFAULT);
+        start(0, backup, OPTIONS);
         settle();
 
         assertEquals(KEYS + 1, keyCount(0));
@@ -439,7 +439,7 @@ class OperatorSlipTest extends SyncedNodes {
         present = MemberChange.begin(node(0).ringState(), MEMBERS.subList(0, 2), 0);
         for (int number = 0; number < 2; number++) {
             disks[number].boots++;
-            start(number, disks[number], SyncOptions.DEFAULT.withWriteQuorum(1));
+            start(number, disks[number], OPTIONS.withWriteQuorum(1));
         }
         settle();
         assertTrue(roster(0).completeEpoch() < present.epoch());
@@ -474,7 +474,7 @@ class OperatorSlipTest extends SyncedNodes {
         useFiveReplicas();
         found();
         disks[0].isUnreadable = timestamp -> timestamp % 50 == 0;
-        start(4, SyncOptions.DEFAULT);
+        start(4, OPTIONS);
         settle();
 
         assertEquals(Standing.VOTES, node(4).standing());
@@ -487,7 +487,7 @@ class OperatorSlipTest extends SyncedNodes {
         final Disk[] real = found();
         IntStream.range(0, KEYS).forEach(key -> store(0, "only-" + key, KEYS + key + 1));
         disks[0].isUnreadable = timestamp -> timestamp == KEYS + 7;
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         settle();
         assertEquals(Standing.JOINING, node(2).standing());
         assertAdvice("a:1 cannot read its records with tokens");

@@ -38,8 +38,8 @@ class StoreSyncTest extends SyncedNodes {
 
     @Test
     void shouldWaitAndNameWhoIsMissingWhenAMemberOfANewClusterIsNotThere() {
-        start(0, SyncOptions.DEFAULT);
-        start(1, SyncOptions.DEFAULT);
+        start(0, OPTIONS);
+        start(1, OPTIONS);
         run(10 * SECOND_NS);
 
         assertEquals(Standing.ASKING, node(0).standing());
@@ -49,7 +49,7 @@ class StoreSyncTest extends SyncedNodes {
 
     @Test
     void shouldVoteWithoutTheMissingOnlyWhenTheOperatorAcceptsTheLoss() {
-        start(0, new SyncOptions(0, SyncOptions.DEFAULT_BYTES_PER_SECOND, 5 * SECOND_NS));
+        start(0, new SyncOptions(0, PULL_RATE, 5 * SECOND_NS));
         run(4 * SECOND_NS);
         assertEquals(Standing.ASKING, node(0).standing());
         run(2 * SECOND_NS);
@@ -61,7 +61,7 @@ class StoreSyncTest extends SyncedNodes {
     void shouldVoteAtOnceWhenAloneInTheRing() {
         final NodeConfig config = NodeConfig.of("a:1", MEMBERS.subList(0, 1));
         final StorageNode alone = new StorageNode(config, new MemoryEngine(env), env);
-        new StoreSync(alone, new Peers(0), SyncOptions.DEFAULT, env).start();
+        new StoreSync(alone, new Peers(0), OPTIONS, env).start();
         run(0);
 
         assertEquals(Standing.VOTES, alone.standing());
@@ -78,7 +78,7 @@ class StoreSyncTest extends SyncedNodes {
             store(i % 3, "key-" + i, i + 1);
             store((i + 1) % 3, "key-" + i, i + 1);
         }
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         assertEquals(ReplicaListener.CODE_NO_VOTE, codeOf(2, Caller.reading("key-1")));
         run(10 * SECOND_NS);
 
@@ -94,7 +94,7 @@ class StoreSyncTest extends SyncedNodes {
         final NodeRequest request =
                 new NodeRequest().begin(ReplicaRequest.READ).key(bytes("k")).origin(1, 1);
         assertEquals(ReplicaListener.CODE_UNKNOWN, codeOf(0, request.roster(before)));
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         run(SECOND_NS);
 
         assertTrue(roster(0).number() != before, "the number has not changed");
@@ -106,7 +106,7 @@ class StoreSyncTest extends SyncedNodes {
         startAll();
         run(SECOND_NS);
         nodes[0] = null;
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         run(10 * SECOND_NS);
 
         assertEquals(Standing.ASKING, node(2).standing());
@@ -141,7 +141,7 @@ class StoreSyncTest extends SyncedNodes {
         stop(1, 2, 3);
         // One has never heard of the later store, the other one has lost what it knew.
         startAgain(0);
-        start(1, SyncOptions.DEFAULT);
+        start(1, OPTIONS);
         bringBack(replaced);
         run(10 * SECOND_NS);
         assertEquals(Standing.ASKING, node(4).standing());
@@ -158,7 +158,7 @@ class StoreSyncTest extends SyncedNodes {
         useFiveReplicas();
         final Disk replaced = replaceTheLastWhileTheFirstIsAway();
         startAgain(0);
-        start(1, SyncOptions.DEFAULT);
+        start(1, OPTIONS);
         run(10 * SECOND_NS);
         assertEquals(Standing.VOTES, node(1).standing(), roster(1).progress());
         stop(2, 3);
@@ -219,7 +219,7 @@ class StoreSyncTest extends SyncedNodes {
         startAll();
         run(SECOND_NS);
         stop(1);
-        start(2, new SyncOptions(1, SyncOptions.DEFAULT_BYTES_PER_SECOND, SyncOptions.NEVER));
+        start(2, new SyncOptions(1, PULL_RATE, SyncOptions.NEVER));
         run(10 * SECOND_NS);
         assertEquals(Standing.ASKING, node(2).standing(), "no other store that joins may hear of it");
         startAgain(1);
@@ -234,7 +234,7 @@ class StoreSyncTest extends SyncedNodes {
         run(SECOND_NS);
         store(0, "key", 1);
         stop(0, 1, 2);
-        final SyncOptions acceptsLoss = new SyncOptions(0, SyncOptions.DEFAULT_BYTES_PER_SECOND, 5 * SECOND_NS);
+        final SyncOptions acceptsLoss = new SyncOptions(0, PULL_RATE, 5 * SECOND_NS);
         startAgain(0);
         start(1, acceptsLoss);
         run(20 * SECOND_NS);
@@ -315,7 +315,7 @@ class StoreSyncTest extends SyncedNodes {
         members.add(NodeDescriptor.of("d:1"));
         present = MemberChange.begin(node(0).ringState(), members, 0);
         follow(present, 0, 1, 2);
-        start(3, SyncOptions.DEFAULT);
+        start(3, OPTIONS);
         run(10 * SECOND_NS);
         assertEquals(List.of(), obstacles(present));
         present = MemberChange.finish(present, 0);
@@ -496,10 +496,10 @@ class StoreSyncTest extends SyncedNodes {
 
     @Test
     void shouldKeepATombstoneWhenOneMemberKeepsThemForEver() {
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         tombstoneGraceMs = 3_600_000;
-        start(0, SyncOptions.DEFAULT);
-        start(1, SyncOptions.DEFAULT);
+        start(0, OPTIONS);
+        start(1, OPTIONS);
         run(SECOND_NS);
         IntStream.range(0, 3).forEach(number -> delete(number, "deleted", timestamp(1)));
         env.setWallMs(TestEnv.START_WALL_MS + 2 * tombstoneGraceMs);
@@ -522,7 +522,7 @@ class StoreSyncTest extends SyncedNodes {
         restart(2);
         run(10 * SECOND_NS);
         assertEquals(Standing.ASKING, node(2).standing(), "it lacks what it has taken since");
-        start(2, disks[2], new SyncOptions(0, SyncOptions.DEFAULT_BYTES_PER_SECOND, 5 * SECOND_NS));
+        start(2, disks[2], new SyncOptions(0, PULL_RATE, 5 * SECOND_NS));
         run(10 * SECOND_NS);
 
         assertEquals(Standing.VOTES, node(2).standing());
@@ -584,7 +584,7 @@ class StoreSyncTest extends SyncedNodes {
         present = adding;
         follow(adding, 0, 1, 2);
         fails = PeerCall::fence;
-        start(3, SyncOptions.DEFAULT);
+        start(3, OPTIONS);
         run(10 * SECOND_NS);
         final RingState undone = MemberChange.undo(adding, 0);
         follow(undone, 0, 1, 2, 3);
@@ -675,7 +675,7 @@ class StoreSyncTest extends SyncedNodes {
         members.add(NodeDescriptor.of("d:1"));
         present = MemberChange.begin(node(0).ringState(), List.of(members.get(0), members.get(1), members.get(3)), 0);
         follow(present, 0, 1);
-        start(3, SyncOptions.DEFAULT);
+        start(3, OPTIONS);
         run(10 * SECOND_NS);
         assertEquals(Standing.VOTES, node(3).standing(), roster(3).progress());
         startAgain(3);
@@ -691,20 +691,20 @@ class StoreSyncTest extends SyncedNodes {
         startAll();
         run(SECOND_NS);
         final Disk replaced = disks[2];
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         run(10 * SECOND_NS);
         members = new ArrayList<>(MEMBERS);
         members.add(NodeDescriptor.of("d:1"));
         present = MemberChange.begin(node(0).ringState(), members, 0);
         follow(present, 0, 1, 2);
-        start(3, SyncOptions.DEFAULT);
+        start(3, OPTIONS);
         run(10 * SECOND_NS);
         assertEquals(List.of(), obstacles(present));
         present = MemberChange.finish(present, 0);
         follow(present, 0, 1, 2, 3);
         run(SECOND_NS);
         stop(0, 1, 2);
-        start(3, SyncOptions.DEFAULT);
+        start(3, OPTIONS);
         disks[2] = replaced;
         startAgain(2);
         run(10 * SECOND_NS);
@@ -779,7 +779,7 @@ class StoreSyncTest extends SyncedNodes {
     void shouldVoteWhenItsDiskHasRoomAgain() {
         startAll();
         run(SECOND_NS);
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         disks[2].isFull = true;
         run(10 * SECOND_NS);
         assertEquals(Standing.ASKING, node(2).standing());
@@ -794,7 +794,7 @@ class StoreSyncTest extends SyncedNodes {
         startAll();
         run(SECOND_NS);
         disks[0].isFull = true;
-        start(2, SyncOptions.DEFAULT);
+        start(2, OPTIONS);
         callCount = 0;
         run(60 * SECOND_NS);
 

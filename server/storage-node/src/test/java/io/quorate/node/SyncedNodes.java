@@ -33,6 +33,10 @@ abstract class SyncedNodes {
     static final List<NodeDescriptor> MEMBERS =
             List.of(NodeDescriptor.of("a:1"), NodeDescriptor.of("b:1"), NodeDescriptor.of("c:1"));
     static final long SECOND_NS = 1_000_000_000;
+    /** Fixed, because the default depends on the machine's processors. */
+    static final long PULL_RATE = 16L << 20;
+
+    static final SyncOptions OPTIONS = new SyncOptions(0, PULL_RATE, SyncOptions.NEVER);
 
     record Event(long atNs, long order, Runnable action) implements Comparable<Event> {
         @Override
@@ -115,7 +119,7 @@ abstract class SyncedNodes {
         }
         final Disk before = disks[4];
         stop(0, 4);
-        start(4, SyncOptions.DEFAULT);
+        start(4, OPTIONS);
         run(10 * SECOND_NS);
         assertEquals(Standing.VOTES, node(4).standing(), roster(4).progress());
         for (int i = 2; i < 5; i++) {
@@ -151,7 +155,7 @@ abstract class SyncedNodes {
 
     void startAll() {
         for (int i = 0; i < members.size(); i++) {
-            start(i, SyncOptions.DEFAULT);
+            start(i, OPTIONS);
         }
     }
 
@@ -163,7 +167,7 @@ abstract class SyncedNodes {
 
     /** Starts a node with what it had. */
     void restart(final int number) {
-        start(number, disks[number], SyncOptions.DEFAULT);
+        start(number, disks[number], OPTIONS);
     }
 
     void start(final int number, final Disk disk, final SyncOptions options) {

@@ -59,7 +59,7 @@ class GrpcPeersTest {
                     NodeConfig.of(self.name(), List.of(A, B)).withLimits(256, 2 * LARGE), new MemoryEngine(env), env);
             peers = new GrpcPeers(List.of(self, other.withAddress(otherAddress)), null);
             sync = new StoreSync(
-                    node, peers, new SyncOptions(0, SyncOptions.DEFAULT_BYTES_PER_SECOND, acceptLossNs), env);
+                    node, peers, new SyncOptions(0, 16L << 20, acceptLossNs), env);
             server = GrpcNodeServer.start(node, GrpcNodeServerOptions.builder().build());
             sync.start();
         }

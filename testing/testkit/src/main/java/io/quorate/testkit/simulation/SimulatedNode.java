@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedNode {
 
+    /** With a fixed pull rate, because the default depends on the machine's processors. */
+    static final SyncOptions DEFAULT_OPTIONS = new SyncOptions(0, 16L << 20, SyncOptions.NEVER);
+
     /** The result of a request at the node: a reply, or a failure with its fate. */
     record Answer(
             @Nullable TestReply reply,
@@ -140,7 +143,7 @@ final class SimulatedNode {
         final SeededRandom upkeep = world.random(descriptor.name() + "/upkeep");
         this.syncOptions = new SyncOptions(
                 bug.declaresWriteQuorum() ? readQuorum : 0,
-                SyncOptions.DEFAULT_BYTES_PER_SECOND,
+                DEFAULT_OPTIONS.bytesPerSecond(),
                 bug == PlantedBug.LOSS_ACCEPTED_UNASKED ? ACCEPT_LOSS_AFTER_NS : SyncOptions.NEVER,
                 (long) upkeep.logUniform(MIN_RECLAIM_DELAY_NS, MAX_RECLAIM_DELAY_NS),
                 repairEveryNs(upkeep));
@@ -173,7 +176,7 @@ final class SimulatedNode {
                 new SimulatedPeers(peerNetwork, nodes, this, bug, () -> crashesBefore == crashCount && node == opened);
         final SyncOptions given = options == Options.RIGHT
                 ? syncOptions
-                : SyncOptions.DEFAULT.withUpkeep(syncOptions.reclaimAfterNs(), syncOptions.repairEveryNs());
+                : DEFAULT_OPTIONS.withUpkeep(syncOptions.reclaimAfterNs(), syncOptions.repairEveryNs());
         new StoreSync(
                         opened,
                         peers,
