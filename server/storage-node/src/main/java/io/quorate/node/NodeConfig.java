@@ -9,6 +9,7 @@ import io.quorate.ring.RingState;
 import io.quorate.version.HybridLogicalClock;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * The configuration of a {@link StorageNode}: its name, the cluster's ring, and its limits.
@@ -151,17 +152,7 @@ public record NodeConfig(
      * @return the changed copy
      */
     public NodeConfig withEpoch(final long newEpoch) {
-        return new NodeConfig(
-                selfName,
-                members,
-                former,
-                newEpoch,
-                placement,
-                linearizablePuts,
-                maxKeyBytes,
-                maxValueBytes,
-                maxAheadMs,
-                tombstoneGraceMs);
+        return copyWith(copy -> copy.epoch = newEpoch);
     }
 
     /**
@@ -171,17 +162,11 @@ public record NodeConfig(
      * @return the changed copy
      */
     public NodeConfig withRing(final RingState ring) {
-        return new NodeConfig(
-                selfName,
-                ring.nodes(),
-                ring.former(),
-                ring.epoch(),
-                placement,
-                linearizablePuts,
-                maxKeyBytes,
-                maxValueBytes,
-                maxAheadMs,
-                tombstoneGraceMs);
+        return copyWith(copy -> {
+            copy.members = ring.nodes();
+            copy.former = ring.former();
+            copy.epoch = ring.epoch();
+        });
     }
 
     /**
@@ -192,17 +177,10 @@ public record NodeConfig(
      * @return the changed copy
      */
     public NodeConfig withPlacement(final RingConfig newPlacement, final boolean newLinearizablePuts) {
-        return new NodeConfig(
-                selfName,
-                members,
-                former,
-                epoch,
-                newPlacement,
-                newLinearizablePuts,
-                maxKeyBytes,
-                maxValueBytes,
-                maxAheadMs,
-                tombstoneGraceMs);
+        return copyWith(copy -> {
+            copy.placement = newPlacement;
+            copy.linearizablePuts = newLinearizablePuts;
+        });
     }
 
     /**
@@ -213,17 +191,10 @@ public record NodeConfig(
      * @return the changed copy
      */
     public NodeConfig withLimits(final int newMaxKeyBytes, final int newMaxValueBytes) {
-        return new NodeConfig(
-                selfName,
-                members,
-                former,
-                epoch,
-                placement,
-                linearizablePuts,
-                newMaxKeyBytes,
-                newMaxValueBytes,
-                maxAheadMs,
-                tombstoneGraceMs);
+        return copyWith(copy -> {
+            copy.maxKeyBytes = newMaxKeyBytes;
+            copy.maxValueBytes = newMaxValueBytes;
+        });
     }
 
     /**
@@ -233,17 +204,7 @@ public record NodeConfig(
      * @return the changed copy
      */
     public NodeConfig withMaxAheadMs(final long newMaxAheadMs) {
-        return new NodeConfig(
-                selfName,
-                members,
-                former,
-                epoch,
-                placement,
-                linearizablePuts,
-                maxKeyBytes,
-                maxValueBytes,
-                newMaxAheadMs,
-                tombstoneGraceMs);
+        return copyWith(copy -> copy.maxAheadMs = newMaxAheadMs);
     }
 
     /**
@@ -253,17 +214,7 @@ public record NodeConfig(
      * @return the changed copy
      */
     public NodeConfig withTombstoneGraceMs(final long newTombstoneGraceMs) {
-        return new NodeConfig(
-                selfName,
-                members,
-                former,
-                epoch,
-                placement,
-                linearizablePuts,
-                maxKeyBytes,
-                maxValueBytes,
-                maxAheadMs,
-                newTombstoneGraceMs);
+        return copyWith(copy -> copy.tombstoneGraceMs = newTombstoneGraceMs);
     }
 
     /**
@@ -285,6 +236,37 @@ public record NodeConfig(
     private static void checkRange(final String name, final long value, final long min, final long max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(name + "=" + value + " must be " + min + " to " + max);
+        }
+    }
+
+    private NodeConfig copyWith(final Consumer<Copy> change) {
+        final Copy copy = new Copy(this);
+        change.accept(copy);
+        return new NodeConfig(selfName, copy.members, copy.former, copy.epoch, copy.placement, copy.linearizablePuts, copy.maxKeyBytes, copy.maxValueBytes, copy.maxAheadMs, copy.tombstoneGraceMs);
+    }
+
+    /** The components that a copy can change. */
+    private static final class Copy {
+        List<NodeDescriptor> members;
+        List<NodeDescriptor> former;
+        long epoch;
+        RingConfig placement;
+        boolean linearizablePuts;
+        int maxKeyBytes;
+        int maxValueBytes;
+        long maxAheadMs;
+        long tombstoneGraceMs;
+
+        Copy(final NodeConfig original) {
+            this.members = original.members;
+            this.former = original.former;
+            this.epoch = original.epoch;
+            this.placement = original.placement;
+            this.linearizablePuts = original.linearizablePuts;
+            this.maxKeyBytes = original.maxKeyBytes;
+            this.maxValueBytes = original.maxValueBytes;
+            this.maxAheadMs = original.maxAheadMs;
+            this.tombstoneGraceMs = original.tombstoneGraceMs;
         }
     }
 }
