@@ -68,22 +68,46 @@ public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purge
         return new ClusterHistory(id, origin, lowest, purgedUpTo, lossAcceptedMs);
     }
 
-    ClusterHistory withId(final UUID newId, final Origin newOrigin) {
+    /**
+     * Changes the ID.
+     *
+     * @param newId the ID or the proposal
+     * @param newOrigin how the cluster got it
+     * @return the changed copy
+     */
+    public ClusterHistory withId(final UUID newId, final Origin newOrigin) {
         return new ClusterHistory(newId, newOrigin, writeQuorum, purgedUpTo, lossAcceptedMs);
     }
 
-    ClusterHistory withPurge(final long timestamp) {
+    /**
+     * Records a purge. The highest timestamp counts.
+     *
+     * @param timestamp that of a tombstone that may be gone
+     * @return the changed copy
+     */
+    public ClusterHistory withPurge(final long timestamp) {
         return Long.compareUnsigned(timestamp, purgedUpTo) > 0
                 ? new ClusterHistory(id, origin, writeQuorum, timestamp, lossAcceptedMs)
                 : this;
     }
 
-    ClusterHistory withLoss(final long atMs) {
+    /**
+     * Records an accepted loss. The latest one counts.
+     *
+     * @param atMs when it was accepted, in milliseconds since 1970
+     * @return the changed copy
+     */
+    public ClusterHistory withLoss(final long atMs) {
         return new ClusterHistory(id, origin, writeQuorum, purgedUpTo, Math.max(lossAcceptedMs, atMs));
     }
 
-    /** This ID, with all that either knows of the past. */
-    ClusterHistory withFactsOf(final ClusterHistory other) {
+    /**
+     * Merges the facts of two histories.
+     *
+     * @param other another history, whose ID is ignored
+     * @return a copy with this ID and the facts of both
+     */
+    public ClusterHistory withFactsOf(final ClusterHistory other) {
         return withWriteQuorum(other.writeQuorum).withPurge(other.purgedUpTo).withLoss(other.lossAcceptedMs);
     }
 }

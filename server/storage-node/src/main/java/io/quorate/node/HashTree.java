@@ -1,10 +1,11 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.KeyDigest;
+import io.quorate.node.internal.store.TreeLeaves;
 import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaReply;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.stream.IntStream;
 
 /**
  * Digests of all that a store holds, by ranges of tokens. An engine that keeps one up to date lets a repair find what differs without reading the rest.
@@ -21,13 +22,7 @@ import java.util.stream.IntStream;
  * <p>Source: Bellare and Micciancio: <i>A New Paradigm for Collision-free Hashing: Incrementality at Reduced Cost</i>, 1997.
  */
 public final class HashTree {
-    /** Three levels of {@link RangeDigests#MAX_PARTS}. */
-    private static final int LEAF_BITS = 18;
-
-    private static final int LEAVES = 1 << LEAF_BITS;
-    private static final int SHIFT = Long.SIZE - LEAF_BITS;
-
-    private final AtomicLongArray leaves = new AtomicLongArray(LEAVES);
+    private final AtomicLongArray leaves = new AtomicLongArray(TreeLeaves.COUNT);
 
     /** Creates the tree of an empty store. */
     public HashTree() {}
@@ -42,7 +37,7 @@ public final class HashTree {
      * @return the digest; 0 for an absent key
      */
     public static long digestOf(final long token, final int state, final long timestamp, final long writerId) {
-        return state == ReplicaReply.ABSENT ? 0 : RangeDigests.mix(0, token, timestamp, writerId, state);
+        return state == ReplicaReply.ABSENT ? 0 : KeyDigest.mix(0, token, timestamp, writerId, state);
     }
 
     /**
@@ -52,7 +47,7 @@ public final class HashTree {
      * @param digest the version's digest; to replace a version, the XOR of the old and the new one
      */
     public void toggle(final long token, final long digest) {
-        leaves.getAndAccumulate((int) (token >>> SHIFT), digest, (leaf, change) -> leaf ^ change);
+        leaves.getAndAccumulate(TreeLeaves.leafOf(token), digest, (leaf, change) -> leaf ^ change);
     }
 
     /**
@@ -71,44 +66,23 @@ public final class HashTree {
 
     /** {@return the digest of the whole store} */
     public long root() {
-        return digest(PullPlan.Range.ALL);
+        return digest(Range.ALL.start(), Range.ALL.end());
     }
 
-    /** The digest of the whole leaves in a range. */
-    long digest(final PullPlan.Range range) {
-        final int end = endLeaf(range);
+    /**
+     * The digest of a range. Leaves that reach beyond the range are left out.
+     *
+     * @param start first {@link RingPlace} of the range
+     * @param end end of the range, exclusive; empty for no end
+     * @return the digest
+     */
+    public long digest(final byte[] start, final byte[] end) {
+        final Range range = new Range(start, end);
+        final int endLeaf = TreeLeaves.endLeaf(range);
         long digest = 0;
-        for (int leaf = firstLeaf(range); leaf < end; leaf++) {
+        for (int leaf = TreeLeaves.firstLeaf(range); leaf < endLeaf; leaf++) {
             digest ^= leaves.get(leaf);
         }
         return digest;
-    }
-
-    /** How many whole leaves a range has. */
-    static int leafCount(final PullPlan.Range range) {
-        return Math.max(0, endLeaf(range) - firstLeaf(range));
-    }
-
-    /** Cuts the whole leaves of a range into parts of about the same size. */
-    static List<PullPlan.Range> cut(final PullPlan.Range range, final int mostParts) {
-        final int first = firstLeaf(range);
-        final int size = leafCount(range);
-        final int count = Math.min(mostParts, size);
-        return IntStream.range(0, count)
-                .mapToObj(i ->
-                        new PullPlan.Range(placeOf(first + size * i / count), placeOf(first + size * (i + 1) / count)))
-                .toList();
-    }
-
-    private static int firstLeaf(final PullPlan.Range range) {
-        return range.firstToken() == 0 ? 0 : (int) ((range.firstToken() - 1) >>> SHIFT) + 1;
-    }
-
-    private static int endLeaf(final PullPlan.Range range) {
-        return range.end().length == 0 ? LEAVES : (int) (RingPlace.tokenOf(range.end()) >>> SHIFT);
-    }
-
-    private static byte[] placeOf(final int leaf) {
-        return leaf == LEAVES ? PullPlan.Range.ALL.end() : RingPlace.of((long) leaf << SHIFT);
     }
 }

@@ -48,7 +48,7 @@ public final class MemberChange {
                     + " replicas of each key it takes " + majority + " to read and write");
         }
         if (!step(ring, members).equals(members)) {
-            throw new IllegalArgumentException("more members are new than " + mostNew(replicas)
+            throw new IllegalArgumentException("more members are new than " + maxNewMembers(replicas)
                     + ": their keys could not be read until the data has moved; add them one after the other");
         }
         final int changed = Math.max(countNew(ring.nodes(), members), countNew(members, ring.nodes()));
@@ -69,7 +69,7 @@ public final class MemberChange {
      * @return the members after this step: all of {@code members}, but without new ones that have to wait
      */
     public static List<NodeDescriptor> step(final RingState ring, final List<NodeDescriptor> members) {
-        int left = mostNew(replicasOf(ring));
+        int left = maxNewMembers(replicasOf(ring));
         final List<NodeDescriptor> step = new ArrayList<>();
         for (final NodeDescriptor node : members) {
             final boolean isNew =
@@ -81,7 +81,7 @@ public final class MemberChange {
         return step;
     }
 
-    private static int mostNew(final int replicas) {
+    private static int maxNewMembers(final int replicas) {
         return Math.max(1, Math.min((replicas - 1) / 2, RingConfig.MAX_REPLICATION_FACTOR - replicas));
     }
 

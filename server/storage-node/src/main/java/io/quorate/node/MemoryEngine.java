@@ -1,5 +1,8 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.memory.Capacity;
+import io.quorate.node.internal.memory.KeyTable;
+import io.quorate.node.internal.memory.MemoryEntry;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;

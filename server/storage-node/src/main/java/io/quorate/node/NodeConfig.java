@@ -242,7 +242,17 @@ public record NodeConfig(
     private NodeConfig copyWith(final Consumer<Copy> change) {
         final Copy copy = new Copy(this);
         change.accept(copy);
-        return new NodeConfig(selfName, copy.members, copy.former, copy.epoch, copy.placement, copy.linearizablePuts, copy.maxKeyBytes, copy.maxValueBytes, copy.maxAheadMs, copy.tombstoneGraceMs);
+        return new NodeConfig(
+                selfName,
+                copy.members,
+                copy.former,
+                copy.epoch,
+                copy.placement,
+                copy.linearizablePuts,
+                copy.maxKeyBytes,
+                copy.maxValueBytes,
+                copy.maxAheadMs,
+                copy.tombstoneGraceMs);
     }
 
     /** The components that a copy can change. */

@@ -78,9 +78,9 @@ public final class NodeReply extends ReplyFields implements Refusals {
 
     /** Sends the answer. Engines call it last, once the result is durable, and do not touch this reply afterwards. */
     public void complete() {
-        final StorageNode answering = node;
-        if (answering != null) {
-            final int staleCode = answering.staleCodeOf(askedEpoch, askedRoster, stores);
+        final StorageNode owner = node;
+        if (owner != null) {
+            final int staleCode = owner.ring().staleCodeOf(askedEpoch, askedRoster, stores);
             if (staleCode != ReplicaListener.CODE_UNKNOWN) {
                 fail(
                         stores ? ReplicaListener.MAYBE_APPLIED : ReplicaListener.STALE_EPOCH,
@@ -90,11 +90,11 @@ public final class NodeReply extends ReplyFields implements Refusals {
                                 : "a store was replaced while the request was served");
                 return;
             }
-            setNodeWallMs(answering.wallMs());
+            setNodeWallMs(owner.wallMs());
         }
-        final ReplySink taker = end(AnswerListener.ANSWERED);
+        final ReplySink receiver = end(AnswerListener.ANSWERED);
         try {
-            taker.onReply(this);
+            receiver.onReply(this);
         } catch (final Throwable e) {
             LOG.error("the taker of a reply threw, which it must not", e);
         }
@@ -109,9 +109,9 @@ public final class NodeReply extends ReplyFields implements Refusals {
      */
     @Override
     public void fail(final int fate, final int code, final @Nullable String detail) {
-        final ReplySink taker = end(fate);
+        final ReplySink receiver = end(fate);
         try {
-            taker.onFailure(this, fate, code, detail);
+            receiver.onFailure(this, fate, code, detail);
         } catch (final Throwable e) {
             LOG.error("the taker of a failure threw, which it must not", e);
         }
@@ -143,13 +143,13 @@ public final class NodeReply extends ReplyFields implements Refusals {
     }
 
     /** Starts a request: clears the last answer, keeps the buffer. */
-    void begin(final @Nullable StorageNode answering, final ReplySink taker, final ReplicaRequest request) {
+    void begin(final @Nullable StorageNode owner, final ReplySink receiver, final ReplicaRequest request) {
         if (sink != null) {
             throw new IllegalStateException(
                     "this reply still waits for the answer to another request: use one reply per request under way");
         }
-        node = answering;
-        sink = taker;
+        node = owner;
+        sink = receiver;
         // Whoever asks for the ring may have an old one.
         askedEpoch = request.kind() == ReplicaRequest.RING_STATE ? 0 : request.ringEpoch();
         askedRoster = request.roster();
@@ -166,25 +166,25 @@ public final class NodeReply extends ReplyFields implements Refusals {
     }
 
     /** Tells a listener of the answer to the request that has just begun. */
-    void time(final AnswerListener hearing, final byte requestKind, final long nowNs) {
-        listener = hearing;
+    void startTiming(final AnswerListener answerListener, final byte requestKind, final long nowNs) {
+        listener = answerListener;
         kind = requestKind;
         startedNs = nowNs;
     }
 
     private ReplySink end(final int fate) {
-        final ReplySink taker = sink;
-        if (taker == null) {
+        final ReplySink receiver = sink;
+        if (receiver == null) {
             throw new IllegalStateException("this reply has no request to answer: it was answered already");
         }
-        final AnswerListener hearing = listener;
-        if (hearing != null && node != null) {
+        final AnswerListener answerListener = listener;
+        if (answerListener != null && node != null) {
             listener = null;
-            hearing.onAnswer(kind, fate, node.nowNs() - startedNs);
+            answerListener.onAnswer(kind, fate, node.nowNs() - startedNs);
         }
         sink = null;
         node = null;
-        return taker;
+        return receiver;
     }
 
     private ByteBuffer growTo(final int length) {

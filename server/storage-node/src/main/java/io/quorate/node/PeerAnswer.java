@@ -103,17 +103,18 @@ public record PeerAnswer(
                 null);
     }
 
-    /** The name of the member that answers. */
-    String member() {
+    /** {@return the name of the member that answers} */
+    public String member() {
         return self.member();
     }
 
-    boolean votes() {
+    /** {@return whether the member votes} */
+    public boolean votes() {
         return standing == Standing.VOTES;
     }
 
-    /** Whether the node has done what was asked. */
-    boolean isServed() {
+    /** {@return whether the member has served the request; the same as {@link #isHelp()}} */
+    public boolean isServed() {
         return isHelp;
     }
 

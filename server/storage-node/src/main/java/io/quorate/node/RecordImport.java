@@ -23,9 +23,9 @@ public final class RecordImport {
      * Why records were not all taken. Some of them may have been.
      *
      * @param reason for people
-     * @param mayPass whether the same records may be taken later
+     * @param isRetryable whether the same records may be taken later
      */
-    public record Refusal(String reason, boolean mayPass) {}
+    public record Refusal(String reason, boolean isRetryable) {}
 
     private final StorageNode node;
 
@@ -44,7 +44,7 @@ public final class RecordImport {
      * @return what its store says
      */
     public StoreOrigin origin() {
-        return StoreOrigin.of(node.engine().facts());
+        return StoreOrigin.of(node.store().engine().facts());
     }
 
     /**
@@ -53,27 +53,27 @@ public final class RecordImport {
      * @param epoch epoch of the ring by which the sender has placed the keys
      * @param fingerprint that ring's fingerprint
      * @param records at most {@link #MAX_RECORDS}
-     * @param then called once, on any thread: with null when all records are durable
+     * @param callback called once, on any thread: with null when all records are durable
      */
     public void take(
             final long epoch,
             final String fingerprint,
             final List<PeerEntry> records,
-            final Consumer<@Nullable Refusal> then) {
+            final Consumer<@Nullable Refusal> callback) {
         final Refusal ofRecords = check(records);
         final Refusal refusal = ofRecords == null ? check(epoch, fingerprint) : ofRecords;
         if (refusal != null) {
-            then.accept(refusal);
+            callback.accept(refusal);
             return;
         }
         // As with a pull, no tombstone may go while older versions are on their way.
-        node.pulls().begin();
+        node.store().pulls().begin();
         final Tally tally = new Tally(records.size() + 1, failed -> {
-            node.pulls().end();
+            node.store().pulls().end();
             // Again, since a change of members that has begun meanwhile may have moved these keys already.
-            then.accept(failed == null ? check(epoch, fingerprint) : failed);
+            callback.accept(failed == null ? check(epoch, fingerprint) : failed);
         });
-        records.forEach(record -> node.take(record, tally));
+        records.forEach(record -> node.store().put(record, tally));
         tally.ended();
     }
 
@@ -128,11 +128,11 @@ public final class RecordImport {
     private static final class Tally implements ReplySink {
         private final AtomicInteger left;
         private final AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
-        private final Consumer<@Nullable Refusal> then;
+        private final Consumer<@Nullable Refusal> callback;
 
-        Tally(final int count, final Consumer<@Nullable Refusal> then) {
+        Tally(final int count, final Consumer<@Nullable Refusal> callback) {
             this.left = new AtomicInteger(count);
-            this.then = then;
+            this.callback = callback;
         }
 
         @Override
@@ -149,7 +149,7 @@ public final class RecordImport {
 
         void ended() {
             if (left.decrementAndGet() == 0) {
-                then.accept(failure.get());
+                callback.accept(failure.get());
             }
         }
     }

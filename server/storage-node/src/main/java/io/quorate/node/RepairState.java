@@ -25,8 +25,4 @@ public record RepairState(
     public RepairState {
         skipped = List.copyOf(skipped);
     }
-
-    RepairState running(final boolean runs) {
-        return new RepairState(endedCount, runs, scope, missedCount, byteCount, damagedCount, skipped);
-    }
 }

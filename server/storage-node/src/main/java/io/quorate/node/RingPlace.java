@@ -48,7 +48,13 @@ public final class RingPlace {
         return Arrays.copyOfRange(place, Long.BYTES, place.length);
     }
 
-    static long tokenOf(final byte[] place) {
+    /**
+     * The token of a place.
+     *
+     * @param place the place of a key or of a token
+     * @return the token
+     */
+    public static long tokenOf(final byte[] place) {
         return ByteBuffer.wrap(place).getLong();
     }
 }

@@ -1,10 +1,6 @@
 package io.quorate.node;
 
 import io.quorate.ring.RingState;
-import io.quorate.ring.RingStateCodec;
-import java.nio.ByteBuffer;
-import java.util.Base64;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The highest ring that a store has served, which outlives its node. It tells a store of another cluster, and a node that starts with an old epoch.
@@ -12,9 +8,6 @@ import org.jspecify.annotations.Nullable;
 public final class ServedEpoch {
     /** Name of the fact; a backup keeps it too. */
     public static final String FACT = "ring";
-
-    /** The same ring in full. An older release does not keep it up to date. */
-    static final String MEMBERS_FACT = "members";
 
     private ServedEpoch() {}
 
@@ -45,31 +38,5 @@ public final class ServedEpoch {
                     + ": raise the epoch if the cluster has changed; otherwise the store belongs to another cluster,"
                     + " or the node lacks that cluster's --ring or --peers");
         }
-    }
-
-    /** Remembers a ring that has passed the check, before the node serves it. */
-    static void remember(final StoreFacts facts, final RingState next) {
-        final String ring = next.epoch() + " " + next.fingerprintText();
-        final RingState plain = new RingState(
-                false, next.epoch(), null, next.members(), next.former(), next.fingerprintText(), 0, null);
-        final String members =
-                Base64.getEncoder().encodeToString(RingStateCodec.encode(plain).array());
-        if (!ring.equals(facts.recall(FACT))) {
-            facts.remember(FACT, ring);
-        }
-        if (!members.equals(facts.recall(MEMBERS_FACT))) {
-            facts.remember(MEMBERS_FACT, members);
-        }
-    }
-
-    /** The ring that the store has served last; null if only its fingerprint is known. */
-    static @Nullable RingState ringOf(final StoreFacts facts) {
-        final String members = facts.recall(MEMBERS_FACT);
-        if (members == null) {
-            return null;
-        }
-        final byte[] bytes = Base64.getDecoder().decode(members);
-        final RingState ring = RingStateCodec.decode(ByteBuffer.wrap(bytes), 0, bytes.length);
-        return (ring.epoch() + " " + ring.fingerprintText()).equals(facts.recall(FACT)) ? ring : null;
     }
 }

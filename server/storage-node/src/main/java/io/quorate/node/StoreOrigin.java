@@ -1,6 +1,10 @@
 package io.quorate.node;
 
-import io.quorate.node.StoreRoster.Phase;
+import io.quorate.node.internal.history.BackupMark;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.ring.StoredRing;
 import io.quorate.ring.RingState;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +19,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable.
  */
 public final class StoreOrigin {
-    /** Only in backups, until a node begins to change them: whether the store was complete. */
-    private static final String BACKUP = "backup";
-
-    private static final String COMPLETE = "complete";
-    private static final String INCOMPLETE = "incomplete";
-
     private final @Nullable ClusterHistory history;
     private final @Nullable RingState ring;
     private final @Nullable String servedRing;
@@ -34,18 +32,18 @@ public final class StoreOrigin {
         final String text = facts.recall(StoreHistory.FACT);
         final StoreRoster.Summary store = StoreRoster.summaryOf(facts);
         this.history = text == null ? null : StoreHistory.parse(text);
-        this.ring = ServedEpoch.ringOf(facts);
+        this.ring = StoredRing.ringOf(facts);
         this.servedRing = facts.recall(ServedEpoch.FACT);
         this.lacksData = store != null && store.phase() != Phase.VOTED;
         this.awaitsVote = lacksData || (store != null && store.startCount() != facts.bootCount());
         // An older release goes on to other rings, and leaves the facts that it does not know as they are.
-        final boolean hasOwnRing = ring != null || facts.recall(ServedEpoch.MEMBERS_FACT) == null;
-        this.isUnchangedBackup = lacksData && hasOwnRing && isBackup(facts);
+        final boolean hasOwnRing = ring != null || facts.recall(StoredRing.MEMBERS_FACT) == null;
+        this.isUnchangedBackup = lacksData && hasOwnRing && BackupMark.isBackup(facts);
         // The backup of an older release gets a history when a node starts on it, which knows nothing of its past.
         this.mayHavePurgedUnnoted =
                 (text != null && StoreHistory.isStale(text, facts.bootCount())) || (isUnchangedBackup && ring == null);
         if (store == null || isUnchangedBackup) {
-            this.isComplete = !INCOMPLETE.equals(facts.recall(BACKUP));
+            this.isComplete = !BackupMark.isIncompleteBackup(facts);
         } else {
             this.isComplete =
                     !lacksData && (ring == null || ring.former().isEmpty() || store.completeEpoch() >= ring.epoch());
@@ -70,27 +68,15 @@ public final class StoreOrigin {
      */
     public static Map<String, String> factsOfBackup(final StoreFacts facts) {
         final Map<String, String> kept = new TreeMap<>();
-        for (final String name : List.of(ServedEpoch.FACT, ServedEpoch.MEMBERS_FACT, StoreHistory.FACT)) {
+        for (final String name : List.of(ServedEpoch.FACT, StoredRing.MEMBERS_FACT, StoreHistory.FACT)) {
             final String value = facts.recall(name);
             if (value != null) {
                 kept.put(name, value);
             }
         }
         kept.computeIfPresent(StoreHistory.FACT, (name, text) -> StoreHistory.ofBackup(text, facts.bootCount()));
-        kept.put(BACKUP, of(facts).isComplete ? COMPLETE : INCOMPLETE);
+        kept.put(BackupMark.FACT, BackupMark.of(of(facts).isComplete));
         return kept;
-    }
-
-    /** Whether the facts are those of a backup, also if a node has started on it and has not accepted a ring yet. */
-    static boolean isBackup(final StoreFacts facts) {
-        return facts.recall(BACKUP) != null;
-    }
-
-    /** The records may change from now on, so the store is no backup any more. Waits for the disk if it was one. */
-    static void endBackup(final StoreFacts facts) {
-        if (isBackup(facts)) {
-            facts.remember(BACKUP, null);
-        }
     }
 
     /** {@return the ID of the cluster's history; null if the store does not know it, as in those of older releases} */

@@ -15,7 +15,7 @@ public record SyncMode(long intervalNs) {
     /** Never syncs. A power loss takes what the operating system has not written yet, usually up to 30 s. */
     public static final SyncMode NONE = new SyncMode(Long.MAX_VALUE);
 
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
     /** Checks the range. */
     public SyncMode {
@@ -31,7 +31,7 @@ public record SyncMode(long intervalNs) {
      * @return the mode
      */
     public static SyncMode every(final Duration interval) {
-        if (interval.compareTo(Duration.ofMillis(1)) < 0 || interval.compareTo(LONGEST) > 0) {
+        if (interval.compareTo(Duration.ofMillis(1)) < 0 || interval.compareTo(MAX_INTERVAL) > 0) {
             throw new IllegalArgumentException("interval=" + interval.toMillis() + "ms must be 1ms to 1h");
         }
         return new SyncMode(interval.toNanos());

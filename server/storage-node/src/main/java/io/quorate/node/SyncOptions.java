@@ -124,16 +124,8 @@ public record SyncOptions(
                 readQuorum, bytesPerSecond, acceptLossAfterNs, reclaimAfterNs, repairEveryNs, newWriteQuorum);
     }
 
-    boolean acceptsLoss() {
+    /** {@return whether the store may vote without all its data, once it has waited} */
+    public boolean acceptsLoss() {
         return acceptLossAfterNs != NEVER;
-    }
-
-    /** The write quorum that these options declare. Clients that read more than a majority may write to less. */
-    int declaredWriteQuorum(final int replicationFactor) {
-        if (writeQuorum != 0 || readQuorum <= replicationFactor / 2 + 1) {
-            return writeQuorum;
-        }
-        // W = 1 has to be asked for by name: with it, no lost store is ever rebuilt without an operator.
-        return Math.max(2, replicationFactor - readQuorum + 1);
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -257,24 +256,6 @@ class MemoryEngineTest {
             final long drawn = same.random();
             assertTrue((drawn ^ engine.incarnationHigh()) >>> 16 != 0 && (drawn ^ engine.incarnationLow()) << 2 != 0);
         }
-    }
-
-    @Test
-    void shouldServeKeysWhoseHashesCollide() {
-        final KeyTable table = new KeyTable();
-        final NodeRequest request = new NodeRequest().begin(ReplicaRequest.STORE);
-        for (int i = 0; i < 100; i++) {
-            table.ensureRoom();
-            table.add(new MemoryEntry(7, RingPlace.of(i, new byte[] {(byte) i}, 1), request));
-        }
-
-        for (int i = 0; i < 100; i++) {
-            final MemoryEntry found = table.find(7, new byte[] {(byte) i, 55}, 1);
-            assertNotNull(found);
-            assertEquals(i, found.place()[Long.BYTES]);
-        }
-        assertNull(table.find(7, new byte[] {100}, 1));
-        assertNull(table.find(8, new byte[] {1}, 1));
     }
 
     private static int numberOf(final String described) {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
@@ -27,8 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OperatorSlipTest extends SyncedNodes {
     private static final int KEYS = 300;
     private static final long GRACE_MS = 3_600_000;
-    private static final SyncOptions ACCEPTS_LOSS =
-            new SyncOptions(0, PULL_RATE, 5 * SECOND_NS);
+    private static final SyncOptions ACCEPTS_LOSS = new SyncOptions(0, PULL_RATE, 5 * SECOND_NS);
 
     // ---- founding
 
@@ -558,8 +559,8 @@ class OperatorSlipTest extends SyncedNodes {
         StoreOrigin.factsOfBackup(disks[number]).forEach(backup::remember);
         final StorageNode writer = new StorageNode(node(number).config(), backup.engine(), env);
         final List<PeerEntry> entries = new ArrayList<>();
-        node(number).page(new byte[0], new byte[0], Integer.MAX_VALUE, true, entries);
-        StoreTally.run(entries, writer::take, tally -> assertEquals(entries.size(), tally.changedCount()));
+        node(number).store().page(new byte[0], new byte[0], Integer.MAX_VALUE, true, entries);
+        StoreTally.run(entries, writer.store()::put, tally -> assertEquals(entries.size(), tally.changedCount()));
         return backup;
     }
 

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.history.BackupMark;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.ring.Standing;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +66,7 @@ class StoreOriginTest extends SyncedNodes {
         run(60 * SECOND_NS);
 
         assertEquals(Standing.VOTES, node(0).standing());
-        assertFalse(StoreOrigin.isBackup(disks[0]));
+        assertFalse(BackupMark.isBackup(disks[0]));
     }
 
     @Test

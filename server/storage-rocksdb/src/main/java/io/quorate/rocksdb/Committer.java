@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
 final class Committer implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
     /** Some microseconds: longer than the gap between two stores of a burst, and far shorter than a sync. */
-    private static final int SPINS_PER_LOOK = 256;
+    private static final int SPINS_PER_CHECK = 256;
 
-    private static final int MOST_LOOKS = 32;
+    private static final int MAX_CHECKS = 32;
 
     private final Database database;
     private final DiskSpace space;
@@ -40,7 +40,7 @@ final class Committer implements Runnable {
     private final boolean syncs;
     private final Damages damages;
     private final FolderWatch watch;
-    private final StopReasons reasons;
+    private final DamageMark mark;
     private final Consumer<String> onFailure;
 
     private final Object lock = new Object();
@@ -79,7 +79,7 @@ final class Committer implements Runnable {
             final StoreSummary stored,
             final Damages damages,
             final FolderWatch watch,
-            final StopReasons reasons,
+            final DamageMark mark,
             final Consumer<String> onFailure,
             final IntFunction<ByteBuffer> allocator) {
         this.database = database;
@@ -89,7 +89,7 @@ final class Committer implements Runnable {
         this.keyCount = stored.keyCount();
         this.damages = damages;
         this.watch = watch;
-        this.reasons = reasons;
+        this.mark = mark;
         this.onFailure = onFailure;
         this.lookup = new Lookup(allocator);
         this.filling = new StoreBatch(maxBatchBytes, allocator);
@@ -201,14 +201,14 @@ final class Committer implements Runnable {
     private void awaitEndOfBurst() {
         // A single store does not wait.
         int seen = 1;
-        for (int look = 0; look < MOST_LOOKS; look++) {
+        for (int check = 0; check < MAX_CHECKS; check++) {
             synchronized (lock) {
                 if (filling.count() == seen) {
                     return;
                 }
                 seen = filling.count();
             }
-            for (int spin = 0; spin < SPINS_PER_LOOK; spin++) {
+            for (int spin = 0; spin < SPINS_PER_CHECK; spin++) {
                 Thread.onSpinWait();
             }
         }
@@ -430,12 +430,24 @@ final class Committer implements Runnable {
         LOG.debug("a write or a sync has failed", cause);
         String reason = String.valueOf(cause.getMessage());
         try {
-            reason = reasons.of(cause);
+            reason = reasonOf(cause);
         } catch (final Throwable e) {
             // For want of memory, for example. The store must stop all the same.
             LOG.warn("the cause of the failure cannot be looked into", e);
         }
         stop(reason);
+    }
+
+    /** Cause and advice, in words that continue "the node stopped because". */
+    private String reasonOf(final Throwable cause) {
+        // First, since RocksDB reports files that are gone as damage, or as a fault of the disk.
+        final String lost = watch.problem();
+        if (lost != null) {
+            return lost;
+        }
+        return DamageMark.isDamage(cause)
+                ? mark.stopped(cause)
+                : "its disk failed: " + cause.getMessage() + ": repair or replace the disk, then start the node again";
     }
 
     /** Refuses everything from now on, and tells why. On any thread; only the first reason counts. */

@@ -83,7 +83,7 @@ final class RocksEngine implements StorageEngine {
                 summary,
                 damages,
                 watch,
-                new StopReasons(watch, folder.damageMark()),
+                folder.damageMark(),
                 options.onFailure(),
                 allocator);
         this.lookups = new LookupPool(allocator);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class AllocationTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private static final int MOST_BYTES = 8;
+    private static final int MAX_BYTES = 8;
     private static final int CALLS = 5_000;
     private static final int ROUNDS = 8;
     private static final int VALUE_BYTES = 100;
@@ -58,7 +58,7 @@ class AllocationTest {
             fewest = Math.min(fewest, (allocated() - before) / CALLS);
         }
         final long bytes = fewest;
-        assertTrue(bytes <= MOST_BYTES, () -> bytes + " bytes for each request of kind " + kind);
+        assertTrue(bytes <= MAX_BYTES, () -> bytes + " bytes for each request of kind " + kind);
     }
 
     private static long allocated() {

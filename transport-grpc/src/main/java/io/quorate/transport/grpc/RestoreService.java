@@ -61,7 +61,7 @@ final class RestoreService extends RestoreGrpc.RestoreImplBase {
                         .build());
                 observer.onCompleted();
             } else {
-                final Status status = refusal.mayPass() ? Status.ABORTED : Status.FAILED_PRECONDITION;
+                final Status status = refusal.isRetryable() ? Status.ABORTED : Status.FAILED_PRECONDITION;
                 observer.onError(
                         status.withDescription(PeerText.clean(refusal.reason())).asRuntimeException());
             }

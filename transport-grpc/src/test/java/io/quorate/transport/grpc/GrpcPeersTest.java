@@ -58,8 +58,7 @@ class GrpcPeersTest {
             node = new StorageNode(
                     NodeConfig.of(self.name(), List.of(A, B)).withLimits(256, 2 * LARGE), new MemoryEngine(env), env);
             peers = new GrpcPeers(List.of(self, other.withAddress(otherAddress)), null);
-            sync = new StoreSync(
-                    node, peers, new SyncOptions(0, 16L << 20, acceptLossNs), env);
+            sync = new StoreSync(node, peers, new SyncOptions(0, 16L << 20, acceptLossNs), env);
             server = GrpcNodeServer.start(node, GrpcNodeServerOptions.builder().build());
             sync.start();
         }

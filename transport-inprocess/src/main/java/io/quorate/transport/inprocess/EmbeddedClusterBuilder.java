@@ -32,7 +32,7 @@ public final class EmbeddedClusterBuilder {
     /** Default dial timeout. */
     public static final Duration DEFAULT_DIAL_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final int MOST_NODES = 1_000;
+    private static final int MAX_NODES = 1_000;
 
     private List<NodeDescriptor> members = named(DEFAULT_NODES);
     private long epoch = 1;
@@ -55,7 +55,7 @@ public final class EmbeddedClusterBuilder {
      * @return this
      */
     public EmbeddedClusterBuilder nodes(final int count) {
-        checkRange("nodes", count, 1, MOST_NODES);
+        checkRange("nodes", count, 1, MAX_NODES);
         members = named(count);
         return this;
     }
@@ -67,7 +67,7 @@ public final class EmbeddedClusterBuilder {
      * @return this
      */
     public EmbeddedClusterBuilder members(final List<NodeDescriptor> descriptors) {
-        checkRange("members", descriptors.size(), 1, MOST_NODES);
+        checkRange("members", descriptors.size(), 1, MAX_NODES);
         members = List.copyOf(descriptors);
         return this;
     }

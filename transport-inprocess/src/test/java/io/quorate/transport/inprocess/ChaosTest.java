@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class ChaosTest {
     private static final int SENDERS = 3;
-    private static final int MOST_SENDS = 1_000_000;
+    private static final int MAX_SENDS = 1_000_000;
     private static final int CHANGES = 400;
     private static final long PAUSE_NS = 200_000;
     private static final int TOLERANCE_MS = 2_000;
@@ -118,8 +118,8 @@ class ChaosTest {
 
     private void send(final int sender) {
         final SplittableRandom random = new SplittableRandom(sender);
-        for (int i = 0; i < MOST_SENDS && !stop.get(); i++) {
-            final long id = (long) sender * MOST_SENDS + i;
+        for (int i = 0; i < MAX_SENDS && !stop.get(); i++) {
+            final long id = (long) sender * MAX_SENDS + i;
             final long deadlineNs = System.nanoTime() + random.nextLong(20_000_000);
             accepted.add(id);
             deadlines.put(id, deadlineNs);

@@ -72,7 +72,11 @@ final class ForeignCluster {
                 steps.add(action);
             }
         };
-        new StoreSync(node, network, SimulatedNode.DEFAULT_OPTIONS.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER), member.env())
+        new StoreSync(
+                        node,
+                        network,
+                        SimulatedNode.DEFAULT_OPTIONS.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER),
+                        member.env())
                 .start();
     }
 

@@ -32,7 +32,8 @@ final class Newcomer implements SimulatedNode.Stranger {
                 process.after(delayNs, action);
             }
         };
-        new StoreSync(node, nobody, SimulatedNode.DEFAULT_OPTIONS.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER), env).start();
+        new StoreSync(node, nobody, SimulatedNode.DEFAULT_OPTIONS.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER), env)
+                .start();
     }
 
     @Override

@@ -1,0 +1,98 @@
+package io.quorate.node.internal.history;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.ClusterHistory.Origin;
+import io.quorate.node.StorageEngine;
+import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.ring.StoreRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells whether another store, or the record in the ring's source, belongs to the same cluster as this store.
+ *
+ * <p>History IDs decide that. Stores of older releases have none. Then the proof is a store that both sides know.
+ *
+ * <p><b>Threads.</b> Thread-safe. Methods that change something wait for the disk.
+ */
+public final class Lineage {
+
+    private final StorageEngine engine;
+    private final StoreRoster roster;
+    private final StoreHistory history;
+    private final boolean isBackup;
+
+    public Lineage(final StorageEngine engine, final StoreRoster roster, final StoreHistory history) {
+        this.engine = engine;
+        this.roster = roster;
+        this.history = history;
+        this.isBackup = BackupMark.isBackup(engine.facts());
+    }
+
+    /** Whether the store has nothing that ties it to a cluster: no record, and no vote in its past. It may join any. */
+    public boolean isBlank() {
+        return roster.phase() != Phase.VOTED && engine.entryCount() == 0;
+    }
+
+    /** Whether the store may help to found a cluster. A backup may not: it proves that there was one. */
+    public boolean isNew() {
+        return roster.phase() == Phase.NEW && isBlank() && !isBackup;
+    }
+
+    /**
+     * Judges another store, and takes over what it knows if it is of this cluster.
+     *
+     * @param theirs its history, or null if its release has none
+     * @param stores its own store and those that it knows
+     * @param hasVoted whether it has voted, so that it knows the stores of its cluster
+     * @return false if it is of another cluster, or of one that this blank store has not chosen
+     */
+    public boolean meet(final @Nullable ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
+        final boolean areTheirsSettled = theirs != null && theirs.isSettled();
+        if (!(areTheirsSettled && history.isSettled()) && !isRelated(theirs, stores, hasVoted)) {
+            return false;
+        }
+        if (theirs == null) {
+            return true;
+        }
+        if (areTheirsSettled && !history.isSettled() && (hasVoted || knowsAnyOf(stores))) {
+            // First: whoever hears of the ID from this store has to find the founders with it.
+            roster.learn(stores);
+            history.adopt(theirs);
+        }
+        history.merge(theirs);
+        return !history.get().contradicts(theirs);
+    }
+
+    /** For two sides of which at least one has no ID. */
+    private boolean isRelated(
+            final @Nullable ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
+        if (knowsAnyOf(stores)) {
+            return true;
+        }
+        if (isBlank()) {
+            return theirs == null || !theirs.isSettled();
+        }
+        if (roster.phase() == Phase.VOTED || !roster.others().isEmpty()) {
+            return !hasVoted;
+        }
+        // A backup knows no stores. One without an ID cannot be from a cluster that has always had one.
+        return theirs == null || theirs.origin() != Origin.FOUNDED;
+    }
+
+    private boolean knowsAnyOf(final List<StoreRecord> stores) {
+        for (final StoreRecord known : roster.stores()) {
+            if (stores.stream().anyMatch(other -> other.high() == known.high() && other.low() == known.low())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Makes a blank store one of this cluster. */
+    public void choose(final ClusterHistory settled, final List<StoreRecord> stores) {
+        roster.forgetOthers();
+        roster.learn(stores);
+        history.adopt(settled);
+    }
+}

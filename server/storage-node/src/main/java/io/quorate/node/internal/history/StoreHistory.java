@@ -1,0 +1,176 @@
+package io.quorate.node.internal.history;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.ClusterHistory.Origin;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.StorageEngine;
+import io.quorate.node.StoreFacts;
+import io.quorate.node.internal.history.StoreRoster.Phase;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * What one store remembers of its cluster's history, as durably as its data.
+ *
+ * <p><b>How stores agree on an ID.</b> Each proposes its own UUID, and moves to any lower proposal that it hears. A store settles when all other
+ * members have answered with its proposal. Proposals only fall, so two stores cannot settle on different ones: each would have had the other's
+ * before its own.
+ *
+ * <p><b>Threads.</b> Thread-safe. Methods that change something wait for the disk.
+ */
+public final class StoreHistory {
+    public static final String FACT = "history";
+
+    private static final String SEPARATOR = " ";
+    private static final int PURGED = 3;
+    private static final int LOSS = 4;
+    private static final int LOSS_AT_VOTE = 5;
+    private static final int BOOT = 6;
+
+    private final StoreFacts facts;
+    private final Consumer<ClusterHistory> publisher;
+    private ClusterHistory history;
+    /** The latest accepted loss that the store's data has lived through. */
+    private long lossAtVoteMs;
+
+    /**
+     * Reads what the store remembers, and notes this start.
+     *
+     * @param purgeLimit the highest timestamp that this node can have forgotten by now
+     * @param publisher takes the history now and after each change; called with this object locked
+     */
+    public StoreHistory(
+            final StorageEngine engine,
+            final long purgeLimit,
+            final Phase phase,
+            final Consumer<ClusterHistory> publisher) {
+        this.facts = engine.facts();
+        this.publisher = publisher;
+        final String text = facts.recall(FACT);
+        final boolean ranOnOlderRelease;
+        if (text == null) {
+            final UUID own = new UUID(engine.incarnationHigh(), engine.incarnationLow());
+            this.history = ClusterHistory.UNKNOWN.withId(own, Origin.PROPOSED);
+            // Nothing says which losses an older release's backup has lived through, or whether it is of this cluster.
+            this.lossAtVoteMs = phase == Phase.NEW && engine.entryCount() > 0 ? -1 : 0;
+            ranOnOlderRelease = phase != Phase.NEW;
+        } else {
+            final String[] words = text.split(SEPARATOR, -1);
+            this.history = parse(text);
+            this.lossAtVoteMs = Long.parseLong(words[LOSS_AT_VOTE]);
+            ranOnOlderRelease = Long.parseLong(words[BOOT]) < facts.bootCount() - 1;
+        }
+        // An older release forgets tombstones without a note.
+        write(ranOnOlderRelease ? history.withPurge(purgeLimit) : history, lossAtVoteMs);
+    }
+
+    /** Reads the fact. A later release may add words. */
+    public static ClusterHistory parse(final String text) {
+        final String[] words = text.split(SEPARATOR, -1);
+        return new ClusterHistory(
+                UUID.fromString(words[0]),
+                Origin.valueOf(words[1]),
+                Integer.parseInt(words[2]),
+                Long.parseLong(words[PURGED]),
+                Long.parseLong(words[LOSS]));
+    }
+
+    /** Whether the store has been started since the fact was written, as by an older release, which forgets tombstones without a note. */
+    public static boolean isStale(final String text, final long bootCount) {
+        return Long.parseLong(text.split(SEPARATOR, -1)[BOOT]) < bootCount;
+    }
+
+    /** The fact for a backup. That counts its starts from 0, so a stale fact gets a start before that. */
+    public static String ofBackup(final String text, final long bootCount) {
+        if (!isStale(text, bootCount)) {
+            return text;
+        }
+        final String[] words = text.split(SEPARATOR, -1);
+        words[BOOT] = "-1";
+        return String.join(SEPARATOR, words);
+    }
+
+    public synchronized ClusterHistory get() {
+        return history;
+    }
+
+    public boolean isSettled() {
+        return get().isSettled();
+    }
+
+    /** Takes over what another store or the ring's source knows: the past if both have one history, the lower proposal if neither has any. */
+    public synchronized void merge(final ClusterHistory theirs) {
+        if (history.isSettled() != theirs.isSettled() || history.contradicts(theirs)) {
+            return;
+        }
+        final boolean isLower = theirs.id().compareTo(history.id()) < 0;
+        change((isLower ? history.withId(theirs.id(), theirs.origin()) : history).withFactsOf(theirs), lossAtVoteMs);
+    }
+
+    /** Makes the proposal the ID, unless it has fallen meanwhile. Returns whether it is the ID now. */
+    public synchronized boolean settle(final UUID agreed, final Origin origin) {
+        if (!history.isSettled() && history.id().equals(agreed)) {
+            change(history.withId(agreed, origin), lossAtVoteMs);
+        }
+        return history.isSettled();
+    }
+
+    /** This store turns out to belong to a settled history. What it knew of another one does not count. */
+    public synchronized void adopt(final ClusterHistory settled) {
+        final ClusterHistory own =
+                history.contradicts(settled) ? ClusterHistory.UNKNOWN.withWriteQuorum(history.writeQuorum()) : history;
+        change(settled.withFactsOf(own), lossAtVoteMs);
+    }
+
+    public synchronized void declare(final int writeQuorum) {
+        change(history.withWriteQuorum(writeQuorum), lossAtVoteMs);
+    }
+
+    /** These tombstones may be forgotten from now on. */
+    public synchronized void notePurge(final List<PeerEntry> tombstones) {
+        ClusterHistory next = history;
+        for (final PeerEntry tombstone : tombstones) {
+            next = next.withPurge(tombstone.timestamp());
+        }
+        change(next, lossAtVoteMs);
+    }
+
+    /** This store goes on without all its data. */
+    public synchronized void noteLoss(final long nowMs) {
+        change(history.withLoss(Math.max(nowMs, history.lossAcceptedMs() + 1)), lossAtVoteMs);
+    }
+
+    /** The store votes, so its data is as good as the cluster's. */
+    public synchronized void noteVote() {
+        change(history, history.lossAcceptedMs());
+    }
+
+    /** Whether the cluster may have given up data since this store voted. Then a key that the others lack may be lost, instead of deleted. */
+    public synchronized boolean predatesALoss() {
+        return lossAtVoteMs < history.lossAcceptedMs();
+    }
+
+    /** Changes all of it, or nothing if the disk fails. */
+    private void change(final ClusterHistory next, final long nextLossAtVoteMs) {
+        if (!next.equals(history) || nextLossAtVoteMs != lossAtVoteMs) {
+            write(next, nextLossAtVoteMs);
+        }
+    }
+
+    private void write(final ClusterHistory next, final long nextLossAtVoteMs) {
+        final String text = String.join(
+                SEPARATOR,
+                next.id().toString(),
+                next.origin().name(),
+                Integer.toString(next.writeQuorum()),
+                Long.toString(next.purgedUpTo()),
+                Long.toString(next.lossAcceptedMs()),
+                Long.toString(nextLossAtVoteMs),
+                Long.toString(facts.bootCount()));
+        facts.remember(FACT, text);
+        history = next;
+        lossAtVoteMs = nextLossAtVoteMs;
+        publisher.accept(next);
+    }
+}

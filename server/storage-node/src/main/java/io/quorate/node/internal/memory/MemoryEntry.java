@@ -1,0 +1,285 @@
+package io.quorate.node.internal.memory;
+
+import io.quorate.node.MemoryEngine;
+import io.quorate.node.NodeReply;
+import io.quorate.node.RingPlace;
+import io.quorate.node.StorageEngine;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.Versions;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One key of a {@link MemoryEngine} with its highest version.
+ *
+ * <p><b>Threads.</b> {@link #read} is lock-free on any thread; {@link #store} holds the entry's monitor, which excludes other stores of this
+ * key.
+ */
+public final class MemoryEntry {
+    /*
+     * A sequence lock. A store makes the sequence odd, writes, and makes it even again; a read copies and accepts its copy if the
+     * sequence was even before and is the same after. The fence after the odd sequence keeps the writes behind it, the release of
+     * the even one keeps them before it; the acquire and the fence of the reader mirror both. A copy that meets a store is
+     * harmless garbage: the length is bounded by the array that was loaded with it, and the copy is thrown away. A reader that
+     * meets stores again and again takes the monitor instead, so that it ends.
+     */
+    private static final VarHandle SEQUENCE;
+    private static final VarHandle VALUE;
+    private static final VarHandle VALUE_LENGTH;
+
+    static {
+        try {
+            final MethodHandles.Lookup lookup = MethodHandles.lookup();
+            SEQUENCE = lookup.findVarHandle(MemoryEntry.class, "sequence", int.class);
+            VALUE = lookup.findVarHandle(MemoryEntry.class, "value", byte[].class);
+            VALUE_LENGTH = lookup.findVarHandle(MemoryEntry.class, "valueLength", int.class);
+        } catch (final ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
+    private static final int TRIES_WITHOUT_LOCK = 16;
+    private static final int TOMBSTONE_LENGTH = -1;
+    /** The key is absent, because its version was purged. */
+    private static final int ABSENT_LENGTH = -2;
+    /** The key is absent, and this entry is leaving its table: it takes no more stores. */
+    private static final int FORGOTTEN_LENGTH = -3;
+
+    /** The bytes that a remembered purged version takes. */
+    private static final int PURGED_BYTES = 32;
+
+    private static final byte[] NO_VALUE = new byte[0];
+
+    /** A shorter value releases unused space if that is more than this and more than three quarters of the whole. */
+    private static final int KEEP_ROOM_BYTES = 256;
+
+    private final byte[] place;
+    private final int hash;
+    private int sequence;
+    private int valueLength;
+    private long timestamp;
+    private long writerId;
+    private byte[] value;
+    /** Guarded by the monitor. */
+    private @Nullable Purged purged;
+
+    /**
+     * A purged version, linked to earlier ones. Without this record, a write-back in flight could bring it back.
+     *
+     * @param timestamp first half of the version
+     * @param writerId second half of the version
+     * @param earlier the version purged before it
+     */
+    private record Purged(
+            long timestamp, long writerId, @Nullable Purged earlier) {}
+
+    /** Creates an entry with its first version. Other threads cannot see it until it is added to a table. */
+    public MemoryEntry(final int hash, final byte[] place, final ReplicaRequest request) {
+        this.hash = hash;
+        this.place = place;
+        this.value = newRoom(request.valueLength());
+        if (isPurge(request)) {
+            this.valueLength = ABSENT_LENGTH;
+            this.purged = new Purged(request.timestamp(), request.writerId(), null);
+            return;
+        }
+        this.timestamp = request.timestamp();
+        this.writerId = request.writerId();
+        copyValue(request, value);
+        this.valueLength = isTombstone(request) ? TOMBSTONE_LENGTH : request.valueLength();
+    }
+
+    public int hash() {
+        return hash;
+    }
+
+    /** Where the key lies on the ring, see {@link RingPlace}; not a copy. */
+    public byte[] place() {
+        return place;
+    }
+
+    boolean hasKey(final int otherHash, final byte[] otherKey, final int length) {
+        return hash == otherHash && Arrays.equals(place, Long.BYTES, place.length, otherKey, 0, length);
+    }
+
+    /** The bytes that it takes; for a new entry, or under the monitor. */
+    public long usedBytes() {
+        long bytes = (long) MemoryEngine.ENTRY_OVERHEAD_BYTES + place.length - Long.BYTES + value.length;
+        for (Purged at = purged; at != null; at = at.earlier()) {
+            bytes += PURGED_BYTES;
+        }
+        return bytes;
+    }
+
+    public void read(final NodeReply reply, final boolean wantValue) {
+        for (int i = 0; i < TRIES_WITHOUT_LOCK; i++) {
+            final int before = (int) SEQUENCE.getAcquire(this);
+            if ((before & 1) == 0) {
+                copy(reply, wantValue);
+                VarHandle.loadLoadFence();
+                if ((int) SEQUENCE.getOpaque(this) == before) {
+                    return;
+                }
+            }
+            Thread.onSpinWait();
+        }
+        synchronized (this) {
+            copy(reply, wantValue);
+        }
+    }
+
+    /** Stores a version if it is newer, and sets the outcome in the reply. Returns false, with nothing changed, if it must not, or if there is no space. */
+    public synchronized boolean store(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
+        if (valueLength == FORGOTTEN_LENGTH) {
+            return false;
+        }
+        final long newTimestamp = request.timestamp();
+        final long newWriterId = request.writerId();
+        final int order =
+                valueLength == ABSENT_LENGTH ? 1 : Versions.compare(newTimestamp, newWriterId, timestamp, writerId);
+        if (isPurge(request)) {
+            return purge(newTimestamp, newWriterId, order == 0, reply, capacity);
+        }
+        if (StorageEngine.refusesLateValue(request.flags(), stateOf(valueLength), order > 0)) {
+            return false;
+        }
+        if (order > 0 && !isPurged(newTimestamp, newWriterId)) {
+            final int newLength = request.valueLength();
+            final byte[] room = hasGoodRoom(newLength) ? value : newRoom(newLength);
+            if (room != value && !capacity.tryResize((long) room.length - value.length)) {
+                return false;
+            }
+            setPrevious(request, reply);
+            replace(request, room);
+            reply.setHeld(ReplicaReply.STORED, newTimestamp, newWriterId);
+        } else {
+            setPrevious(request, reply);
+            reply.setHeld(order == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER, timestamp, writerId);
+        }
+        return true;
+    }
+
+    /** Forgets a version and makes sure that it is never accepted again. */
+    private boolean purge(
+            final long purgedTimestamp,
+            final long purgedWriterId,
+            final boolean isHeld,
+            final NodeReply reply,
+            final Capacity capacity) {
+        if (!isPurged(purgedTimestamp, purgedWriterId)) {
+            if (!capacity.tryResize(PURGED_BYTES - (isHeld ? value.length : 0))) {
+                return false;
+            }
+            purged = new Purged(purgedTimestamp, purgedWriterId, purged);
+        }
+        if (isHeld) {
+            final int before = beginChange();
+            endChange(before, NO_VALUE, ABSENT_LENGTH, 0, 0);
+        }
+        reply.setHeld(ReplicaReply.STORED, timestamp, writerId);
+        return true;
+    }
+
+    /** Ends this entry if it holds the request's version, and sets the outcome in the reply. Returns whether the caller has to remove it. */
+    public synchronized boolean forget(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
+        final boolean isHeld = stateOf(valueLength) != ReplicaReply.ABSENT
+                && request.timestamp() == timestamp
+                && request.writerId() == writerId;
+        if (isHeld) {
+            capacity.removeEntry(usedBytes());
+            endChange(beginChange(), NO_VALUE, FORGOTTEN_LENGTH, 0, 0);
+        }
+        reply.setHeld(isHeld ? ReplicaReply.STORED : ReplicaReply.KEPT_NEWER, timestamp, writerId);
+        return isHeld;
+    }
+
+    public synchronized boolean isForgotten() {
+        return valueLength == FORGOTTEN_LENGTH;
+    }
+
+    private boolean isPurged(final long otherTimestamp, final long otherWriterId) {
+        for (Purged at = purged; at != null; at = at.earlier()) {
+            if (at.timestamp() == otherTimestamp && at.writerId() == otherWriterId) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void replace(final ReplicaRequest request, final byte[] room) {
+        final int newLength = isTombstone(request) ? TOMBSTONE_LENGTH : request.valueLength();
+        final boolean newRoom = room != value;
+        if (newRoom) {
+            copyValue(request, room);
+        }
+        final int before = beginChange();
+        if (!newRoom) {
+            copyValue(request, room);
+        }
+        endChange(before, room, newLength, request.timestamp(), request.writerId());
+    }
+
+    private int beginChange() {
+        final int before = sequence;
+        SEQUENCE.setOpaque(this, before + 1);
+        VarHandle.storeStoreFence();
+        return before;
+    }
+
+    private void endChange(
+            final int before, final byte[] room, final int newLength, final long newTimestamp, final long newWriterId) {
+        VALUE.setOpaque(this, room);
+        VALUE_LENGTH.setOpaque(this, newLength);
+        timestamp = newTimestamp;
+        writerId = newWriterId;
+        SEQUENCE.setRelease(this, before + 2);
+    }
+
+    private void copy(final NodeReply reply, final boolean wantValue) {
+        final byte[] seen = (byte[]) VALUE.getOpaque(this);
+        final int seenLength = (int) VALUE_LENGTH.getOpaque(this);
+        reply.setHeld(stateOf(seenLength), timestamp, writerId);
+        reply.setValue(seen, 0, wantValue ? Math.max(0, Math.min(seenLength, seen.length)) : 0);
+    }
+
+    private void setPrevious(final ReplicaRequest request, final NodeReply reply) {
+        final int state = stateOf(valueLength);
+        reply.setPrevious(state, timestamp, writerId);
+        if (state == ReplicaReply.VALUE && (request.flags() & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0) {
+            reply.setValue(value, 0, valueLength);
+        }
+    }
+
+    private boolean hasGoodRoom(final int length) {
+        final int unused = value.length - length;
+        return unused >= 0 && (unused <= KEEP_ROOM_BYTES || unused <= value.length / 4 * 3);
+    }
+
+    private static byte[] newRoom(final int length) {
+        return length == 0 ? NO_VALUE : new byte[length];
+    }
+
+    private static void copyValue(final ReplicaRequest request, final byte[] room) {
+        // Without a value, the offset is unused.
+        if (request.valueLength() > 0) {
+            request.bytes().get(request.valueOffset(), room, 0, request.valueLength());
+        }
+    }
+
+    private static int stateOf(final int length) {
+        return length >= 0
+                ? ReplicaReply.VALUE
+                : length == TOMBSTONE_LENGTH ? ReplicaReply.TOMBSTONE : ReplicaReply.ABSENT;
+    }
+
+    public static boolean isPurge(final ReplicaRequest request) {
+        return (request.flags() & ReplicaRequest.FLAG_PURGE) != 0;
+    }
+
+    private static boolean isTombstone(final ReplicaRequest request) {
+        return (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) != 0;
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.node.internal.peer;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.PeerCall;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.RangeDigests;
+import io.quorate.node.internal.ring.Range;
+import io.quorate.ring.StoreRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What one node asks another. A {@link PeerCall} is the flat form of it that networks carry. */
+public sealed interface PeerRequest {
+
+    /** The flat form, sent by a store. */
+    PeerCall toCall(StoreRecord from, ClusterHistory history);
+
+    /** Tells from the flat form which request it is. */
+    static PeerRequest of(final PeerCall call) {
+        final Range range = new Range(call.start(), call.end());
+        final RangeDigests digests = call.digests();
+        if (call.fence()) {
+            return new Fence();
+        }
+        if (digests != null) {
+            return new Comparison(call.ringEpoch(), range, digests, call.salvages());
+        }
+        if (call.limitCount() > 0) {
+            return new Page(call.ringEpoch(), range, call.limitCount(), call.salvages());
+        }
+        if (call.keys().isEmpty()) {
+            return new Greeting(call.votes());
+        }
+        return call.forgets() ? new Forget(call.ringEpoch(), call.keys()) : new LookUp(call.ringEpoch(), call.keys());
+    }
+
+    /**
+     * Asks who the other node is, and what it knows of stores.
+     *
+     * @param votes whether the asking store has all its data, so that the other node is to remember it
+     */
+    record Greeting(boolean votes) implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutStore(from, votes, false, history);
+        }
+    }
+
+    /** Asks the other node to remember the asking store as the new one of its member, and to change its roster number. */
+    record Fence() implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutStore(from, false, true, history);
+        }
+    }
+
+    /**
+     * Asks for the first records of a range.
+     *
+     * @param epoch the epoch that the other node must serve, or 0 for any
+     * @param salvages whether a store without a vote is to answer too
+     */
+    record Page(long epoch, Range range, int limitCount, boolean salvages) implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutRange(from, epoch, range, limitCount, null, salvages, history);
+        }
+    }
+
+    /** Asks in which parts of a range the other store holds the same. The rest is as in a {@link Page}. */
+    record Comparison(long epoch, Range range, RangeDigests digests, boolean salvages) implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutRange(from, epoch, range, 0, digests, salvages, history);
+        }
+    }
+
+    /** Asks which versions of some keys the other store holds. */
+    record LookUp(long epoch, List<PeerEntry> keys) implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutKeys(from, epoch, keys, false, history);
+        }
+    }
+
+    /** Lets the other store forget tombstones that every replica has confirmed. */
+    record Forget(long epoch, List<PeerEntry> tombstones) implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutKeys(from, epoch, tombstones, true, history);
+        }
+    }
+
+    private static PeerCall aboutStore(
+            final StoreRecord from, final boolean votes, final boolean fence, final ClusterHistory history) {
+        return new PeerCall(from, votes, fence, 0, new byte[0], new byte[0], 0, List.of(), false, null, false, history);
+    }
+
+    private static PeerCall aboutRange(
+            final StoreRecord from,
+            final long epoch,
+            final Range range,
+            final int limitCount,
+            final @Nullable RangeDigests digests,
+            final boolean salvages,
+            final ClusterHistory history) {
+        return new PeerCall(
+                from,
+                false,
+                false,
+                epoch,
+                range.start(),
+                range.end(),
+                limitCount,
+                List.of(),
+                false,
+                digests,
+                salvages,
+                history);
+    }
+
+    private static PeerCall aboutKeys(
+            final StoreRecord from,
+            final long epoch,
+            final List<PeerEntry> keys,
+            final boolean forgets,
+            final ClusterHistory history) {
+        return new PeerCall(
+                from,
+                false,
+                false,
+                epoch,
+                new byte[0],
+                new byte[0],
+                0,
+                List.copyOf(keys),
+                forgets,
+                null,
+                false,
+                history);
+    }
+}

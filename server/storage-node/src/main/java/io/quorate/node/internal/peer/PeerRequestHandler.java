@@ -1,0 +1,183 @@
+package io.quorate.node.internal.peer;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.ClusterHistory.Origin;
+import io.quorate.node.HashTree;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerCall;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.RangeDigests;
+import io.quorate.node.internal.history.Lineage;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.history.StoreRoster.Phase;
+import io.quorate.node.internal.ring.NodeRing;
+import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.ring.ServedRing;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.PageReader;
+import io.quorate.ring.Standing;
+import io.quorate.ring.StoreRecord;
+import io.quorate.time.Env;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers what other members ask of a node.
+ *
+ * <p><b>Threads.</b> Thread-safe; may wait for the disk.
+ */
+public final class PeerRequestHandler {
+
+    /** What a request has yielded. */
+    private record Result(boolean isServed, PageReader.Page page, long equalParts) {
+        static final Result REFUSED = new Result(false, PageReader.Page.NONE, 0);
+        static final Result DONE = new Result(true, PageReader.Page.NONE, 0);
+    }
+
+    private final LocalStore store;
+    private final NodeRing nodeRing;
+    private final DigestMatcher matcher;
+    private final StoreRoster roster;
+    private final StoreHistory history;
+    private final Lineage lineage;
+
+    public PeerRequestHandler(
+            final LocalStore store,
+            final NodeRing nodeRing,
+            final StoreRoster roster,
+            final StoreHistory history,
+            final Lineage lineage,
+            final Env env) {
+        this.store = store;
+        this.nodeRing = nodeRing;
+        this.matcher = new DigestMatcher(store, env);
+        this.roster = roster;
+        this.history = history;
+        this.lineage = lineage;
+    }
+
+    public PeerAnswer answer(final PeerCall call) {
+        final PeerRequest request = PeerRequest.of(call);
+        final StoreRecord from = call.from();
+        final StoreRecord remembered = roster.of(from.member());
+        final boolean isStranger = history.get().contradicts(call.history());
+        if (!isStranger) {
+            learnFrom(request, call, remembered);
+        }
+        // After that: a fence takes effect before its answer, and so before the first page is read.
+        final ServedRing served = nodeRing.served();
+        final Standing standing = served.hasLeft ? Standing.ASKING : served.standing;
+        final StoreRecord known = roster.of(from.member());
+        final boolean knowsAsker = !isStranger && known != null && known.isSameStore(from);
+        final boolean isTrusted =
+                call.salvages() ? maySalvage(call.history()) : standing == Standing.VOTES && knowsAsker;
+        // In an older ring, this node may still acknowledge writes that the asking one would miss.
+        final boolean isSameEpoch = call.ringEpoch() == 0 || call.ringEpoch() == served.epoch;
+        final Result result = isTrusted && isSameEpoch ? serve(request) : Result.REFUSED;
+        if (result.page().isDamaged() && call.history() == null) {
+            throw new IllegalStateException(
+                    "a record is damaged, and the release of " + from.member() + " cannot skip it");
+        }
+        final boolean isAboutStores = request instanceof PeerRequest.Greeting || request instanceof PeerRequest.Fence;
+        // Before the stores: who hears of a settled history has to hear of its founders too.
+        final ClusterHistory own = history.get();
+        return new PeerAnswer(
+                roster.self(),
+                standing,
+                lineage.isNew(),
+                roster.phase() == Phase.VOTED,
+                remembered,
+                knowsAsker,
+                isAboutStores ? roster.others() : List.of(),
+                served.epoch,
+                result.isServed(),
+                result.page().entries(),
+                result.page().next(),
+                PeerAnswer.checksumOf(result.page().entries()),
+                result.equalParts(),
+                store.config().tombstoneGraceMs(),
+                result.page().isDamaged(),
+                served.state.fingerprintText(),
+                own);
+    }
+
+    /** Remembers the asking store, and what it knows of the cluster. */
+    private void learnFrom(final PeerRequest request, final PeerCall call, final @Nullable StoreRecord remembered) {
+        final ClusterHistory theirs = call.history();
+        // A node that was started without its peers must not take over their proposal, and found a cluster with their
+        // ID.
+        if (theirs != null
+                && (theirs.isSettled()
+                        || nodeRing.served().hasMember(call.from().member()))) {
+            if (theirs.isSettled()
+                    && !history.isSettled()
+                    && remembered != null
+                    && remembered.isSameStore(call.from())) {
+                history.adopt(theirs);
+            }
+            history.merge(theirs);
+        }
+        // A store without an ID finds out by its own greeting whether one with an ID is of its cluster.
+        final boolean isUnproven = theirs != null && theirs.isSettled() && !history.isSettled();
+        if (request instanceof PeerRequest.Fence) {
+            roster.fence(call.from());
+        } else if (request instanceof PeerRequest.Greeting greeting && greeting.votes() && !isUnproven) {
+            roster.learn(List.of(call.from()));
+        }
+    }
+
+    /** Records without an ID cannot be from a cluster that has always had one. */
+    private boolean maySalvage(final @Nullable ClusterHistory theirs) {
+        final ClusterHistory own = history.get();
+        return theirs != null && (own.isSettled() ? own.id().equals(theirs.id()) : theirs.origin() != Origin.FOUNDED);
+    }
+
+    private Result serve(final PeerRequest request) {
+        if (request instanceof PeerRequest.Page page) {
+            return new Result(true, new PageReader(store).read(page.range(), page.limitCount(), true), 0);
+        }
+        if (request instanceof PeerRequest.Comparison comparison) {
+            return compare(comparison.digests(), comparison.range());
+        }
+        if (request instanceof PeerRequest.LookUp lookUp) {
+            return isPulling() ? Result.REFUSED : lookUp(lookUp.keys());
+        }
+        if (request instanceof PeerRequest.Forget forget) {
+            return isPulling() ? Result.REFUSED : forget(forget.tombstones());
+        }
+        return Result.DONE;
+    }
+
+    /** A page on its way here may hold a deleted value. It must arrive before this store confirms or forgets the tombstone. */
+    private boolean isPulling() {
+        return store.pulls().isPulling();
+    }
+
+    private Result compare(final RangeDigests digests, final Range range) {
+        if (!digests.ofTree()) {
+            return new Result(true, PageReader.Page.NONE, matcher.matchKeys(range, digests));
+        }
+        final HashTree tree = store.engine().hashTree();
+        return tree == null
+                ? Result.REFUSED
+                : new Result(true, PageReader.Page.NONE, DigestMatcher.matchTree(tree, range, digests));
+    }
+
+    private Result lookUp(final List<PeerEntry> keys) {
+        final List<PeerEntry> held = new ArrayList<>();
+        store.lookUp(keys, held);
+        return new Result(true, new PageReader.Page(held, null, false), 0);
+    }
+
+    private Result forget(final List<PeerEntry> tombstones) {
+        final List<PeerEntry> old = tombstones.stream()
+                .filter(key -> store.grace().isOverFor(key.timestamp()))
+                .toList();
+        history.notePurge(old);
+        // Whether they are gone shows when they are looked for again.
+        store.forgetAll(old, gone -> {});
+        return Result.DONE;
+    }
+}

@@ -1,0 +1,105 @@
+package io.quorate.node.internal.peer;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.time.Env;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The other members, as this store calls them. Every call says which store asks and of which history, and no answer of a stranger gets through.
+ *
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}.
+ */
+public final class Peers {
+    static final String STRANGER = "belongs to another cluster";
+
+    private final PeerNetwork network;
+    private final StoreRoster roster;
+    private final StoreHistory history;
+    private final Env env;
+
+    public Peers(final PeerNetwork network, final StoreRoster roster, final StoreHistory history, final Env env) {
+        this.network = network;
+        this.roster = roster;
+        this.history = history;
+        this.env = env;
+    }
+
+    /** Calls a member, and takes over what it knows of the cluster's past. One of the two consumers follows; the second takes the problem. */
+    public void call(
+            final String member,
+            final PeerRequest request,
+            final Consumer<PeerAnswer> onAnswer,
+            final Consumer<String> onFailure) {
+        callAnyone(
+                member,
+                request,
+                answer -> {
+                    final String problem = merge(answer.history());
+                    if (problem == null) {
+                        onAnswer.accept(answer);
+                    } else {
+                        onFailure.accept(problem);
+                    }
+                },
+                onFailure);
+    }
+
+    /** Returns why the answer must not be used, or null. */
+    private @Nullable String merge(final @Nullable ClusterHistory theirs) {
+        if (history.get().contradicts(theirs)) {
+            return STRANGER;
+        }
+        try {
+            if (theirs != null) {
+                history.merge(theirs);
+            }
+            return null;
+        } catch (final UncheckedIOException e) {
+            return "its answer cannot be written down here: " + e.getMessage();
+        }
+    }
+
+    /** Like {@link #call}, but leaves it to the caller to find out whose cluster answers. */
+    void callAnyone(
+            final String member,
+            final PeerRequest request,
+            final Consumer<PeerAnswer> onAnswer,
+            final Consumer<String> onFailure) {
+        network.call(member, request.toCall(roster.self(), history.get()), new PeerNetwork.Callback() {
+            @Override
+            public void onAnswer(final PeerAnswer answer) {
+                if (answer.member().equals(member)) {
+                    onAnswer.accept(answer);
+                } else {
+                    onFailure.accept("at its address answers " + answer.member());
+                }
+            }
+
+            @Override
+            public void onFailure(final String problem) {
+                onFailure.accept(problem);
+            }
+        });
+    }
+
+    public void setMembers(final List<NodeDescriptor> members) {
+        network.members(members);
+    }
+
+    public void after(final long delayNs, final Runnable action) {
+        network.after(delayNs, action);
+    }
+
+    /** The clock of {@link #after}. */
+    public long nowNs() {
+        return env.nowNs();
+    }
+}

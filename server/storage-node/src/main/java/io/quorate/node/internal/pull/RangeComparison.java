@@ -1,0 +1,134 @@
+package io.quorate.node.internal.pull;
+
+import io.quorate.node.HashTree;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.RangeDigests;
+import io.quorate.node.RingPlace;
+import io.quorate.node.internal.pull.PullTask.Step;
+import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.KeyDigest;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.TreeLeaves;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One question of a {@link StorePull}: in which parts of a range does the other store hold the same?
+ *
+ * @param task what is compared
+ * @param parts the first parts of its range, perhaps all
+ * @param digests what this store holds in them
+ */
+record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
+    private static final Logger LOG = LoggerFactory.getLogger(RangeComparison.class);
+    /** The source takes about as long, and a client's request may wait for that processor meanwhile. */
+    private static final long MAX_SCAN_NS = 1_000_000;
+    /** If more than one leaf in so many differs, a scan of all takes fewer questions. */
+    private static final int SPARSE = 8;
+
+    static RangeComparison ofTree(final HashTree tree, final PullTask task) {
+        final List<Range> parts = TreeLeaves.cut(task.range(), RangeDigests.MAX_PARTS);
+        return new RangeComparison(
+                task,
+                parts,
+                new RangeDigests(
+                        new long[0],
+                        parts.stream()
+                                .mapToLong(part -> tree.digest(part.start(), part.end()))
+                                .toArray(),
+                        true));
+    }
+
+    /** Scans the first parts of a range. Null if this store holds nothing in it, or cannot tell. */
+    static @Nullable RangeComparison ofKeys(final LocalStore store, final LongSupplier clock, final PullTask task) {
+        final byte[] end = task.range().end();
+        final List<Range> parts = new ArrayList<>();
+        final List<KeyDigest> digests = new ArrayList<>();
+        // All parts of a close look together have no more keys than one part of the first look.
+        final long beganNs = clock.getAsLong();
+        byte[] from = task.range().start();
+        do {
+            final KeyDigest digest = new KeyDigest();
+            final byte[] next;
+            try {
+                next = store.scan(from, end, task.step().keysPerDigest, false, digest);
+            } catch (final IllegalStateException e) {
+                LOG.warn("keys cannot be compared with those of another replica", e);
+                return null;
+            }
+            if (next == null && parts.isEmpty() && digest.count() == 0) {
+                return null;
+            }
+            final byte[] bound = next == null ? end : boundAfter(from, next);
+            parts.add(new Range(from, bound));
+            digests.add(digest);
+            from = bound;
+        } while (!Arrays.equals(from, end)
+                && parts.size() < RangeDigests.MAX_PARTS
+                && (clock.getAsLong() - beganNs < MAX_SCAN_NS || task.step() != Step.MANY));
+        final long[] bounds =
+                parts.stream().skip(1).mapToLong(Range::firstToken).toArray();
+        final long[] values = digests.stream().mapToLong(KeyDigest::value).toArray();
+        return new RangeComparison(task, parts, new RangeDigests(bounds, values, false));
+    }
+
+    /** The first place of the next part: between two tokens, and behind where this one starts. */
+    private static byte[] boundAfter(final byte[] start, final byte[] next) {
+        final long token = RingPlace.tokenOf(next);
+        return Long.compareUnsigned(token, RingPlace.tokenOf(start)) > 0
+                ? RingPlace.of(token)
+                : Range.of(token, token).end();
+    }
+
+    /** Where the last part ends. */
+    byte[] end() {
+        return parts.get(parts.size() - 1).end();
+    }
+
+    long byteCount() {
+        return (long) Long.BYTES * (digests.bounds().length + digests.digests().length);
+    }
+
+    /** Whether a close look has found differences nearly everywhere. */
+    boolean mostlyDiffers(final PeerAnswer answer) {
+        return task.step() == Step.FEW && 2 * Long.bitCount(answer.equalParts()) < parts.size();
+    }
+
+    /** What is left of the task: the parts that differ, and what has not been compared. */
+    List<PullTask> leftAfter(final PeerAnswer answer) {
+        final int differingCount = parts.size() - Long.bitCount(answer.equalParts());
+        if (task.step() == Step.TREE
+                && (!answer.isServed() || (areLeaves() && differingCount > RangeDigests.MAX_PARTS / SPARSE))) {
+            return List.of(new PullTask(task.range(), Step.MANY));
+        }
+        final Step closer =
+                switch (task.step()) {
+                    case TREE -> areLeaves() ? Step.LEAF : Step.TREE;
+                    case MANY -> Step.FEW;
+                    case LEAF, FEW, READ -> Step.READ;
+                };
+        final List<PullTask> left = new ArrayList<>();
+        boolean extendsRead = false;
+        for (int i = 0; i < parts.size(); i++) {
+            final boolean differs = (answer.equalParts() & (1L << i)) == 0;
+            if (differs) {
+                final Range first = extendsRead ? left.remove(left.size() - 1).range() : parts.get(i);
+                left.add(new PullTask(new Range(first.start(), parts.get(i).end()), closer));
+            }
+            extendsRead = differs && closer == Step.READ;
+        }
+        if (!Arrays.equals(end(), task.range().end())) {
+            left.add(new PullTask(new Range(end(), task.range().end()), task.step()));
+        }
+        return left;
+    }
+
+    private boolean areLeaves() {
+        return TreeLeaves.leafCount(task.range()) == parts.size();
+    }
+}

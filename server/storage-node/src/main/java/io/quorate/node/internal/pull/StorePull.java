@@ -1,0 +1,351 @@
+package io.quorate.node.internal.pull;
+
+import io.quorate.node.HashTree;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.PeerNetwork;
+import io.quorate.node.internal.peer.PeerRequest;
+import io.quorate.node.internal.peer.Peers;
+import io.quorate.node.internal.pull.PullTask.Step;
+import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.StoreTally;
+import io.quorate.ring.StoreRecord;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies the keys that a store shares with one other member, page by page, from up to {@value #LANES} ranges at a time. The higher version wins, as with
+ * any store.
+ *
+ * <p>Ever finer digests find the parts in which both hold the same, which are left out. So hardly anything is sent if little differs.
+ *
+ * <p><b>Why equal digests are enough.</b> The versions of a key only rise. What this store held when it made a digest, it still holds, or something
+ * newer, when the other one finds that its own keys give the same.
+ *
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}.
+ */
+public final class StorePull {
+    /** Ranges under way at a time, so that both disks and the network work side by side. */
+    public static final int LANES = 4;
+
+    private static final Logger LOG = LoggerFactory.getLogger(StorePull.class);
+    /** Requests of clients wait while a node encodes or commits a page. */
+    private static final int PAGE_KEYS = 250;
+
+    private static final int BYTES_PER_KEY = 32;
+    /** Comparing takes one part in so many of the time, so that it keeps neither disk nor processor busy. */
+    private static final int COMPARE_SHARE = 6;
+
+    private static final long MIN_COMPARE_NS = 2_000_000;
+    private static final long RETRY_NS = 100_000_000;
+    private static final int MAX_TRIES = 50;
+    private static final double NS_PER_SECOND = 1e9;
+    private static final int PERCENT = 100;
+    private static final int PERCENT_PER_MESSAGE = 10;
+
+    private final Puller puller;
+    private final LocalStore store;
+    private final Peers peers;
+    private final StoreRecord source;
+    private final @Nullable HashTree tree;
+    private final long bytesPerSecond;
+    private final Deque<PullTask> tasks = new ArrayDeque<>();
+    /** After a broken connection, a question may be under way twice. Only answers to these count. */
+    private final List<Lane> lanes = new ArrayList<>();
+    /** When the throttle has caught up with what all lanes have done. */
+    private long throttledUntilNs;
+    /** Whether the last closer look found differences nearly everywhere. Then it is faster to read the parts beside it as well. */
+    private boolean mostlyDiffers;
+
+    private final double tokens;
+    private double tokensLeft;
+    private long resumedNs;
+    private double tokensWhenResumed;
+    /** What the source could not read. */
+    private final List<Range> gaps = new ArrayList<>();
+
+    private long keyCount;
+    private int loggedPercent;
+    /** How often a page could not be stored. */
+    private int refusedPages;
+
+    /**
+     * Prepares a pull.
+     *
+     * @param tree this store's tree, to compare by it; null to compare the keys themselves
+     */
+    public StorePull(
+            final Puller puller,
+            final LocalStore store,
+            final Peers peers,
+            final StoreRecord source,
+            final List<Range> ranges,
+            final @Nullable HashTree tree,
+            final long bytesPerSecond) {
+        this.puller = puller;
+        this.store = store;
+        this.peers = peers;
+        this.source = source;
+        this.tree = tree;
+        this.bytesPerSecond = bytesPerSecond;
+        this.throttledUntilNs = peers.nowNs();
+        push(
+                tree == null
+                        ? forAllLanes(ranges).stream()
+                                .map(range -> new PullTask(range, Step.MANY))
+                                .toList()
+                        : ranges.stream()
+                                .flatMap(range -> PullTask.byTree(range).stream())
+                                .toList());
+        this.tokens = tokensLeft;
+    }
+
+    private static List<Range> forAllLanes(final List<Range> ranges) {
+        if (ranges.size() >= LANES) {
+            return ranges;
+        }
+        final List<Range> halves =
+                ranges.stream().flatMap(range -> range.halves().stream()).toList();
+        return halves.size() == ranges.size() ? ranges : forAllLanes(halves);
+    }
+
+    boolean isFrom(final String member) {
+        return source.member().equals(member);
+    }
+
+    /** Whether what was pulled so far is from this store, so that the pull may go on. */
+    boolean isOf(final StoreRecord other) {
+        return source.isSameStore(other);
+    }
+
+    /** The ranges that are missing, because they are damaged at the source. */
+    public List<Range> gaps() {
+        return gaps;
+    }
+
+    /** Estimated by the part of the ring that is done, since nobody has counted the keys. */
+    String progress() {
+        final String done = "has pulled " + percent() + "% of what it needs from " + source.member() + ", " + keyCount
+                + (keyCount == 1 ? " key" : " keys");
+        final double seconds = (peers.nowNs() - resumedNs) / NS_PER_SECOND;
+        return seconds < 1 || keyCount == 0 || tokensLeft >= tokensWhenResumed
+                ? done
+                : done + ", about " + Math.round(seconds * tokensLeft / (tokensWhenResumed - tokensLeft))
+                        + " s left there";
+    }
+
+    private int percent() {
+        return (int) (PERCENT * (1 - tokensLeft / Math.max(1, tokens)));
+    }
+
+    /** These come first, so that few tasks wait at any time. */
+    private void push(final List<PullTask> more) {
+        for (int i = more.size() - 1; i >= 0; i--) {
+            tasks.push(more.get(i));
+            tokensLeft += more.get(i).range().tokenCount();
+        }
+    }
+
+    /** Begins, or goes on after a failure: asks again for all that was under way. */
+    public void resume() {
+        lanes.stream().filter(lane -> !lane.isDone).forEach(lane -> tasks.push(lane.task));
+        lanes.clear();
+        resumedNs = peers.nowNs();
+        tokensWhenResumed = tokensLeft;
+        fillLanes();
+    }
+
+    private void fillLanes() {
+        while (lanes.size() < LANES && !tasks.isEmpty()) {
+            final Lane lane = new Lane(tasks.remove());
+            lanes.add(lane);
+            lane.begin();
+        }
+        if (lanes.isEmpty()) {
+            LOG.info("pulled {} keys from {}", keyCount, source.member());
+            puller.onPulled(source.member());
+        }
+    }
+
+    private void reportProgress() {
+        final int percent = percent();
+        if (keyCount > 0 && percent >= loggedPercent + PERCENT_PER_MESSAGE) {
+            loggedPercent = percent;
+            LOG.info("{} {}", store.config().selfName(), progress());
+        }
+        puller.onProgress();
+    }
+
+    private static long bytesOf(final List<PeerEntry> entries) {
+        long bytes = 0;
+        for (final PeerEntry entry : entries) {
+            bytes += BYTES_PER_KEY + entry.key().length + entry.value().length;
+        }
+        return bytes;
+    }
+
+    /** One step of one task: a question, its answer, and the pause that the throttle asks for. */
+    private final class Lane {
+        private final PullTask task;
+        private final long beganNs = peers.nowNs();
+        private boolean isDone;
+
+        Lane(final PullTask task) {
+            this.task = task;
+        }
+
+        private boolean isWanted() {
+            return puller.isCurrent(StorePull.this) && lanes.contains(this);
+        }
+
+        void begin() {
+            final RangeComparison comparison =
+                    switch (task.step()) {
+                        case TREE -> RangeComparison.ofTree(Objects.requireNonNull(tree), task);
+                        case MANY, LEAF -> RangeComparison.ofKeys(store, peers::nowNs, task);
+                        case FEW -> mostlyDiffers ? null : RangeComparison.ofKeys(store, peers::nowNs, task);
+                        case READ -> null;
+                    };
+            if (comparison == null) {
+                read();
+            } else {
+                compare(comparison);
+            }
+        }
+
+        private void call(final PeerRequest request, final Consumer<PeerAnswer> callback) {
+            peers.call(source.member(), request, answer -> onAnswer(answer, callback), this::fail);
+        }
+
+        private void onAnswer(final PeerAnswer answer, final Consumer<PeerAnswer> callback) {
+            if (!isWanted()) {
+                return;
+            }
+            if (!puller.accepts(answer)) {
+                fail("serves another ring");
+            } else if (puller.epochOfSources() != 0 && answer.ringEpoch() != puller.epochOfSources()) {
+                // Until then, it may acknowledge writes to clients that do not know the new ring.
+                retry();
+            } else if (!isOf(answer.self()) || !(puller.salvages() || (answer.votes() && answer.knowsAsker()))) {
+                // It has lost its store itself, and with it the fence.
+                fail("has no vote");
+            } else {
+                callback.accept(answer);
+            }
+        }
+
+        private void fail(final String problem) {
+            if (isWanted()) {
+                puller.onFailure(source.member(), problem);
+            }
+        }
+
+        private void compare(final RangeComparison comparison) {
+            final long costNs = Math.max(MIN_COMPARE_NS, COMPARE_SHARE * (peers.nowNs() - beganNs));
+            store.pulls().add(0, comparison.byteCount());
+            final PeerRequest request = new PeerRequest.Comparison(
+                    puller.epochOfSources(),
+                    new Range(task.range().start(), comparison.end()),
+                    comparison.digests(),
+                    puller.salvages());
+            call(request, answer -> {
+                mostlyDiffers = comparison.mostlyDiffers(answer);
+                end(comparison.leftAfter(answer), costNs);
+            });
+        }
+
+        private void read() {
+            final Range range = task.range();
+            call(new PeerRequest.Page(puller.epochOfSources(), range, PAGE_KEYS, puller.salvages()), page -> {
+                if (page.isDamaged()) {
+                    skip(page.next());
+                } else if (PeerAnswer.checksumOf(page.entries()) == page.checksum()) {
+                    storePage(page);
+                } else {
+                    LOG.warn(
+                            "a page of {} keys from {} is damaged: asking again",
+                            page.entries().size(),
+                            source.member());
+                    retry();
+                }
+            });
+        }
+
+        private void skip(final byte @Nullable [] next) {
+            final Range gap =
+                    new Range(task.range().start(), next == null ? task.range().end() : next);
+            LOG.warn("{} cannot read its records with tokens {}", source.member(), gap.text());
+            gaps.add(gap);
+            end(restFrom(next), 0);
+        }
+
+        private List<PullTask> restFrom(final byte @Nullable [] next) {
+            return next == null
+                    ? List.of()
+                    : List.of(new PullTask(new Range(next, task.range().end()), Step.READ));
+        }
+
+        /** A page counts when all of it is durable. */
+        private void storePage(final PeerAnswer page) {
+            final long bytes = bytesOf(page.entries());
+            store.pulls().begin();
+            StoreTally.run(page.entries(), store::put, tally -> {
+                store.pulls().add(tally.changedCount(), bytes);
+                store.pulls().end();
+                peers.after(0, () -> onStored(page, bytes, tally));
+            });
+        }
+
+        private void onStored(final PeerAnswer page, final long bytes, final StoreTally tally) {
+            if (!isWanted()) {
+                return;
+            }
+            final long costNs = (long) (bytes * NS_PER_SECOND / bytesPerSecond);
+            final int refusedCount = tally.refusedCount();
+            if (refusedCount == 0 || (refusedCount == tally.damagedCount() && puller.skipsDamaged(refusedCount))) {
+                keyCount += page.entries().size();
+                end(restFrom(page.next()), costNs);
+            } else if (++refusedPages % MAX_TRIES != 0) {
+                end(List.of(task), Math.max(costNs, RETRY_NS));
+            } else {
+                LOG.warn(
+                        "{} of {} keys from {} cannot be stored",
+                        refusedCount,
+                        page.entries().size(),
+                        source.member());
+                puller.onFailure(
+                        source.member(),
+                        tally.damagedCount() > 0
+                                ? "records of this node are damaged: start it on an empty folder"
+                                : "this node cannot store its keys");
+            }
+        }
+
+        private void retry() {
+            end(List.of(task), RETRY_NS / LANES);
+        }
+
+        /** Replaces the task by what is left of it. The lane is free when its cost, and that of those before it, has passed. */
+        private void end(final List<PullTask> left, final long costNs) {
+            isDone = true;
+            tokensLeft -= task.range().tokenCount();
+            push(left);
+            throttledUntilNs = (throttledUntilNs - beganNs > 0 ? throttledUntilNs : beganNs) + costNs;
+            peers.after(Math.max(0, throttledUntilNs - peers.nowNs()), () -> {
+                if (isWanted()) {
+                    lanes.remove(this);
+                    reportProgress();
+                    fillLanes();
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package io.quorate.node.internal.ring;
+
+import io.quorate.node.RingPlace;
+import io.quorate.ring.RingSnapshot;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/**
+ * Which keys a store lacks, and from which replicas it can get them.
+ *
+ * <p>While members change, only the replicas from before the change are sure to have all data of a key. So these are asked, by a store that has lost
+ * its data and by one that gets new keys.
+ */
+public final class PullPlan {
+
+    private final RingSnapshot ring;
+    private final int self;
+    private final boolean hasKeptData;
+    private final boolean lacksAll;
+    private final int replicaCount;
+    private final ClientQuorums quorums;
+
+    private PullPlan(
+            final RingSnapshot ring,
+            final String selfName,
+            final ClientQuorums quorums,
+            final boolean hasKeptData,
+            final boolean lacksAll) {
+        this.ring = ring;
+        this.self = ring.indexOf(selfName);
+        this.hasKeptData = hasKeptData;
+        this.lacksAll = lacksAll;
+        this.replicaCount = ring.formerReplicaCount();
+        this.quorums = quorums;
+    }
+
+    /** The plan of a store without data. */
+    static PullPlan forAllKeys(final RingSnapshot ring, final String selfName, final ClientQuorums quorums) {
+        return new PullPlan(ring, selfName, quorums, false, true);
+    }
+
+    /** The plan of a store that lacks only what a change of members gives it. */
+    static PullPlan forNewKeys(final RingSnapshot ring, final String selfName, final ClientQuorums quorums) {
+        // With fewer replicas than before, those that leave may hold copies that acknowledged writes cannot do without.
+        return new PullPlan(ring, selfName, quorums, true, ring.replicaCount() < ring.formerReplicaCount());
+    }
+
+    /** The epoch of the ring that this plan is for. */
+    public long epoch() {
+        return ring.epoch();
+    }
+
+    /**
+     * The epoch that a source must serve, or 0 for any. While members change, a node that has not heard of it may still acknowledge writes that count
+     * without this store, after it has given its keys.
+     */
+    public long epochOfSources() {
+        return ring.formerReplicas(0) == 0 ? 0 : ring.epoch();
+    }
+
+    /** Whether these members, together with what the store has kept, include enough replicas of each key that it lacks. */
+    public boolean isCoveredBy(final Set<String> members) {
+        return coverage(members, Collections.emptyMap()).isWhole();
+    }
+
+    /**
+     * Which keys these members cover.
+     *
+     * @param gaps the ranges that a member could not read
+     */
+    public Coverage coverage(final Set<String> members, final Map<String, List<Range>> gaps) {
+        return new Coverage(members, gaps, quorums.sources(replicaCount));
+    }
+
+    /** Whether the lost store of this member may have held the only copy of an acknowledged write. */
+    public boolean mayLackSingleCopies() {
+        return quorums.allowSingleCopies(replicaCount) && hasKeysFromBefore();
+    }
+
+    /** How many replicas of a key can lose their stores at one time and get them back; one at least. */
+    public int maxLostStores() {
+        return Math.max(1, replicaCount - quorums.fewestSources(replicaCount));
+    }
+
+    /** Whether another store of this member may have joined although none of those knows of it who are not among these members. */
+    public boolean couldHideLaterStore(final Set<String> silent) {
+        if (replicaCount == 1) {
+            // A store joins without any help: whoever answers may have heard of it.
+            return silent.size() >= ring.nodeCount() - 1;
+        }
+        // If it joined before members began to change, it needed help only for the keys that it had then. A member that
+        // is new has not had a store before.
+        final IntPredicate slots = hasKeysFromBefore() ? this::hadBefore : this::lacks;
+        return new Coverage(silent, Collections.emptyMap(), quorums.fewestSources(replicaCount)).includesAll(slots);
+    }
+
+    private boolean hasKeysFromBefore() {
+        for (int slot = 0; slot < ring.tokenCount(); slot++) {
+            if (hadBefore(slot)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The keys for which some members are enough sources. */
+    public final class Coverage {
+        /** For each node, the slots that it can give. */
+        private final BitSet[] readable = new BitSet[ring.nodeCount()];
+
+        private final int needed;
+
+        private Coverage(final Set<String> members, final Map<String, List<Range>> gaps, final int needed) {
+            this.needed = needed;
+            for (int node = 0; node < readable.length; node++) {
+                final String name = ring.node(node).name();
+                readable[node] = new BitSet();
+                readable[node].set(0, ring.tokenCount(), members.contains(name));
+                for (final Range gap : gaps.getOrDefault(name, List.of())) {
+                    leaveOut(gap, readable[node]);
+                }
+            }
+        }
+
+        private void leaveOut(final Range gap, final BitSet slots) {
+            slots.clear(ring.slotOf(gap.lastToken()));
+            for (int slot = 0; slot < ring.tokenCount(); slot++) {
+                if (Long.compareUnsigned(ring.token(slot) - gap.firstToken(), gap.lastToken() - gap.firstToken())
+                        <= 0) {
+                    slots.clear(slot);
+                }
+            }
+        }
+
+        public boolean isWhole() {
+            return includesAll(PullPlan.this::lacks);
+        }
+
+        private boolean includesAll(final IntPredicate slots) {
+            for (int slot = 0; slot < ring.tokenCount(); slot++) {
+                if (slots.test(slot) && !includes(slot)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        public boolean includes(final int slot) {
+            int sources = 0;
+            int count = 0;
+            for (int i = 0; i < ring.replicaCount(slot); i++) {
+                final int node = ring.replica(slot, i);
+                if ((node != self || hasKeptData) && isFormer(slot, i)) {
+                    sources++;
+                    count += node == self || readable[node].get(slot) ? 1 : 0;
+                }
+            }
+            return count >= Math.min(needed, sources);
+        }
+
+        /** Those of the members that are replicas of a slot, and can read it. */
+        public List<String> sourcesOf(final int slot) {
+            final List<String> sources = new ArrayList<>();
+            for (int i = 0; i < ring.replicaCount(slot); i++) {
+                final int node = ring.replica(slot, i);
+                if (readable[node].get(slot)) {
+                    sources.add(ring.node(node).name());
+                }
+            }
+            return sources;
+        }
+
+        /** The ranges that the store lacks, and for which the members are too few. */
+        public List<Range> missing() {
+            return rangesOf(slot -> lacks(slot) && !includes(slot));
+        }
+    }
+
+    /** All ranges that the store lacks. */
+    public List<Range> lacking() {
+        return rangesOf(this::lacks);
+    }
+
+    /** The ranges that this store lacks and another member has. */
+    public List<Range> sharedWith(final String member) {
+        final int other = ring.indexOf(member);
+        return rangesOf(slot -> other >= 0 && other != self && lacks(slot) && canSupply(slot, other));
+    }
+
+    private List<Range> rangesOf(final IntPredicate slots) {
+        final List<Range> ranges = new ArrayList<>();
+        final int last = ring.tokenCount() - 1;
+        long from = 0;
+        boolean open = false;
+        // The first slot also holds what lies behind the last token.
+        for (int i = 0; i <= last + 1; i++) {
+            final int slot = i > last ? 0 : i;
+            final long start = i == 0 ? 0 : ring.token(i - 1) + 1;
+            if (i > 0 && start == 0) {
+                break;
+            }
+            final boolean shared = slots.test(slot);
+            if (shared && !open) {
+                from = start;
+            } else if (!shared && open && start != from) {
+                ranges.add(new Range(RingPlace.of(from), RingPlace.of(start)));
+            }
+            open = shared;
+        }
+        if (open) {
+            ranges.add(Range.of(from, -1));
+        }
+        return ranges;
+    }
+
+    public boolean lacks(final int slot) {
+        final int rank = ring.rankOf(slot, self);
+        return rank >= 0 && (lacksAll || !isFormer(slot, rank));
+    }
+
+    /** New replicas are never enough, but if too many old ones are lost for good, they may have the only copies that are left. */
+    private boolean canSupply(final int slot, final int node) {
+        return hasKeptData ? hadBefore(slot, node) : ring.rankOf(slot, node) >= 0;
+    }
+
+    private boolean hadBefore(final int slot) {
+        return hadBefore(slot, self);
+    }
+
+    private boolean hadBefore(final int slot, final int node) {
+        final int rank = ring.rankOf(slot, node);
+        return rank >= 0 && isFormer(slot, rank);
+    }
+
+    /** Whether a replica was one before the change; true if there is no change. */
+    private boolean isFormer(final int slot, final int rank) {
+        final int former = ring.formerReplicas(slot);
+        return former == 0 || (former & (1 << rank)) != 0;
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorate.node.internal.ring;
+
+import io.quorate.node.RingPlace;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * A range of the ring.
+ *
+ * @param start its first {@link RingPlace}
+ * @param end the first place after it; empty if it reaches to the end of the ring
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record Range(byte[] start, byte[] end) {
+
+    public static final Range ALL = of(0, -1);
+
+    /** The range from one token to another one, both included and unsigned. */
+    public static Range of(final long firstToken, final long lastToken) {
+        return new Range(RingPlace.of(firstToken), lastToken == -1 ? new byte[0] : RingPlace.of(lastToken + 1));
+    }
+
+    public long firstToken() {
+        return RingPlace.tokenOf(start);
+    }
+
+    public long lastToken() {
+        return end.length == 0 ? -1 : RingPlace.tokenOf(end) - 1;
+    }
+
+    /** For operators: the first and the last token. */
+    public String text() {
+        return HexFormat.of().toHexDigits(firstToken()) + "-" + HexFormat.of().toHexDigits(lastToken());
+    }
+
+    /** About how many tokens it has. */
+    public double tokenCount() {
+        return 2.0 * ((lastToken() - firstToken()) >>> 1);
+    }
+
+    /** The two halves of a range of whole tokens; itself if it has only one. */
+    public List<Range> halves() {
+        final long middle = firstToken() + ((lastToken() - firstToken()) >>> 1);
+        return middle == lastToken() ? List.of(this) : List.of(of(firstToken(), middle), of(middle + 1, lastToken()));
+    }
+
+    public boolean isWholeRing() {
+        return firstToken() == 0 && lastToken() == -1;
+    }
+
+    /** The parts of some ranges that lie in this one. */
+    public List<Range> clip(final List<Range> ranges) {
+        final List<Range> clipped = new ArrayList<>();
+        for (final Range range : ranges) {
+            final long first =
+                    Long.compareUnsigned(range.firstToken(), firstToken()) > 0 ? range.firstToken() : firstToken();
+            final long last =
+                    Long.compareUnsigned(range.lastToken(), lastToken()) < 0 ? range.lastToken() : lastToken();
+            if (Long.compareUnsigned(first, last) <= 0) {
+                clipped.add(of(first, last));
+            }
+        }
+        return clipped;
+    }
+}

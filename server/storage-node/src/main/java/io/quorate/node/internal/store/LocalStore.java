@@ -1,0 +1,157 @@
+package io.quorate.node.internal.store;
+
+import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeRequest;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.ReplySink;
+import io.quorate.node.RingPlace;
+import io.quorate.node.StorageEngine;
+import io.quorate.node.StorageNode;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's records, for its own background work and for its peers. Unlike requests of clients, these reads and writes
+ * need no vote.
+ *
+ * <p><b>Threads.</b> Thread-safe. Reads may wait for the disk; writes do not block, and end on any thread.
+ */
+public final class LocalStore {
+
+    /** Hands a write to the engine without any check. */
+    public interface Writer {
+        void write(ReplicaRequest request, ReplySink sink);
+    }
+
+    private static final int MAX_PAGE_BYTES = 256 << 10;
+
+    private final NodeConfig config;
+    private final StorageEngine engine;
+    private final Env env;
+    private final Writer writer;
+    private final TombstoneGrace grace;
+    private final PullCounts pulls = new PullCounts();
+    private volatile boolean closed;
+
+    public LocalStore(final NodeConfig config, final StorageEngine engine, final Env env, final Writer writer) {
+        this.config = config;
+        this.engine = engine;
+        this.env = env;
+        this.writer = writer;
+        this.grace = new TombstoneGrace(config.tombstoneGraceMs(), env);
+    }
+
+    public NodeConfig config() {
+        return config;
+    }
+
+    public StorageEngine engine() {
+        return engine;
+    }
+
+    public TombstoneGrace grace() {
+        return grace;
+    }
+
+    public PullCounts pulls() {
+        return pulls;
+    }
+
+    /** The node's wall clock, in milliseconds since 1970. */
+    public long wallMs() {
+        return env.wallMs();
+    }
+
+    /** Lets scans fail from now on. Closing the engine is up to the node. */
+    public void markClosed() {
+        closed = true;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    // ---- reads
+
+    /** See {@link StorageNode#scan}. */
+    public byte @Nullable [] scan(
+            final byte[] start,
+            final byte[] end,
+            final int limitCount,
+            final boolean wantValues,
+            final StorageEngine.Visitor visitor) {
+        if (closed) {
+            throw new IllegalStateException("node " + config.selfName() + " is closed");
+        }
+        return engine.scan(start, end, limitCount, wantValues, visitor);
+    }
+
+    /** Reads a page of a range; returns the start of the next one, or null. */
+    public byte @Nullable [] page(
+            final byte[] start,
+            final byte[] end,
+            final int limitCount,
+            final boolean wantValues,
+            final List<PeerEntry> entries) {
+        final int[] bytes = new int[1];
+        return scan(start, end, limitCount, wantValues, (key, entry) -> {
+            if (bytes[0] > MAX_PAGE_BYTES) {
+                return false;
+            }
+            final byte[] value = new byte[entry.valueLength()];
+            entry.bytes().get(entry.valueOffset(), value);
+            final boolean tombstone = entry.result() == ReplicaReply.TOMBSTONE;
+            entries.add(new PeerEntry(key.clone(), tombstone, entry.timestamp(), entry.writerId(), value));
+            bytes[0] += key.length + value.length;
+            return true;
+        });
+    }
+
+    /** Reads the versions of some keys, without those that are absent. */
+    public void lookUp(final List<PeerEntry> keys, final List<PeerEntry> entries) {
+        for (final PeerEntry asked : keys) {
+            page(placeOf(asked.key()), placeAfter(asked.key()), 1, false, entries);
+        }
+    }
+
+    private byte[] placeOf(final byte[] key) {
+        return RingPlace.of(config.placement().hash().hash(key, 0, key.length), key, key.length);
+    }
+
+    /** No other place lies between that of a key and the same with a 0 behind it. */
+    byte[] placeAfter(final byte[] key) {
+        final byte[] place = placeOf(key);
+        return Arrays.copyOf(place, place.length + 1);
+    }
+
+    // ---- writes
+
+    /** Stores a record of another replica or of a backup, however old it is. The higher version wins. */
+    public void put(final PeerEntry entry, final ReplySink sink) {
+        write(entry, entry.tombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0, sink);
+    }
+
+    /** Forgets a key, unless it has another version by now. */
+    public void forget(final PeerEntry entry, final ReplySink sink) {
+        write(entry, StorageEngine.FLAG_FORGET, sink);
+    }
+
+    /** Forgets keys, unless they have other versions by now. The callback gets the number that are gone. */
+    public void forgetAll(final List<PeerEntry> keys, final IntConsumer callback) {
+        StoreTally.run(keys, this::forget, tally -> callback.accept(tally.changedCount()));
+    }
+
+    private void write(final PeerEntry entry, final int flags, final ReplySink sink) {
+        final NodeRequest request = new NodeRequest()
+                .begin(ReplicaRequest.REPAIR)
+                .flags(flags)
+                .version(entry.timestamp(), entry.writerId())
+                .keyAndValue(entry.key(), entry.value());
+        writer.write(request, sink);
+    }
+}

@@ -1,0 +1,94 @@
+package io.quorate.node.internal.store;
+
+import io.quorate.node.PeerEntry;
+import io.quorate.node.RingPlace;
+import io.quorate.node.internal.ring.Range;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads pages of a store around its damaged records, so that one bad block does not hide all that lies behind it.
+ *
+ * <p><b>Threads.</b> Thread-safe; waits for the disk.
+ */
+public final class PageReader {
+
+    /**
+     * The first records of a range.
+     *
+     * @param next start of the next page, or null at the end of the range
+     * @param isDamaged whether everything before {@code next} is unreadable; there are no entries then
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Page(List<PeerEntry> entries, byte @Nullable [] next, boolean isDamaged) {
+        public static final Page NONE = new Page(List.of(), null, false);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(PageReader.class);
+
+    private final LocalStore store;
+
+    public PageReader(final LocalStore store) {
+        this.store = store;
+    }
+
+    public Page read(final Range range, final int limitCount, final boolean wantValues) {
+        final List<PeerEntry> entries = new ArrayList<>();
+        try {
+            return new Page(entries, store.page(range.start(), range.end(), limitCount, wantValues, entries), false);
+        } catch (final IllegalStateException e) {
+            if (store.isClosed()) {
+                throw e;
+            }
+            if (!entries.isEmpty()) {
+                return new Page(
+                        entries,
+                        store.placeAfter(entries.get(entries.size() - 1).key()),
+                        false);
+            }
+            LOG.warn("{} cannot read some of its records: {}", store.config().selfName(), e.getMessage());
+            return new Page(List.of(), firstReadable(range), true);
+        }
+    }
+
+    /** Steps over the damage in growing strides, then narrows the last stride down. Null if the damage reaches to the end of the range. */
+    private byte @Nullable [] firstReadable(final Range range) {
+        final long last = range.lastToken();
+        long bad = range.firstToken();
+        for (long stride = 1; bad != last; stride = stride < 0 ? stride : 2 * stride) {
+            final long next = Long.compareUnsigned(stride, last - bad) < 0 ? bad + stride : last;
+            if (isReadable(next, range)) {
+                return RingPlace.of(narrow(bad, next, range));
+            }
+            bad = next;
+        }
+        return null;
+    }
+
+    private long narrow(final long firstBad, final long firstGood, final Range range) {
+        long bad = firstBad;
+        long good = firstGood;
+        while (good - bad != 1) {
+            final long middle = bad + ((good - bad) >>> 1);
+            if (isReadable(middle, range)) {
+                good = middle;
+            } else {
+                bad = middle;
+            }
+        }
+        return good;
+    }
+
+    /** Whether the first record from a token on can be read. */
+    private boolean isReadable(final long token, final Range range) {
+        try {
+            store.scan(RingPlace.of(token), range.end(), 1, false, (key, entry) -> false);
+            return true;
+        } catch (final IllegalStateException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.quorate.node.internal.store;
+
+import io.quorate.node.NodeReply;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.ReplySink;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Hands a page of entries to the engine, and tells how they have fared once all have ended. Threads: any. */
+public final class StoreTally implements ReplySink {
+    private final AtomicInteger left;
+    private final AtomicInteger changed = new AtomicInteger();
+    private final AtomicInteger refused = new AtomicInteger();
+    private final AtomicInteger damaged = new AtomicInteger();
+    private final Consumer<StoreTally> callback;
+
+    private StoreTally(final int count, final Consumer<StoreTally> callback) {
+        this.left = new AtomicInteger(count);
+        this.callback = callback;
+    }
+
+    public static void run(
+            final List<PeerEntry> entries,
+            final BiConsumer<PeerEntry, ReplySink> store,
+            final Consumer<StoreTally> callback) {
+        // One more, so that an empty page ends too.
+        final StoreTally tally = new StoreTally(entries.size() + 1, callback);
+        entries.forEach(entry -> store.accept(entry, tally));
+        tally.ended();
+    }
+
+    public int changedCount() {
+        return changed.get();
+    }
+
+    public int refusedCount() {
+        return refused.get();
+    }
+
+    /** How many of the refused ones will never be taken. */
+    public int damagedCount() {
+        return damaged.get();
+    }
+
+    @Override
+    public void onReply(final NodeReply reply) {
+        changed.addAndGet(reply.result() == ReplicaReply.STORED ? 1 : 0);
+        ended();
+    }
+
+    @Override
+    public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
+        refused.incrementAndGet();
+        damaged.addAndGet(fate == ReplicaListener.REFUSED ? 1 : 0);
+        ended();
+    }
+
+    private void ended() {
+        if (left.decrementAndGet() == 0) {
+            callback.accept(this);
+        }
+    }
+}

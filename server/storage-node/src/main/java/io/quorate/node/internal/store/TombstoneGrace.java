@@ -1,0 +1,70 @@
+package io.quorate.node.internal.store;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.StorageEngine;
+import io.quorate.ring.RingState;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.HybridLogicalClock;
+
+/**
+ * The two age limits that let tombstones be purged safely: when a tombstone may go, and when a value is so late that
+ * its key may have had such a tombstone.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None.
+ */
+public final class TombstoneGrace {
+
+    /** The start of 2020. Older versions are from clients of the plain contract, whose timestamps need not be times. */
+    private static final long FIRST_WALL_MS = 1_577_836_800_000L;
+
+    private final long graceMs;
+    private final Env env;
+    /** As in {@link ClusterHistory}. It applies even if this start was given a longer grace, or none. */
+    private volatile long purgedUpTo;
+
+    TombstoneGrace(final long graceMs, final Env env) {
+        this.graceMs = graceMs;
+        this.env = env;
+    }
+
+    public void setPurgedUpTo(final long timestamp) {
+        purgedUpTo = timestamp;
+    }
+
+    /** False if tombstones are kept for ever. */
+    public boolean isFinite() {
+        return graceMs != NodeConfig.KEEP_TOMBSTONES;
+    }
+
+    /** Whether a tombstone is old enough to be purged. */
+    public boolean isOverFor(final long timestamp) {
+        return isFinite() && ageMs(timestamp) > graceMs;
+    }
+
+    /** The highest timestamp that a node with some grace can have purged by now. */
+    public long purgeLimitOf(final long otherGraceMs) {
+        return otherGraceMs >= env.wallMs() ? 0 : HybridLogicalClock.of(env.wallMs() - otherGraceMs, 0);
+    }
+
+    /**
+     * Whether a write may bring back a value whose tombstone has been purged. The engine then takes it only if the key
+     * has a value, see {@link StorageEngine#refusesLateValue}.
+     */
+    public boolean isLate(final ReplicaRequest request, final RingState ring) {
+        final long purged = purgedUpTo;
+        return (isFinite() || purged != 0)
+                // Clients of the plain contract send no epoch.
+                && request.ringEpoch() != 0
+                && (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) == 0
+                && HybridLogicalClock.wallMsOf(request.timestamp()) > FIRST_WALL_MS
+                && (ageMs(request.timestamp()) > graceMs / 2 || Long.compareUnsigned(request.timestamp(), purged) <= 0)
+                // While members change, read repair must bring old versions to new replicas. Nothing is purged then.
+                && (request.kind() == ReplicaRequest.STORE || ring.former().isEmpty());
+    }
+
+    private long ageMs(final long timestamp) {
+        return env.wallMs() - HybridLogicalClock.wallMsOf(timestamp);
+    }
+}

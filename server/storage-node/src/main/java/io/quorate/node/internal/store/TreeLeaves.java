@@ -1,0 +1,51 @@
+package io.quorate.node.internal.store;
+
+import io.quorate.node.HashTree;
+import io.quorate.node.RangeDigests;
+import io.quorate.node.RingPlace;
+import io.quorate.node.internal.ring.Range;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Which leaves of a {@link HashTree} cover which tokens. */
+public final class TreeLeaves {
+
+    /** Three levels of {@link RangeDigests#MAX_PARTS}. */
+    private static final int LEAF_BITS = 18;
+
+    public static final int COUNT = 1 << LEAF_BITS;
+    private static final int SHIFT = Long.SIZE - LEAF_BITS;
+
+    private TreeLeaves() {}
+
+    public static int leafOf(final long token) {
+        return (int) (token >>> SHIFT);
+    }
+
+    /** How many whole leaves a range has. */
+    public static int leafCount(final Range range) {
+        return Math.max(0, endLeaf(range) - firstLeaf(range));
+    }
+
+    /** Cuts the whole leaves of a range into parts of about the same size. */
+    public static List<Range> cut(final Range range, final int maxParts) {
+        final int first = firstLeaf(range);
+        final int size = leafCount(range);
+        final int count = Math.min(maxParts, size);
+        return IntStream.range(0, count)
+                .mapToObj(i -> new Range(placeOf(first + size * i / count), placeOf(first + size * (i + 1) / count)))
+                .toList();
+    }
+
+    public static int firstLeaf(final Range range) {
+        return range.firstToken() == 0 ? 0 : (int) ((range.firstToken() - 1) >>> SHIFT) + 1;
+    }
+
+    public static int endLeaf(final Range range) {
+        return range.end().length == 0 ? COUNT : (int) (RingPlace.tokenOf(range.end()) >>> SHIFT);
+    }
+
+    private static byte[] placeOf(final int leaf) {
+        return leaf == COUNT ? Range.ALL.end() : RingPlace.of((long) leaf << SHIFT);
+    }
+}

@@ -1,0 +1,126 @@
+package io.quorate.node.internal.sync;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.peer.PeerAnswers;
+import io.quorate.node.internal.ring.CurrentRing;
+import io.quorate.node.internal.ring.NodeRing;
+import io.quorate.node.internal.ring.RingSuccession;
+import io.quorate.node.internal.ring.StoredRing;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.ring.RingState;
+import org.jspecify.annotations.Nullable;
+
+/** What a node tells its operator when it cannot get a vote without help. Following any of it destroys no record. */
+final class Advice {
+
+    private static final String EMPTY_FOLDER =
+            "if it is the wrong folder, start this node on its own one, or on an empty one";
+
+    private final LocalStore store;
+    private final NodeRing nodeRing;
+    private final StoreRoster roster;
+    private final StoreHistory history;
+    private final CurrentRing ring;
+    private final PeerAnswers answers;
+    private final StoreMembership membership;
+    private final StoreJoin join;
+
+    Advice(
+            final LocalStore store,
+            final NodeRing nodeRing,
+            final StoreRoster roster,
+            final StoreHistory history,
+            final CurrentRing ring,
+            final PeerAnswers answers,
+            final StoreMembership membership,
+            final StoreJoin join) {
+        this.store = store;
+        this.nodeRing = nodeRing;
+        this.roster = roster;
+        this.history = history;
+        this.ring = ring;
+        this.answers = answers;
+        this.membership = membership;
+        this.join = join;
+    }
+
+    /** What the operator has to do for a store that waits for its peers; null if waiting may be enough. */
+    @Nullable
+    String forWaitingStore() {
+        final String onRecord = membership.adviceOnRecord();
+        if (onRecord != null) {
+            return onRecord;
+        }
+        final PeerAnswer later = answers.laterRing();
+        if (later != null) {
+            return laterRing(ring.epoch(), later);
+        }
+        final RingState served = StoredRing.ringOf(store.engine().facts());
+        // If a member votes in the ring, the ring is right and this store is out of date.
+        final boolean isRingRefused = answers.areComplete() && answers.sources().isEmpty();
+        if (roster.phase() == StoreRoster.Phase.VOTED && served != null && isRingRefused && membership.isMisplaced()) {
+            return RingSuccession.adviceOnRefusal(served, nodeRing.state());
+        }
+        final PeerAnswer rival = answers.rival();
+        if (rival != null && !membership.isBlank()) {
+            return otherHistoryAtPeer(history.get(), rival);
+        }
+        final String damage = join.damage();
+        if (damage != null) {
+            return damagedSource(damage);
+        }
+        // While a member is down, the operator should start it rather than accept a loss.
+        return answers.areComplete() && (answers.isClusterOlder() || !membership.isNew())
+                ? tooFewSources(roster.phase() != StoreRoster.Phase.VOTED && join.mayLackSingleCopies())
+                : null;
+    }
+
+    static String otherHistoryInSource(final ClusterHistory own, final ClusterHistory recorded, final String location) {
+        return "its data folder " + belongsTo(own) + ", but " + location + " records history " + recorded.id()
+                + ". The folder is left as it is: " + EMPTY_FOLDER + ". If this folder is the real one, stop all nodes,"
+                + " delete " + location + ", and start all nodes on their real folders";
+    }
+
+    private static String otherHistoryAtPeer(final ClusterHistory own, final PeerAnswer stranger) {
+        return "its data folder " + belongsTo(own) + ", but " + stranger.member() + " votes in another one. The folder"
+                + " is left as it is: " + EMPTY_FOLDER + ". If the others were started on empty folders by mistake,"
+                + " stop all nodes, and start all on their real folders. To bring a backup into this cluster, use"
+                + " 'quorate cluster restore'";
+    }
+
+    private static String belongsTo(final ClusterHistory own) {
+        return own.isSettled() ? "belongs to history " + own.id() : "belongs to an older cluster";
+    }
+
+    private static String laterRing(final long epoch, final PeerAnswer other) {
+        return other.member() + " serves epoch " + other.ringEpoch() + ", this node only " + epoch + ". If the ring's"
+                + " source has gone back in time, delete its ring, and create it again with 'quorate cluster init',"
+                + " today's members and an --epoch above " + other.ringEpoch() + ". With --peers, give this node the"
+                + " same --epoch as the others";
+    }
+
+    private static String tooFewSources(final boolean mayLackSingleCopies) {
+        return (mayLackSingleCopies
+                        ? "its store may have held the only copy of a write"
+                        : "too few members have their data")
+                + ". If a data folder is only missing, for example because a volume is not mounted, start that node on"
+                + " it. If it is gone for good, restart the waiting nodes with --accept-loss, which keeps every record that is"
+                + " left, also in backups that serve as data folders. Or write backups into a new cluster with"
+                + " 'quorate cluster restore'";
+    }
+
+    private static String damagedSource(final String damage) {
+        return damage
+                + ", and too few others have them. Restart this node with --accept-loss, on its old data folder if that"
+                + " still exists: it then keeps every record that can be read";
+    }
+
+    static String lostOrDeleted(final long count) {
+        return "its data folder has " + count + " old records that no other member has. They were deleted since, or"
+                + " the cluster has lost them. To keep them, restart this node with --accept-loss. To"
+                + " drop them, start it on an empty folder";
+    }
+}

@@ -1,0 +1,652 @@
+package io.quorate.node.internal.sync;
+
+import static io.quorate.node.internal.sync.SyncState.ASKING;
+import static io.quorate.node.internal.sync.SyncState.CLOSED;
+import static io.quorate.node.internal.sync.SyncState.DISCARDING;
+import static io.quorate.node.internal.sync.SyncState.FENCING;
+import static io.quorate.node.internal.sync.SyncState.FOUNDING;
+import static io.quorate.node.internal.sync.SyncState.LEFT;
+import static io.quorate.node.internal.sync.SyncState.PULLING;
+import static io.quorate.node.internal.sync.SyncState.SALVAGING;
+import static io.quorate.node.internal.sync.SyncState.VOTING;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.HistorySource;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerNetwork;
+import io.quorate.node.RepairScope;
+import io.quorate.node.RepairState;
+import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.history.Lineage;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.peer.Greetings;
+import io.quorate.node.internal.peer.PeerAnswers;
+import io.quorate.node.internal.peer.Peers;
+import io.quorate.node.internal.ring.CurrentRing;
+import io.quorate.node.internal.ring.NodeRing;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.upkeep.Upkeep;
+import io.quorate.ring.Standing;
+import io.quorate.ring.StoreRecord;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The state machine of sync before vote. {@link SyncState} has its table, and {@code docs/sync-before-vote.md} the
+ * arguments for its safety.
+ *
+ * <p>Events change only what the machine knows. After each one, {@link #step} decides from all that is known which
+ * state follows, and {@link #enter} runs that state's entry action. Only {@code enter} changes the state. If the disk
+ * fails in between, the state stays, and the step is tried again.
+ *
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}. Public methods may be called on any thread, and hand over to it.
+ */
+public final class SyncMachine {
+
+    /**
+     * The decision of one step.
+     *
+     * @param next the state that follows, or the current one to wait
+     * @param reason why the store joins or votes, for the log
+     */
+    private record Step(SyncState next, String reason) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(SyncMachine.class);
+    private static final long RETRY_NS = 1_000_000_000;
+
+    private final LocalStore store;
+    private final NodeRing nodeRing;
+    private final SyncOptions options;
+    private final StoreRoster roster;
+    private final StoreHistory history;
+    private final Peers peers;
+    private final String selfName;
+
+    private final CurrentRing ring;
+    private final PeerAnswers answers;
+    private final StoreMembership membership;
+    private final Events events = new Events();
+    private final Greetings greetings;
+    private final StoreJoin join;
+    private final Salvage salvage;
+    private final Upkeep upkeep;
+    private final WaitTimer timer;
+    private final WaitReport report;
+    private final Advice advice;
+
+    private SyncState state = ASKING;
+    /** Whether the ring's source has been asked to record the founders, and has answered. */
+    private boolean isFoundingTried;
+    /** Whether the store has records from before this join that no source has confirmed yet. */
+    private boolean hasOldRecords;
+    /** The search of {@code DISCARDING}. */
+    private @Nullable StaleRecords staleRecords;
+
+    private boolean isAdvancing;
+    private boolean hasNews;
+    private boolean isRetryScheduled;
+
+    /**
+     * Creates the machine, which does nothing until {@link #start}.
+     *
+     * @param source where the node gets its ring from; null if its members are fixed
+     */
+    public SyncMachine(
+            final LocalStore store,
+            final NodeRing nodeRing,
+            final SyncOptions options,
+            final StoreRoster roster,
+            final StoreHistory history,
+            final Peers peers,
+            final Lineage lineage,
+            final @Nullable HistorySource source) {
+        this.store = store;
+        this.nodeRing = nodeRing;
+        this.options = options;
+        this.roster = roster;
+        this.history = history;
+        this.peers = peers;
+        this.selfName = store.config().selfName();
+        this.ring =
+                new CurrentRing(store.config(), nodeRing, peers::setMembers, options.readQuorum(), () -> history.get()
+                        .writeQuorum());
+        this.answers = new PeerAnswers(roster, history, ring, source);
+        this.membership = new StoreMembership(source, roster, history, lineage, answers, nodeRing, ring);
+        this.greetings = new Greetings(peers, roster, history, lineage, ring, answers, events);
+        this.join = new StoreJoin(store, peers, roster, answers, ring, options, events);
+        this.salvage = new Salvage(store, peers, options.bytesPerSecond(), events);
+        this.upkeep = new Upkeep(store, nodeRing, roster, history, ring, peers, options);
+        this.timer = new WaitTimer(peers, options, this::advance);
+        this.report = new WaitReport(roster, peers);
+        this.advice = new Advice(store, nodeRing, roster, history, ring, answers, membership, join);
+    }
+
+    public void onAdvice(final Consumer<String> listener) {
+        report.onAdvice(listener);
+    }
+
+    public void start() {
+        peers.after(0, () -> {
+            timer.restart();
+            greetings.greetAll();
+            advance();
+        });
+    }
+
+    public void close() {
+        peers.after(0, () -> enter(to(CLOSED)));
+    }
+
+    /** The node serves a later ring. */
+    public void onLaterRing() {
+        peers.after(0, () -> {
+            if (ring.isBehind()) {
+                upkeep.pauseForLaterRing(this::takeOverRing);
+            }
+        });
+    }
+
+    /**
+     * Returns the state of repairs, and then starts one if none is running.
+     *
+     * @param scope what to repair; null to start nothing
+     */
+    public RepairState repair(final @Nullable RepairScope scope) {
+        // Read first: the caller waits for a repair that begins after this state.
+        final RepairState before = upkeep.repairState();
+        if (scope != null) {
+            peers.after(0, () -> {
+                if (state == VOTING) {
+                    upkeep.repairNow(scope);
+                }
+            });
+        }
+        return before;
+    }
+
+    // ---- the machine
+
+    /** Goes from state to state until one has to wait. Tries again later if that fails, as it does on a full disk. */
+    private void advance() {
+        hasNews = true;
+        if (isAdvancing) {
+            return;
+        }
+        isAdvancing = true;
+        try {
+            while (hasNews) {
+                hasNews = false;
+                final Step step = step();
+                if (step.next() != state) {
+                    enter(step);
+                    hasNews = true;
+                }
+            }
+            reportProgress();
+        } catch (final RuntimeException e) {
+            LOG.warn("{} cannot continue now, and tries again", selfName, e);
+            advanceLater();
+        } finally {
+            isAdvancing = false;
+        }
+    }
+
+    private void advanceLater() {
+        if (!isRetryScheduled) {
+            isRetryScheduled = true;
+            peers.after(RETRY_NS, () -> {
+                isRetryScheduled = false;
+                advance();
+            });
+        }
+    }
+
+    private Step step() {
+        if (state.claimsMember() && answers.laterStore() != null) {
+            LOG.warn("members know a later store of {}, which therefore joins again", selfName);
+            return to(ASKING);
+        }
+        if (ring.isBehind()) {
+            // The node has a later ring. Nothing is decided until takeOverRing has run.
+            return stay();
+        }
+        return switch (state) {
+            case ASKING -> stepAsking();
+            case FOUNDING -> isFoundingTried ? to(ASKING) : stay();
+            case FENCING -> stepFencing();
+            case PULLING -> stepPulling();
+            case SALVAGING -> stepSalvaging();
+            case DISCARDING -> stepDiscarding();
+            case VOTING -> stepVoting();
+            case LEFT -> ring.hasLeft() ? stay() : to(ASKING);
+            case CLOSED -> stay();
+        };
+    }
+
+    private void enter(final Step step) {
+        switch (step.next()) {
+            case ASKING -> enterAsking();
+            case FOUNDING -> enterFounding();
+            case FENCING -> enterFencing(step.reason());
+            case PULLING -> enterPulling();
+            case SALVAGING -> salvage.stop();
+            case DISCARDING -> enterDiscarding();
+            case VOTING -> enterVoting(step.reason());
+            case LEFT -> report.end();
+            case CLOSED -> {
+                greetings.close();
+                report.end();
+                stopWork();
+            }
+        }
+        state = step.next();
+        if (state == VOTING) {
+            afterVote();
+        }
+    }
+
+    private static Step to(final SyncState next) {
+        return new Step(next, "");
+    }
+
+    private Step stay() {
+        return to(state);
+    }
+
+    /** Waits briefly for all members first: more answers make it less likely that a generation is used twice. */
+    private Step toJoin(final String reason) {
+        return answers.areComplete() || timer.hasWaitedForAnswers() ? new Step(FENCING, reason) : stay();
+    }
+
+    private Step toVote(final String reason) {
+        return nodeRing.accept(ring.epoch()) ? new Step(VOTING, reason) : stay();
+    }
+
+    /**
+     * Whether the operator lets the store go on without the peers that it waits for. A store that lacks data still
+     * waits for a peer that has data and is about to get its vote.
+     */
+    private boolean isLossAccepted() {
+        return timer.hasWaitedForLoss()
+                && !join.isFencing()
+                && (roster.phase() == StoreRoster.Phase.VOTED || !answers.willAnyVote());
+    }
+
+    // ---- ASKING
+
+    private void enterAsking() {
+        if (state == FOUNDING || state == LEFT) {
+            return;
+        }
+        stopWork();
+        nodeRing.revokeAcceptance();
+        roster.setStanding(Standing.ASKING, "begins again");
+        report.end();
+        timer.restart();
+        // Greetings have stopped for the peers that have fenced, and for all while the store voted.
+        ring.others().forEach(greetings::greetLater);
+    }
+
+    private Step stepAsking() {
+        if (ring.hasLeft()) {
+            return to(LEFT);
+        }
+        chooseCluster();
+        if (!membership.mergeRecord()) {
+            return stay();
+        }
+        if (roster.phase() == StoreRoster.Phase.VOTED) {
+            return stepVotedBefore();
+        }
+        // A store whose join was cut short may have lost writes that it has acknowledged, so it joins again.
+        return membership.isNew() ? stepNew() : toJoin("it is a backup, or has not ended its last join");
+    }
+
+    /** Returns whether a blank store has changed its cluster. It then asks all peers again. */
+    private boolean chooseCluster() {
+        if (!membership.chooseCluster()) {
+            return false;
+        }
+        answers.clear();
+        timer.restart();
+        greetings.greetAll();
+        return true;
+    }
+
+    /** The store has its data, unless it was replaced or rolled back, or has missed a change of members. */
+    private Step stepVotedBefore() {
+        if (membership.hasBeenAway()) {
+            return toJoin("it becomes a member again");
+        }
+        final StoreRecord later = answers.laterStore();
+        if (later != null) {
+            return toJoin("it is out of date: members know generation " + later.generation() + ", start "
+                    + later.startCount() + " of its member, this is generation "
+                    + roster.self().generation() + ", start " + roster.self().startCount());
+        }
+        if (membership.hasSource() && answers.laterRing() != null) {
+            return stay();
+        }
+        if (!membership.hasSource() && !isLossAccepted() && (!answers.haveAllBeenTried() || answers.rival() != null)) {
+            // No record says which history is the cluster's, so a history that has voters already wins.
+            return stay();
+        }
+        if (membership.isMisplaced()) {
+            // If it is the ring that is wrong, nobody votes in it. So there are no sources, and the store stays intact.
+            return join.hasEnoughSources() || isLossAccepted() ? toJoin("it has missed a change of members") : stay();
+        }
+        return mayVoteAsItIs() ? toVote("it has its data") : stay();
+    }
+
+    /** The store is empty. It may vote only in a new cluster, or as a founder that has not heard of the founding yet. */
+    private Step stepNew() {
+        if (answers.isFounder() && answers.laterStore() == null) {
+            return mayVoteAsItIs() ? toVote("it has founded the cluster with the others") : stay();
+        }
+        if (answers.isClusterOlder()) {
+            return toJoin("it is empty, but the cluster is not new");
+        }
+        final UUID proposal = history.get().id();
+        if (!answers.allPropose(proposal) || !(answers.areAllNew() || isLossAccepted())) {
+            return stay();
+        }
+        if (membership.hasSource() && !isFoundingTried && answers.allHaveAHistory()) {
+            return to(FOUNDING);
+        }
+        membership.found(proposal);
+        return toVote(
+                answers.areComplete()
+                        ? "all members are new"
+                        : "its operator accepts the loss of what others may have");
+    }
+
+    /** For a store of which nobody has named a successor: whether enough peers have been asked. */
+    private boolean mayVoteAsItIs() {
+        return ring.others().isEmpty() || answers.hasEnoughWitnesses() || isLossAccepted();
+    }
+
+    // ---- FOUNDING
+
+    private void enterFounding() {
+        membership.recordFounders(() -> peers.after(0, () -> {
+            isFoundingTried = true;
+            advance();
+        }));
+    }
+
+    // ---- FENCING
+
+    private void enterFencing(final String reason) {
+        roster.join(answers.nextGeneration());
+        hasOldRecords = store.engine().entryCount() > 0;
+        LOG.info("the store of {} joins: {}", selfName, reason);
+    }
+
+    private Step stepFencing() {
+        if (!join.isFencing() && chooseCluster()) {
+            return to(ASKING);
+        }
+        if (answers.laterRing() != null || !membership.mergeRecord()) {
+            return stay();
+        }
+        if (join.hasEnoughSources() || isLossAccepted()) {
+            join.fenceSources();
+        }
+        return (join.hasEnoughFences() || isLossAccepted()) && nodeRing.accept(ring.epoch()) ? to(PULLING) : stay();
+    }
+
+    // ---- PULLING and SALVAGING
+
+    private void enterPulling() {
+        salvage.stop();
+        stopDiscarding();
+        if (state == FENCING) {
+            LOG.info("{} pulls its data from {}", selfName, answers.sources());
+            membership.recordSelf();
+        }
+        // The reply to a write shows the previous value, which must not be a deleted one.
+        roster.setStanding(mayHoldDeletedValues() ? Standing.ASKING : Standing.JOINING, "begins to pull");
+        report.end();
+    }
+
+    private Step stepPulling() {
+        if (answers.laterRing() != null) {
+            return stay();
+        }
+        join.fenceSources();
+        if (join.pullNext()) {
+            return stay();
+        }
+        if (join.isComplete()) {
+            return afterPull();
+        }
+        return isLossAccepted() ? to(SALVAGING) : stay();
+    }
+
+    private Step stepSalvaging() {
+        if (!timer.hasWaitedForLoss()) {
+            // A peer has failed, which restarted the wait. It may be back soon.
+            return to(PULLING);
+        }
+        return salvage.pullNext(answers.all(), join::missing) ? stay() : afterPull();
+    }
+
+    private Step afterPull() {
+        if (mayHoldDeletedValues()) {
+            return to(DISCARDING);
+        }
+        return toVote(
+                join.isComplete()
+                        ? "it has pulled its data from " + join.pulledFrom()
+                        : "it has pulled what is left, and its operator accepts the loss of the rest");
+    }
+
+    // ---- DISCARDING
+
+    /**
+     * Whether old records may be values whose tombstones have been purged. The cluster's history decides that, not an
+     * option of this start. A record that may be the only copy of a write always stays.
+     */
+    private boolean mayHoldDeletedValues() {
+        return hasOldRecords && purgedUpTo() != 0 && !join.mayLackSingleCopies();
+    }
+
+    /** Older releases do not record their purges, so assume that they have purged all that their grace allows. */
+    private long purgedUpTo() {
+        ClusterHistory known = history.get();
+        for (final PeerAnswer answer : answers.all()) {
+            if (answer.history() == null) {
+                known = known.withPurge(store.grace().purgeLimitOf(answer.tombstoneGraceMs()));
+            }
+        }
+        return known.purgedUpTo();
+    }
+
+    private void enterDiscarding() {
+        roster.setStanding(Standing.ASKING, "looks for keys that have been deleted");
+        report.end();
+        // After an accepted loss, a record that the sources lack may be the last copy. Then the operator decides.
+        staleRecords =
+                new StaleRecords(store, peers, ring, join.coverage(), purgedUpTo(), !history.predatesALoss(), events);
+        staleRecords.begin();
+    }
+
+    private Step stepDiscarding() {
+        final StaleRecords search = Objects.requireNonNull(staleRecords);
+        return switch (search.outcome()) {
+            case RUNNING -> stay();
+            case FAILED -> to(PULLING);
+            case FOUND -> {
+                if (!options.acceptsLoss()) {
+                    yield stay();
+                }
+                LOG.warn("{} keeps {} old records that no other member has", selfName, search.foundCount());
+                hasOldRecords = false;
+                yield afterPull();
+            }
+            case OVERTAKEN -> {
+                hasOldRecords = false;
+                join.pulledFrom().forEach(join::pullAgain);
+                yield to(PULLING);
+            }
+            case DONE -> {
+                hasOldRecords = false;
+                yield afterPull();
+            }
+        };
+    }
+
+    private void stopDiscarding() {
+        if (staleRecords != null) {
+            staleRecords.stop();
+            staleRecords = null;
+        }
+    }
+
+    // ---- VOTING
+
+    private void enterVoting(final String reason) {
+        if (state != ASKING) {
+            if (!join.isComplete()) {
+                final String damage = join.damage();
+                history.noteLoss(store.wallMs());
+                LOG.warn(
+                        "{} may have lost acknowledged writes in {} ranges of the ring{}",
+                        selfName,
+                        join.missing().size(),
+                        damage == null ? "" : ": " + damage);
+            }
+            roster.complete(ring.epoch());
+        }
+        roster.vote();
+        history.noteVote();
+        report.end();
+        roster.setStanding(Standing.VOTES, upkeep.firstProgress());
+        LOG.info("{} votes: {}", selfName, reason);
+    }
+
+    private void afterVote() {
+        final Set<String> read = join.pulledFrom();
+        join.stop();
+        salvage.stop();
+        stopDiscarding();
+        // Peers must know of this start to detect a later rollback of the store.
+        greetings.greetAll();
+        upkeep.begin(read);
+    }
+
+    private Step stepVoting() {
+        if (!nodeRing.isAccepted() || membership.hasBeenAway()) {
+            return to(ASKING);
+        }
+        if (membership.tryToSettleHistory()) {
+            LOG.info(
+                    "{} and the other members have agreed on history {}",
+                    selfName,
+                    history.get().id());
+            greetings.greetAll();
+        }
+        membership.recordSelf();
+        return stay();
+    }
+
+    // ---- events
+
+    private void takeOverRing() {
+        if (state == CLOSED || !ring.follow()) {
+            return;
+        }
+        answers.follow();
+        greetings.follow();
+        // New members must know this store, so that they can recognise a replacement.
+        greetings.greetAll();
+        if (state == VOTING && nodeRing.isAccepted() && !membership.hasBeenAway()) {
+            upkeep.begin(Collections.emptySet());
+        } else {
+            enter(to(ASKING));
+            timer.restart();
+        }
+        advance();
+    }
+
+    private final class Events implements Greetings.Listener, JoinListener {
+
+        @Override
+        public boolean votes() {
+            return state == VOTING;
+        }
+
+        @Override
+        public boolean awaitsNewsOf(final String member) {
+            if (state == VOTING) {
+                return !history.isSettled();
+            }
+            // A peer that has fenced may have restarted since. Its latest answer then shows that it is no source.
+            return state != LEFT
+                    && !(join.hasFenced(member) && answers.sources().contains(member));
+        }
+
+        @Override
+        public void onAnswer() {
+            advance();
+        }
+
+        @Override
+        public void onLost(final String member) {
+            if (join.dropSource(member) || salvage.reads(member)) {
+                salvage.stop();
+                timer.restart();
+            }
+            advance();
+        }
+
+        @Override
+        public void onStep() {
+            advance();
+        }
+
+        @Override
+        public void onFailure(final String member, final String problem) {
+            if (state == DISCARDING) {
+                // Stop counting on this source, so that another one can take its place.
+                join.pullAgain(member);
+            }
+            greetings.fail(member, problem);
+        }
+    }
+
+    private void stopWork() {
+        join.stop();
+        salvage.stop();
+        stopDiscarding();
+        upkeep.stop();
+    }
+
+    private void reportProgress() {
+        final String pulling = state == SALVAGING ? salvage.progress() : join.progress();
+        if (state == VOTING || state == CLOSED) {
+            return;
+        }
+        if (state == LEFT) {
+            report.waiting("has left the ring", null);
+        } else if (state == FOUNDING) {
+            report.waiting("waits for the ring's source", null);
+        } else if (pulling != null) {
+            report.working(pulling);
+        } else if (staleRecords != null) {
+            final boolean isStuck = staleRecords.outcome() == StaleRecords.Outcome.FOUND;
+            report.waiting(
+                    "looks for keys that have been deleted",
+                    isStuck ? Advice.lostOrDeleted(staleRecords.foundCount()) : null);
+        } else {
+            report.waiting(answers.describeMissing(), advice.forWaitingStore());
+        }
+    }
+}

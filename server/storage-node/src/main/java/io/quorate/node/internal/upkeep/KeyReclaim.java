@@ -1,0 +1,136 @@
+package io.quorate.node.internal.upkeep;
+
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.PeerNetwork;
+import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.peer.Peers;
+import io.quorate.node.internal.ring.CurrentRing;
+import io.quorate.node.internal.ring.NodeRing;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.version.Versions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Forgets the keys that a change of members has given to others, to free their space. Operators have some time before that to change their minds.
+ *
+ * <p><b>Why it is safe.</b> A version is forgotten only after every replica of its key has confirmed that it holds this version or a newer one. So no
+ * operation by the present ring needs this copy, and the node refuses those by older rings. If members change again and the node becomes a replica
+ * of the key, it pulls the key from these very replicas before the change can end, and until then no operation counts on it alone. For that, nothing
+ * may be forgotten any more once the pull has begun, see {@link #stop}.
+ *
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}.
+ */
+final class KeyReclaim implements KeySweep.Rules {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyReclaim.class);
+    private static final long MIN_RETRY_NS = 10_000_000_000L;
+
+    private final LocalStore store;
+    private final NodeRing nodeRing;
+    private final StoreRoster roster;
+    private final CurrentRing ring;
+    private final Peers peers;
+    private final long afterNs;
+    private @Nullable KeySweep sweep;
+    /** How often it was stopped: what was to begin before that does not. */
+    private int stops;
+
+    KeyReclaim(
+            final LocalStore store,
+            final NodeRing nodeRing,
+            final StoreRoster roster,
+            final CurrentRing ring,
+            final Peers peers,
+            final long afterNs) {
+        this.store = store;
+        this.nodeRing = nodeRing;
+        this.roster = roster;
+        this.ring = ring;
+        this.peers = peers;
+        this.afterNs = afterNs;
+    }
+
+    /** Begins to wait, because the store has all keys of the present ring. Does nothing while members change. */
+    void begin() {
+        final int expectedStops = stops + 1;
+        stop(() -> {
+            if (expectedStops == stops && afterNs != SyncOptions.NEVER && !ring.isChanging()) {
+                final long sinceMs = store.wallMs() - nodeRing.state().updatedAtMs();
+                final long sinceNs = TimeUnit.MILLISECONDS.toNanos(Math.max(0, sinceMs));
+                schedule(Math.max(0, afterNs - sinceNs));
+            }
+        });
+    }
+
+    private void schedule(final long inNs) {
+        final KeySweep next = new KeySweep(store, peers, ring.snapshot(), this);
+        sweep = next;
+        peers.after(inNs, next::run);
+    }
+
+    /** Gives up, and then runs the callback: at once, or when what is being forgotten is gone. */
+    void stop(final Runnable callback) {
+        stops++;
+        final KeySweep last = sweep;
+        if (last == null) {
+            callback.run();
+        } else {
+            last.stop(callback);
+        }
+    }
+
+    @Override
+    public @Nullable List<String> membersToAsk(final int slot) {
+        final RingSnapshot snapshot = ring.snapshot();
+        final List<String> replicas = new ArrayList<>();
+        for (int i = 0; i < snapshot.replicaCount(); i++) {
+            replicas.add(snapshot.node(snapshot.replica(slot, i)).name());
+        }
+        return replicas.contains(roster.self().member()) ? null : replicas;
+    }
+
+    @Override
+    public long epochOfMembers() {
+        return ring.epoch();
+    }
+
+    @Override
+    public boolean isCandidate(final PeerEntry own) {
+        return true;
+    }
+
+    @Override
+    public boolean confirms(final PeerEntry own, final @Nullable PeerEntry held, final String member, final int slot) {
+        if (held == null) {
+            // The replicas have forgotten it already.
+            return own.tombstone() && store.grace().isOverFor(own.timestamp());
+        }
+        return Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
+    }
+
+    @Override
+    public long retryAfterNs(final String member, final @Nullable PeerAnswer answer) {
+        return KeySweep.RETRY_NS;
+    }
+
+    @Override
+    public void onEnd(final boolean hadCandidates, final long forgottenCount) {
+        if (forgottenCount > 0) {
+            LOG.info(
+                    "{} has freed the space of {} keys that others have now",
+                    roster.self().member(),
+                    forgottenCount);
+        }
+        if (hadCandidates) {
+            // Replicas may have lacked some keys, and late writes may have come.
+            schedule(Math.max(afterNs, MIN_RETRY_NS));
+        }
+    }
+}

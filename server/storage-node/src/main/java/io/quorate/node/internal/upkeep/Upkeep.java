@@ -1,0 +1,79 @@
+package io.quorate.node.internal.upkeep;
+
+import io.quorate.node.PeerNetwork;
+import io.quorate.node.RepairScope;
+import io.quorate.node.RepairState;
+import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.history.StoreHistory;
+import io.quorate.node.internal.history.StoreRoster;
+import io.quorate.node.internal.peer.Peers;
+import io.quorate.node.internal.ring.CurrentRing;
+import io.quorate.node.internal.ring.NodeRing;
+import io.quorate.node.internal.store.LocalStore;
+import java.util.Set;
+
+/**
+ * The background work of a store that votes. It first gets the keys that a change of members gives it. Only then does
+ * it repair and reclaim.
+ *
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}, except {@link #repairState}.
+ */
+public final class Upkeep {
+
+    private final RingMove move;
+    private final KeyReclaim reclaim;
+    private final ReplicaRepair repair;
+
+    public Upkeep(
+            final LocalStore store,
+            final NodeRing nodeRing,
+            final StoreRoster roster,
+            final StoreHistory history,
+            final CurrentRing ring,
+            final Peers peers,
+            final SyncOptions options) {
+        this.reclaim = new KeyReclaim(store, nodeRing, roster, ring, peers, options.reclaimAfterNs());
+        this.repair = new ReplicaRepair(store, nodeRing, roster, history, ring, peers, options);
+        this.move = new RingMove(roster, history, ring, store, peers, options, this::onAllKeys);
+    }
+
+    /**
+     * Begins in the current ring.
+     *
+     * @param read the members that a join has just read in this ring
+     */
+    public void begin(final Set<String> read) {
+        move.begin(read);
+    }
+
+    private void onAllKeys() {
+        reclaim.begin();
+        repair.begin();
+    }
+
+    /** Stops all that forgets keys, since a later ring may need them. The callback runs once no forget is in flight. */
+    public void pauseForLaterRing(final Runnable callback) {
+        repair.stop();
+        reclaim.stop(callback);
+    }
+
+    public void stop() {
+        move.stop();
+        repair.stop();
+        reclaim.stop(() -> {});
+    }
+
+    public RepairState repairState() {
+        return repair.state();
+    }
+
+    /** Starts a repair, unless one is running or members are changing. */
+    public void repairNow(final RepairScope scope) {
+        repair.beginNow(scope);
+    }
+
+    /** What a store that has just got its vote reports as its progress. */
+    public String firstProgress() {
+        return move.firstProgress();
+    }
+}
