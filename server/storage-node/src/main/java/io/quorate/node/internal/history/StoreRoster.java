@@ -35,9 +35,11 @@ public final class StoreRoster {
     }
 
     /**
-     * What a store's facts say of its data.
+     * What a store's facts say about its data.
      *
-     * @param startCount the start in which it has last voted, if it ever has
+     * @param phase how much of its data it has
+     * @param completeEpoch the latest epoch for which it has all its keys
+     * @param startCount the start in which it last voted, if it ever has
      */
     public record Summary(Phase phase, long completeEpoch, long startCount) {}
 

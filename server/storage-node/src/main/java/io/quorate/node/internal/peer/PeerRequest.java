@@ -57,8 +57,10 @@ public sealed interface PeerRequest {
     /**
      * Asks for the first records of a range.
      *
-     * @param epoch the epoch that the other node must serve, or 0 for any
-     * @param salvages whether a store without a vote is to answer too
+     * @param epoch the epoch that the peer must serve, or 0 for any
+     * @param range where to read
+     * @param limitCount the most records to return
+     * @param salvages whether a store without a vote must answer too
      */
     record Page(long epoch, Range range, int limitCount, boolean salvages) implements PeerRequest {
         @Override
@@ -67,7 +69,14 @@ public sealed interface PeerRequest {
         }
     }
 
-    /** Asks in which parts of a range the other store holds the same. The rest is as in a {@link Page}. */
+    /**
+     * Asks which parts of a range are equal in both stores.
+     *
+     * @param epoch the epoch that the peer must serve, or 0 for any
+     * @param range what to compare
+     * @param digests those of the caller's store
+     * @param salvages whether a store without a vote must answer too
+     */
     record Comparison(long epoch, Range range, RangeDigests digests, boolean salvages) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
@@ -75,7 +84,12 @@ public sealed interface PeerRequest {
         }
     }
 
-    /** Asks which versions of some keys the other store holds. */
+    /**
+     * Asks which versions of some keys the peer holds.
+     *
+     * @param epoch the epoch that the peer must serve, or 0 for any
+     * @param keys the keys, with the caller's versions
+     */
     record LookUp(long epoch, List<PeerEntry> keys) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
@@ -83,7 +97,12 @@ public sealed interface PeerRequest {
         }
     }
 
-    /** Lets the other store forget tombstones that every replica has confirmed. */
+    /**
+     * Lets the peer purge tombstones that every replica has confirmed.
+     *
+     * @param epoch the epoch that the peer must serve, or 0 for any
+     * @param tombstones their keys and versions
+     */
     record Forget(long epoch, List<PeerEntry> tombstones) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {

@@ -19,6 +19,7 @@ public final class PageReader {
     /**
      * The first records of a range.
      *
+     * @param entries the records
      * @param next start of the next page, or null at the end of the range
      * @param isDamaged whether everything before {@code next} is unreadable; there are no entries then
      */
