@@ -12,7 +12,6 @@ import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PullCounts;
-import io.quorate.node.internal.sync.StaleRecords;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.version.Versions;
 import java.util.List;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *       ({@link StorageNode#handle}). An older tombstone is no better than none: it may have come late itself.
  *   <li>A page that a node has pulled before. A node that pulls confirms and forgets nothing ({@link PullCounts#isPulling}).
  *   <li>A store that went back in time, or that was a member before. It learns from the cluster's history that tombstones have gone, and
- *       discards the old values that its sources lack ({@link StaleRecords}).
+ *       discards the old values that its sources lack ({@code StaleRecords}).
  * </ul>
  *
  * <p>If a replica does not hear that the tombstone may go, it gives it back to the others with the next repair, and all try again later.
