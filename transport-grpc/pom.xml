@@ -147,7 +147,7 @@
                   <arguments>
                     <argument>-classpath</argument>
                     <classpath/>
-                    <argument>io.quorate.transport.grpc.AccessFuzzTest</argument>
+                    <argument>io.quorate.transport.grpc.internal.access.AccessFuzzTest</argument>
                     <argument>${project.build.directory}/fuzz</argument>
                   </arguments>
                 </configuration>
@@ -164,7 +164,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.grpc.CredentialFuzz</argument>
+                    <argument>--target_class=io.quorate.transport.grpc.internal.access.CredentialFuzz</argument>
                     <argument>--instrumentation_includes=io.quorate.transport.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/CredentialFuzz-</argument>
@@ -187,7 +187,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.grpc.GuardedNodeFuzz</argument>
+                    <argument>--target_class=io.quorate.transport.grpc.internal.access.GuardedNodeFuzz</argument>
                     <argument>--instrumentation_includes=io.quorate.transport.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/GuardedNodeFuzz-</argument>
@@ -210,7 +210,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.grpc.Pkcs12Fuzz</argument>
+                    <argument>--target_class=io.quorate.transport.grpc.internal.access.Pkcs12Fuzz</argument>
                     <argument>--instrumentation_includes=io.quorate.transport.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/Pkcs12Fuzz-</argument>

@@ -1,5 +1,7 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.transport.grpc.internal.limits.ClientLimits;
+import io.quorate.transport.grpc.internal.limits.ClientLoad;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -26,10 +28,13 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 5, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class ClientLoadBenchmark {
+
+    private static final GrpcNodeServerOptions DEFAULTS =
+            GrpcNodeServerOptions.builder().build();
     private static final int REQUEST_BYTES = 120;
 
     private final ClientLimits limits =
-            new ClientLimits(GrpcNodeServerOptions.builder().build());
+            new ClientLimits(DEFAULTS.maxRequestsPerClient(), DEFAULTS.maxMessageBytesInFlight());
     private final ClientLoad.Part client = new ClientLoad().requests();
 
     /** A client with one connection, or whose connections are served by one thread. */

@@ -2,6 +2,7 @@ package io.quorate.redis;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import io.quorate.internal.libraries.Thrown;
+import io.quorate.internal.net.PeerText;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;

@@ -1,5 +1,6 @@
 package io.quorate.redis;
 
+import io.quorate.internal.net.PeerText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

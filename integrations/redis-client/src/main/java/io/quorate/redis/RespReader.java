@@ -1,6 +1,7 @@
 package io.quorate.redis;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.internal.net.PeerText;
 import io.quorate.redis.RespReply.Kind;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

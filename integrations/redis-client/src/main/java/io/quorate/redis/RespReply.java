@@ -1,5 +1,6 @@
 package io.quorate.redis;
 
+import io.quorate.internal.net.PeerText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -14,6 +14,31 @@ import io.quorate.node.StorageNode;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.ring.Standing;
+import io.quorate.transport.grpc.internal.access.Access;
+import io.quorate.transport.grpc.internal.access.AccessFile;
+import io.quorate.transport.grpc.internal.access.NodeHandler;
+import io.quorate.transport.grpc.internal.access.PeerIdentity;
+import io.quorate.transport.grpc.internal.limits.AddressLimits;
+import io.quorate.transport.grpc.internal.limits.ClientLimits;
+import io.quorate.transport.grpc.internal.limits.ConnectionPace;
+import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
+import io.quorate.transport.grpc.internal.netty.NettyIo;
+import io.quorate.transport.grpc.internal.netty.NettyNatives;
+import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import io.quorate.transport.grpc.internal.server.AccessInterceptor;
+import io.quorate.transport.grpc.internal.server.KvStoreMethods;
+import io.quorate.transport.grpc.internal.server.MessageMemory;
+import io.quorate.transport.grpc.internal.server.NodeStream;
+import io.quorate.transport.grpc.internal.server.ReplicaMethods;
+import io.quorate.transport.grpc.internal.server.RestoreService;
+import io.quorate.transport.grpc.internal.server.RosterlessClients;
+import io.quorate.transport.grpc.internal.server.ScanService;
+import io.quorate.transport.grpc.internal.server.StreamsPerConnection;
+import io.quorate.transport.grpc.internal.server.gate.ConnectionGate;
+import io.quorate.transport.grpc.internal.server.gate.ConnectionLimit;
+import io.quorate.transport.grpc.internal.server.gate.PrefaceGate;
+import io.quorate.transport.grpc.internal.server.gate.TlsGate;
+import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -65,7 +90,7 @@ public final class GrpcNodeServer implements AutoCloseable {
     private final ClientLimits clients;
     private final ScanService scans;
     private final HealthStatusManager health;
-    private final @Nullable TlsFiles files;
+    private final @Nullable GrpcCredentials credentials;
     private final @Nullable Access access;
     private final long stopTimeoutNs;
     private final InetSocketAddress address;
@@ -82,7 +107,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             final ClientLimits clients,
             final ScanService scans,
             final HealthStatusManager health,
-            final @Nullable TlsFiles files,
+            final @Nullable GrpcCredentials credentials,
             final @Nullable Access access,
             final long stopTimeoutNs) {
         this.server = server;
@@ -91,7 +116,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         this.clients = clients;
         this.scans = scans;
         this.health = health;
-        this.files = files;
+        this.credentials = credentials;
         this.access = access;
         this.stopTimeoutNs = stopTimeoutNs;
         this.address = (InetSocketAddress) server.getListenSockets().get(0);
@@ -117,26 +142,30 @@ public final class GrpcNodeServer implements AutoCloseable {
         GrpcVersions.require(GrpcNodeServer.class.getClassLoader());
         final GrpcTls tls = options.tls();
         final InetSocketAddress listen = options.listenAddress().resolve(options.allowNonLoopback() || tls != null);
-        final TlsFiles files = tls == null ? null : new TlsFiles(tls);
+        final GrpcCredentials credentials = tls == null ? null : new GrpcCredentials(tls);
         final AddressLimits addresses = new AddressLimits(options.maxConnectionsPerClient(), System::nanoTime);
         final ConnectionLimit connections = new ConnectionLimit(options, addresses);
-        final Access access = accessOf(node, handler, options, addresses, files);
+        final Access access = accessOf(node, handler, options, addresses, credentials);
         final HealthStatusManager health = new HealthStatusManager();
         health.setStatus(KVStoreGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(ReplicaGrpc.SERVICE_NAME, ServingStatus.SERVING);
         health.setStatus(StreamMethod.SERVICE, ServingStatus.SERVING);
         node.onStanding(standing ->
                 health.setStatus(VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
-        if (files != null) {
-            files.watchExpiry(isNear ->
-                    health.setStatus(CERTIFICATE, isNear ? ServingStatus.NOT_SERVING : ServingStatus.SERVING));
+        if (credentials != null) {
+            credentials
+                    .files()
+                    .watchExpiry(isNear ->
+                            health.setStatus(CERTIFICATE, isNear ? ServingStatus.NOT_SERVING : ServingStatus.SERVING));
         }
-        final ClientLimits clients = new ClientLimits(options);
+        final ClientLimits clients =
+                new ClientLimits(options.maxRequestsPerClient(), options.maxMessageBytesInFlight());
         final ScanService scans = new ScanService(node);
         final TransportThreads threads = new TransportThreads("quorate-node", options.eventLoopThreads());
         final NettyServerBuilder builder = NettyServerBuilder.forAddress(
-                        listen, files == null ? InsecureServerCredentials.create() : files.ofServer(access != null))
-                .channelFactory(() -> listening(connections, files, options))
+                        listen,
+                        credentials == null ? InsecureServerCredentials.create() : credentials.ofServer(access != null))
+                .channelFactory(() -> listening(connections, credentials, options))
                 .bossEventLoopGroup(threads.group())
                 .workerEventLoopGroup(threads.group())
                 .directExecutor()
@@ -163,20 +192,21 @@ public final class GrpcNodeServer implements AutoCloseable {
             builder.maxConnectionAge(MAX_AGE_MINUTES, TimeUnit.MINUTES).maxConnectionAgeGrace(1, TimeUnit.MINUTES);
         }
         if (access != null) {
-            builder.addTransportFilter(access).intercept(access);
+            final AccessInterceptor interceptor = new AccessInterceptor(access);
+            builder.addTransportFilter(interceptor).intercept(interceptor);
         }
         final Server server = builder.build();
         try {
             server.start();
         } catch (final IOException e) {
             scans.close();
-            close(files, access);
+            close(credentials, access);
             threads.shutdown(KILL_TIMEOUT_NS);
             final Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new IOException("cannot listen on " + options.listen() + ": " + cause.getMessage(), e);
         }
         final GrpcNodeServer started = new GrpcNodeServer(
-                server, threads, connections, clients, scans, health, files, access, options.stopTimeoutNs());
+                server, threads, connections, clients, scans, health, credentials, access, options.stopTimeoutNs());
         LOG.info("node {} listens on {}", node.config().selfName(), started.address);
         return started;
     }
@@ -193,7 +223,7 @@ public final class GrpcNodeServer implements AutoCloseable {
 
     /** {@return when the certificate expires that new connections get; null without TLS} */
     public @Nullable Instant certificateExpiresAt() {
-        return files == null ? null : files.expiresAt();
+        return credentials == null ? null : credentials.files().expiresAt();
     }
 
     /** {@return how many requests were refused because their sender had no right to them; 0 without {@link GrpcNodeServerOptions#access()}} */
@@ -276,7 +306,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             awaitTermination(KILL_TIMEOUT_NS);
         }
         scans.close();
-        close(files, access);
+        close(credentials, access);
         threads.shutdown(KILL_TIMEOUT_NS);
         return finished;
     }
@@ -286,7 +316,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             final NodeHandler handler,
             final GrpcNodeServerOptions options,
             final AddressLimits addresses,
-            final @Nullable TlsFiles files) {
+            final @Nullable GrpcCredentials credentials) {
         final Path rules = options.access();
         if (rules == null) {
             return null;
@@ -298,19 +328,21 @@ public final class GrpcNodeServer implements AutoCloseable {
                     addresses,
                     handler,
                     node::ringState,
-                    () -> files == null ? PeerIdentity.NONE : PeerIdentity.of(files.chain()[0]));
+                    () -> credentials == null
+                            ? PeerIdentity.NONE
+                            : PeerIdentity.of(credentials.files().chain()[0]));
             isRead = true;
             return access;
         } finally {
             if (!isRead) {
-                close(files, null);
+                close(credentials, null);
             }
         }
     }
 
-    private static void close(final @Nullable TlsFiles files, final @Nullable Access access) {
-        if (files != null) {
-            files.close();
+    private static void close(final @Nullable GrpcCredentials credentials, final @Nullable Access access) {
+        if (credentials != null) {
+            credentials.close();
         }
         if (access != null) {
             access.close();
@@ -324,14 +356,17 @@ public final class GrpcNodeServer implements AutoCloseable {
     }
 
     private static ServerChannel listening(
-            final ConnectionLimit connections, final @Nullable TlsFiles files, final GrpcNodeServerOptions options) {
+            final ConnectionLimit connections,
+            final @Nullable GrpcCredentials credentials,
+            final GrpcNodeServerOptions options) {
         final ServerChannel channel = NettyIo.newServerChannel();
         // A little longer than gRPC needs to find out that nobody answers.
         final long silenceNs = (options.keepAliveTimeNs() + options.keepAliveTimeoutNs()) / 8 * 9;
         final ConnectionPace pace =
                 new ConnectionPace(Math.min(options.maxConnections(), options.maxConnectionsPerClient()));
-        final Supplier<ChannelHandler> gates =
-                () -> files == null ? new PrefaceGate(connections) : new TlsGate(connections, files::trustsClient);
+        final Supplier<ChannelHandler> gates = () -> credentials == null
+                ? new PrefaceGate(connections)
+                : new TlsGate(connections, credentials::trustsClient);
         channel.pipeline().addFirst(new ConnectionGate(connections, pace, gates, silenceNs));
         return channel;
     }

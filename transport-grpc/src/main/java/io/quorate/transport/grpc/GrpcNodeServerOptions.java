@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.transport.grpc.internal.server.ListenAddress;
 import io.quorate.validation.OptionChecks;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -9,6 +9,8 @@ import io.quorate.node.PeerNetwork;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ScanResponse;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.grpc.internal.client.channel.Causes;
+import io.quorate.transport.grpc.internal.server.StoreMessages;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -18,6 +18,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.contract.NodeBehaviour;
+import io.quorate.transport.grpc.internal.wire.WireFailure;
 import io.quorate.transport.grpc.legacy.GetRequest;
 import io.quorate.transport.grpc.legacy.GetResponse;
 import io.quorate.transport.grpc.legacy.KVStoreGrpc;

@@ -7,6 +7,7 @@ import io.quorate.testkit.RecordingListener;
 import io.quorate.testkit.ThrowingListener;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.grpc.internal.client.channel.AddressLookup;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Addresses in which a URI would see something else. */
-class Ipv6Test {
-    static void assumeIpv6() {
+public class Ipv6Test {
+    public static void assumeIpv6() {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getAllByName("::1")[0])) {
             assumeTrue(socket.isBound());
         } catch (final IOException e) {

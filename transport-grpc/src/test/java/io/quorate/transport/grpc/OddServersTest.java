@@ -23,6 +23,7 @@ import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.grpc.internal.client.channel.AddressLookup;
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.quorate.transport.grpc.internal.client.LegacyProbe;
 import io.quorate.transport.grpc.legacy.GetRequest;
 import io.quorate.transport.grpc.legacy.GetResponse;
 import io.quorate.transport.grpc.legacy.KVStoreGrpc;

@@ -18,6 +18,7 @@ import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.grpc.internal.client.LegacyProbe;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.List;

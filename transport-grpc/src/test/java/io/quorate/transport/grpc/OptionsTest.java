@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.EngineConfig;
 import io.quorate.ring.HostPort;
+import io.quorate.transport.grpc.internal.server.ListenAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

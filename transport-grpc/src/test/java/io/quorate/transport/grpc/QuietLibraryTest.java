@@ -162,7 +162,7 @@ class QuietLibraryTest {
                         .build());
                 final ReplicaConnection connection =
                         new Wire(transport, node.address()).dial().connection();
-                transport.onLoop(transport::close);
+                transport.runtime().onLoop(transport::close);
                 int result = ReplicaConnection.ACCEPTED;
                 for (int id = 1; result != ReplicaConnection.CLOSED; id++) {
                     result = connection.send(id, Wire.read("k"), System.nanoTime() + Wire.PATIENCE_NS);

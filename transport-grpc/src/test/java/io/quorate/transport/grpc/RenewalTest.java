@@ -7,6 +7,7 @@ import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.grpc.internal.client.channel.AddressLookup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import io.quorate.testkit.TestRequest;
 import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.frame.ReplyFrameWriter;
 import io.quorate.transport.frame.RequestFrameReader;
+import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

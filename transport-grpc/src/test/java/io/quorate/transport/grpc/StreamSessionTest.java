@@ -15,6 +15,7 @@ import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.version.Version;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

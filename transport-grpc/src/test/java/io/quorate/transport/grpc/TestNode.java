@@ -14,23 +14,24 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** A node that is the only member of its ring, with its server. */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
     static final String NAME = "member.example:7000";
 
     private final GatedEngine engine;
     private final StorageNode node;
     private final GrpcNodeServer server;
 
-    TestNode() {
+    public TestNode() {
         this(options -> options);
     }
 
-    TestNode(final UnaryOperator<GrpcNodeServerOptions.Builder> options) {
+    public TestNode(final UnaryOperator<GrpcNodeServerOptions.Builder> options) {
         this(options, memory -> memory);
     }
 
     /** With something put before its memory. */
-    TestNode(final UnaryOperator<GrpcNodeServerOptions.Builder> options, final UnaryOperator<StorageEngine> storage) {
+    public TestNode(
+            final UnaryOperator<GrpcNodeServerOptions.Builder> options, final UnaryOperator<StorageEngine> storage) {
         final SystemEnv env = new SystemEnv("test-node");
         this.engine = new GatedEngine(storage.apply(new MemoryEngine(env)));
         this.node = new StorageNode(
@@ -43,19 +44,19 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    StorageNode node() {
+    public StorageNode node() {
         return node;
     }
 
-    GatedEngine engine() {
+    public GatedEngine engine() {
         return engine;
     }
 
-    GrpcNodeServer server() {
+    public GrpcNodeServer server() {
         return server;
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + server.port();
     }
 

@@ -26,6 +26,15 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.grpc.internal.limits.AddressLimits;
+import io.quorate.transport.grpc.internal.limits.ConnectionPace;
+import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
+import io.quorate.transport.grpc.internal.netty.NettyIo;
+import io.quorate.transport.grpc.internal.netty.TlsFlushes;
+import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import io.quorate.transport.grpc.internal.server.gate.ConnectionGate;
+import io.quorate.transport.grpc.internal.server.gate.ConnectionLimit;
+import io.quorate.transport.grpc.internal.server.gate.TlsGate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -244,8 +253,8 @@ class TlsTest {
     }
 
     private static SSLContext contextOf(final KeyManager identity, final String version) {
-        try (TlsFiles files = new TlsFiles(trusting(ofNodes))) {
-            final List<TrustManager> trust = ((TlsChannelCredentials) files.ofClient()).getTrustManagers();
+        try (GrpcCredentials credentials = new GrpcCredentials(trusting(ofNodes))) {
+            final List<TrustManager> trust = ((TlsChannelCredentials) credentials.ofClient()).getTrustManagers();
             final SSLContext context = SSLContext.getInstance(version);
             context.init(new KeyManager[] {identity}, trust.toArray(TrustManager[]::new), null);
             return context;
@@ -275,9 +284,9 @@ class TlsTest {
         final ConnectionLimit limit = new ConnectionLimit(options, new AddressLimits(1, System::nanoTime));
         final List<Channel> sockets = new CopyOnWriteArrayList<>();
         final TransportThreads threads = new TransportThreads("test", 1);
-        try (TlsFiles files = new TlsFiles(with(nodes, ofNodes))) {
+        try (GrpcCredentials credentials = new GrpcCredentials(with(nodes, ofNodes))) {
             final Server server = NettyServerBuilder.forAddress(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), files.ofServer(false))
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials.ofServer(false))
                     .channelFactory(() -> {
                         final ServerChannel port = NettyIo.newServerChannel();
                         port.pipeline()
@@ -285,7 +294,7 @@ class TlsTest {
                                         new ConnectionGate(
                                                 limit,
                                                 new ConnectionPace(1),
-                                                () -> new TlsGate(limit, files::trustsClient),
+                                                () -> new TlsGate(limit, credentials::trustsClient),
                                                 Wire.PATIENCE_NS),
                                         new ChannelInboundHandlerAdapter() {
                                             @Override
@@ -302,7 +311,7 @@ class TlsTest {
                     .build()
                     .start();
             final ManagedChannel channel = NettyChannelBuilder.forAddress(
-                            "127.0.0.1", server.getPort(), files.ofClient())
+                            "127.0.0.1", server.getPort(), credentials.ofClient())
                     .eventLoopGroup(threads.group())
                     .channelFactory(() -> {
                         sockets.add(0, NettyIo.newClientChannel(() -> {}));
@@ -329,8 +338,8 @@ class TlsTest {
         final Path key = folder.resolve("changing.key");
         Files.copy(Objects.requireNonNull(users.certificate()), certificate);
         Files.copy(Objects.requireNonNull(users.key()), key);
-        try (TlsFiles files = new TlsFiles(new GrpcTls(null, certificate, key), 20)) {
-            assertEquals("CN=user.example", subjectOf(files));
+        try (GrpcCredentials credentials = new GrpcCredentials(new GrpcTls(null, certificate, key), 20)) {
+            assertEquals("CN=user.example", subjectOf(credentials));
 
             Files.writeString(certificate, Files.readString(Objects.requireNonNull(nodes.certificate())));
             Files.writeString(key, Files.readString(Objects.requireNonNull(nodes.key())));
@@ -338,7 +347,8 @@ class TlsTest {
             assertTrue(certificate.toFile().setLastModified(System.currentTimeMillis() + 5_000));
             assertTrue(key.toFile().setLastModified(System.currentTimeMillis() + 5_000));
 
-            Waiting.until("the new certificate is used", () -> subjectOf(files).equals("CN=127.0.0.1"));
+            Waiting.until(
+                    "the new certificate is used", () -> subjectOf(credentials).equals("CN=127.0.0.1"));
         }
     }
 
@@ -349,26 +359,29 @@ class TlsTest {
         final Path password = Files.writeString(folder.resolve("changing-password"), "first");
         Files.copy(ofUsers.issue(YEAR, "first.example").pkcs12("first"), changing);
         final AtomicInteger looks = new AtomicInteger();
-        try (TlsFiles files = new TlsFiles(new GrpcTls(null, changing, null, password), 20)) {
+        try (GrpcCredentials credentials = new GrpcCredentials(new GrpcTls(null, changing, null, password), 20)) {
             // Reads the file as often as the credentials do, on the same thread.
-            files.follow(
-                    () -> {
-                        if (looks.getAndIncrement() > 0) {
-                            throw new IOException("look again");
-                        }
-                    },
-                    changing);
+            credentials
+                    .files()
+                    .follow(
+                            () -> {
+                                if (looks.getAndIncrement() > 0) {
+                                    throw new IOException("look again");
+                                }
+                            },
+                            changing);
             Files.write(
                     changing,
                     Files.readAllBytes(ofUsers.issue(YEAR, "second.example").pkcs12("second")));
             assertTrue(changing.toFile().setLastModified(System.currentTimeMillis() + 5_000));
             Waiting.until("the new file has been tried", () -> looks.get() > 4);
-            assertEquals("CN=first.example", subjectOf(files));
+            assertEquals("CN=first.example", subjectOf(credentials));
 
             Files.writeString(password, "second");
             assertTrue(password.toFile().setLastModified(System.currentTimeMillis() + 5_000));
 
-            Waiting.until("the new certificate is used", () -> subjectOf(files).equals("CN=second.example"));
+            Waiting.until(
+                    "the new certificate is used", () -> subjectOf(credentials).equals("CN=second.example"));
         }
     }
 
@@ -409,17 +422,17 @@ class TlsTest {
     void shouldWarnOnceAndKeepThePairWhenOnlyTheCertificateIsReplaced() throws Exception {
         final Path certificate = Files.copy(Objects.requireNonNull(users.certificate()), folder.resolve("half.crt"));
         final Path key = Files.copy(Objects.requireNonNull(users.key()), folder.resolve("half.key"));
-        final Logger log = Logger.getLogger(TlsFiles.class.getName());
+        final Logger log = Logger.getLogger(GrpcCredentials.class.getName());
         final List<String> warnings = new CopyOnWriteArrayList<>();
         log.setFilter(line -> !warnings.add(line.getMessage()));
-        try (TlsFiles files = new TlsFiles(new GrpcTls(null, certificate, key), 20)) {
+        try (GrpcCredentials credentials = new GrpcCredentials(new GrpcTls(null, certificate, key), 20)) {
             replace(certificate, nodes.certificate());
             Waiting.until("it warns", () -> !warnings.isEmpty());
-            assertEquals("CN=user.example", subjectOf(files));
+            assertEquals("CN=user.example", subjectOf(credentials));
 
             replace(key, nodes.key());
 
-            Waiting.until("the new pair is used", () -> subjectOf(files).equals("CN=127.0.0.1"));
+            Waiting.until("the new pair is used", () -> subjectOf(credentials).equals("CN=127.0.0.1"));
         } finally {
             log.setFilter(null);
         }
@@ -451,8 +464,8 @@ class TlsTest {
         }
     }
 
-    private static String subjectOf(final TlsFiles files) {
-        final X509Certificate[] chain = files.chain();
+    private static String subjectOf(final GrpcCredentials credentials) {
+        final X509Certificate[] chain = credentials.files().chain();
         return chain[0].getSubjectX500Principal().getName();
     }
 

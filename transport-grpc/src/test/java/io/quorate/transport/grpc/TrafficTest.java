@@ -11,6 +11,7 @@ import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.grpc.internal.client.Traffic;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,13 +69,13 @@ class TrafficTest {
 
     @Test
     void shouldTakeThreeFramesEachWayForAGetAndForAPut() {
-        final Traffic.Counts start = transport.traffic().counts();
+        final Traffic.Counts start = transport.runtime().traffic().counts();
         client.put(key(1), VALUE, WITHOUT_PREVIOUS);
         awaitStillness();
-        final Traffic.Counts put = transport.traffic().counts().since(start);
+        final Traffic.Counts put = transport.runtime().traffic().counts().since(start);
         client.get(key(1));
         awaitStillness();
-        final Traffic.Counts get = transport.traffic().counts().since(start);
+        final Traffic.Counts get = transport.runtime().traffic().counts().since(start);
 
         assertEquals(
                 new Traffic.Counts(
@@ -107,13 +108,14 @@ class TrafficTest {
         for (int i = 0; i < keys; i++) {
             entries.put(key(i), "v");
         }
-        final Traffic.Counts start = transport.traffic().counts();
+        final Traffic.Counts start = transport.runtime().traffic().counts();
         client.putAll(entries);
         awaitStillness();
-        final Traffic.Counts put = transport.traffic().counts().since(start);
+        final Traffic.Counts put = transport.runtime().traffic().counts().since(start);
         client.getAll(entries.keySet());
         awaitStillness();
-        final Traffic.Counts get = since(put, transport.traffic().counts().since(start));
+        final Traffic.Counts get =
+                since(put, transport.runtime().traffic().counts().since(start));
 
         assertEquals(NODES * keys, put.requestsSent());
         assertEquals(NODES, put.framesSent());
@@ -133,7 +135,7 @@ class TrafficTest {
             client.putAll(entries);
         }
         awaitStillness();
-        final Traffic.Counts counts = transport.traffic().counts();
+        final Traffic.Counts counts = transport.runtime().traffic().counts();
         assertTrue(counts.requestsSent() >= 20 * 300 * NODES);
         assertEquals(counts.requestsSent(), counts.repliesReceived());
     }
@@ -152,7 +154,7 @@ class TrafficTest {
     }
 
     private boolean allCounted() {
-        final Traffic.Counts counts = transport.traffic().counts();
+        final Traffic.Counts counts = transport.runtime().traffic().counts();
         return counts.requestsSent() == counts.repliesReceived();
     }
 }

@@ -7,12 +7,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits, with an end, for what nothing announces. */
-final class Waiting {
+public final class Waiting {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private Waiting() {}
 
-    static void until(final String what, final BooleanSupplier condition) {
+    public static void until(final String what, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
             assertTrue(System.nanoTime() - startNs < Wire.PATIENCE_NS, () -> "waited in vain until " + what);

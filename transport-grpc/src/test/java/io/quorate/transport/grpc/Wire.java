@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** One connection of a test, with what a test does to it all the time. */
-final class Wire {
-    static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
+public final class Wire {
+    public static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
     /** For dials: on a busy machine, the first one of a JVM loads classes for longer than the default allows. */
     static final Duration PATIENCE = Duration.ofNanos(PATIENCE_NS);
 
@@ -33,7 +33,7 @@ final class Wire {
     private final AtomicLong lastId = new AtomicLong();
     private final LongSupplier clock;
 
-    Wire(final Transport transport, final String address) {
+    public Wire(final Transport transport, final String address) {
         this(transport, address, System::nanoTime);
     }
 
@@ -43,28 +43,28 @@ final class Wire {
         this.connection = transport.open(NodeDescriptor.of(address), listener);
     }
 
-    static byte[] ascii(final String text) {
+    public static byte[] ascii(final String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    static TestRequest store(final String key, final String value, final long timestamp) {
+    public static TestRequest store(final String key, final String value, final long timestamp) {
         return TestRequest.store(ascii(key), ascii(value), new Version(timestamp, 77));
     }
 
-    static TestRequest read(final String key) {
+    public static TestRequest read(final String key) {
         return TestRequest.read(ascii(key));
     }
 
-    RecordingListener listener() {
+    public RecordingListener listener() {
         return listener;
     }
 
-    ReplicaConnection connection() {
+    public ReplicaConnection connection() {
         return connection;
     }
 
     /** Dials until it is connected. */
-    Wire dial() {
+    public Wire dial() {
         final long startNs = System.nanoTime();
         do {
             connection.connect();
@@ -76,7 +76,7 @@ final class Wire {
     }
 
     /** Dials once, which must fail; returns the cause that was told. */
-    String dialInVain() {
+    public String dialInVain() {
         connection.connect();
         listener.awaitState(ReplicaListener.DISCONNECTED, PATIENCE_NS);
         return listener.details().get(listener.details().size() - 1);
@@ -90,27 +90,27 @@ final class Wire {
         return listener.details().get(told);
     }
 
-    long post(final TestRequest request, final long timeoutNs) {
+    public long post(final TestRequest request, final long timeoutNs) {
         final long id = lastId.incrementAndGet();
         assertEquals(ReplicaConnection.ACCEPTED, connection.send(id, request, clock.getAsLong() + timeoutNs));
         connection.flush();
         return id;
     }
 
-    CallEnd call(final TestRequest request) {
+    public CallEnd call(final TestRequest request) {
         return listener.await(post(request, PATIENCE_NS), PATIENCE_NS);
     }
 
-    TestReply ask(final TestRequest request) {
+    public TestReply ask(final TestRequest request) {
         return replyOf(call(request));
     }
 
-    static TestReply replyOf(final CallEnd end) {
+    public static TestReply replyOf(final CallEnd end) {
         assertNotNull(end.reply(), () -> "no reply but " + end);
         return end.reply();
     }
 
-    void assertFails(final TestRequest request, final int fate, final int code) {
+    public void assertFails(final TestRequest request, final int fate, final int code) {
         final CallEnd end = call(request);
         assertEquals(fate, end.fate(), () -> "fate of " + end);
         assertEquals(code, end.code(), () -> "code of " + end);

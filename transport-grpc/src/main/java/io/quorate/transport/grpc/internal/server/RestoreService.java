@@ -1,0 +1,73 @@
+package io.quorate.transport.grpc.internal.server;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.quorate.internal.net.PeerText;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.RecordImport;
+import io.quorate.node.StorageNode;
+import io.quorate.node.StoreOrigin;
+import io.quorate.proto.v1.DescribeRequest;
+import io.quorate.proto.v1.DescribeResponse;
+import io.quorate.proto.v1.ImportRequest;
+import io.quorate.proto.v1.ImportResponse;
+import io.quorate.proto.v1.RestoreGrpc;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The gRPC service {@code quorate.v1.Restore}. {@code Access} lets only the role admin call it. */
+public final class RestoreService extends RestoreGrpc.RestoreImplBase {
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreService.class);
+
+    private final StorageNode node;
+    private final RecordImport records;
+
+    public RestoreService(final StorageNode node) {
+        this.node = node;
+        this.records = new RecordImport(node);
+    }
+
+    @Override
+    public void describe(final DescribeRequest request, final StreamObserver<DescribeResponse> observer) {
+        final StoreOrigin origin = records.origin();
+        final UUID history = origin.history();
+        final NodeConfig config = node.config();
+        observer.onNext(DescribeResponse.newBuilder()
+                .setNode(ReplicaMethods.infoOf(node))
+                .setHistory(history == null ? "" : history.toString())
+                .setTombstoneGraceMs(origin.mayHavePurged() ? config.tombstoneGraceMs() : 0)
+                .setMaxKeyBytes(config.maxKeyBytes())
+                .setMaxValueBytes(config.maxValueBytes())
+                .build());
+        observer.onCompleted();
+    }
+
+    @Override
+    public void importRecords(final ImportRequest request, final StreamObserver<ImportResponse> observer) {
+        records.take(
+                request.getRingEpoch(),
+                request.getFingerprint(),
+                request.getEntriesList().stream().map(RecordMessages::of).toList(),
+                refusal -> answer(observer, refusal));
+    }
+
+    /** Never throws: it may run on the thread that writes all stores. */
+    private void answer(final StreamObserver<ImportResponse> observer, final RecordImport.@Nullable Refusal refusal) {
+        try {
+            if (refusal == null) {
+                observer.onNext(ImportResponse.newBuilder()
+                        .setNode(ReplicaMethods.infoOf(node))
+                        .build());
+                observer.onCompleted();
+            } else {
+                final Status status = refusal.isRetryable() ? Status.ABORTED : Status.FAILED_PRECONDITION;
+                observer.onError(
+                        status.withDescription(PeerText.clean(refusal.reason())).asRuntimeException());
+            }
+        } catch (final RuntimeException e) {
+            LOG.debug("nobody waits for the end of an import any more", e);
+        }
+    }
+}

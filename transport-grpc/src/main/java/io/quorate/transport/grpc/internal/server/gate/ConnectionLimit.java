@@ -1,0 +1,115 @@
+package io.quorate.transport.grpc.internal.server.gate;
+
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
+import io.grpc.netty.shaded.io.netty.util.AttributeKey;
+import io.quorate.transport.grpc.GrpcNodeServerOptions;
+import io.quorate.transport.grpc.internal.access.PeerIdentity;
+import io.quorate.transport.grpc.internal.limits.AddressLimits;
+import io.quorate.transport.grpc.internal.limits.ConnectionCounts;
+import java.net.SocketAddress;
+
+/** Applies the limits on connections to the channels of gRPC's Netty. Thread-safe. */
+public final class ConnectionLimit {
+    private static final int SPARE_FRAMES = 100;
+    private static final AttributeKey<Boolean> DELAYED = AttributeKey.valueOf(ConnectionLimit.class, "delayed");
+
+    private final ConnectionCounts counts;
+    private final int freeFrames;
+    private final AddressLimits addresses;
+    private final boolean tls;
+
+    /** With TLS, a connection that ends without a completed handshake counts as a failed login of its address. */
+    public ConnectionLimit(final GrpcNodeServerOptions options, final AddressLimits addresses) {
+        this.counts = new ConnectionCounts(options.maxConnections(), options.maxConnectionsPerClient(), addresses);
+        // A client may cancel all its calls before any of their data has left.
+        this.freeFrames = options.maxConcurrentCallsPerConnection() + SPARE_FRAMES;
+        this.addresses = addresses;
+        this.tls = options.tls() != null;
+    }
+
+    /** Admits a connection and counts it until it closes; false, without counting it, if there are too many. */
+    @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the future that it was called on
+    boolean admit(final Channel connection) {
+        final SocketAddress address = connection.remoteAddress();
+        if (!counts.open(address)) {
+            return false;
+        }
+        connection.closeFuture().addListener(closed -> {
+            counts.closed(address);
+            if (!tls || hasHandshake(connection)) {
+                return;
+            }
+            if (connection.hasAttr(DELAYED)) {
+                addresses.flooded(address, 1);
+            } else {
+                addresses.failed(address);
+            }
+        });
+        return true;
+    }
+
+    /** The node has made a connection wait. If its client gives up, that is no failed login, and must not cost the address its open connections. */
+    void delayed(final Channel connection) {
+        connection.attr(DELAYED).set(true);
+    }
+
+    /** At the start of a connection's TLS handshake: makes sure that it also counts for its principal, and is guarded as one without TLS. */
+    @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the future that it was called on
+    void identify(final Channel connection) {
+        final SslHandler handler = connection.pipeline().get(SslHandler.class);
+        if (handler != null) {
+            connection
+                    .pipeline()
+                    .addAfter(connection.pipeline().context(handler).name(), null, new PrefaceGate(this));
+            handler.handshakeFuture().addListener(shaken -> {
+                final String principal = shaken.isSuccess()
+                        ? PeerIdentity.of(handler.engine().getSession()).name()
+                        : null;
+                if (principal != null) {
+                    admit(connection, principal);
+                }
+            });
+        }
+    }
+
+    /** Counts a connection for its principal until it closes, or closes it if there are too many. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
+    private void admit(final Channel connection, final String principal) {
+        final boolean fits = counts.openBy(principal);
+        connection.closeFuture().addListener(closed -> counts.closedBy(principal));
+        if (!fits) {
+            connection.close();
+        }
+    }
+
+    /** Before the first frame of a connection: makes sure that a flood on it counts against its address. */
+    void guard(final Channel connection, final Http2ConnectionHandler http2) {
+        final SocketAddress address = connection.remoteAddress();
+        final int firstCredit =
+                addresses.floodWeight(address) < FloodGate.FAILURES_PER_BREACH ? freeFrames : SPARE_FRAMES;
+        FloodGate.guard(connection, http2, freeFrames, firstCredit, weight -> addresses.flooded(address, weight));
+    }
+
+    void failedLogin(final Channel connection) {
+        addresses.failed(connection.remoteAddress());
+    }
+
+    boolean isBlocked(final Channel connection) {
+        return addresses.isBlocked(connection.remoteAddress());
+    }
+
+    private static boolean hasHandshake(final Channel connection) {
+        final SslHandler handler = connection.pipeline().get(SslHandler.class);
+        return handler != null && handler.handshakeFuture().isSuccess();
+    }
+
+    public int openCount() {
+        return counts.openCount();
+    }
+
+    public long refusedCount() {
+        return counts.refusedCount();
+    }
+}
