@@ -1,5 +1,9 @@
 package io.quorate.transport.grpc;
 
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
+import io.netty.handler.flush.FlushConsolidationHandler;
+import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisURI;
@@ -25,6 +29,13 @@ final class LettuceLoop extends ClosedLoop {
     /** One event loop, as the other sides have. With more, callbacks would wake other threads to send. */
     private final ClientResources resources = ClientResources.builder()
             .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(1))
+            .nettyCustomizer(new NettyCustomizer() {
+                @Override
+                public void afterChannelInitialized(final Channel channel) {
+                    // By default Lettuce flushes each command by itself, which costs it most of its throughput.
+                    channel.pipeline().addFirst(new FlushConsolidationHandler(DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+                }
+            })
             .build();
 
     private final RedisClient client = RedisClient.create(resources);
