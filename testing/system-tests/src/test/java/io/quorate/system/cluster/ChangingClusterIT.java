@@ -51,10 +51,6 @@ class ChangingClusterIT {
     private Path temp;
 
     @Test
-    @DisabledIfSystemProperty(
-            named = "quorate.thorough",
-            matches = "true",
-            disabledReason = "the thorough build does the same with etcd")
     void shouldStayLinearizableWhenMembersInAFileChange() throws Exception {
         try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
             change(cluster, null);

@@ -22,7 +22,7 @@ class DocLinksTest {
 
     @Test
     void shouldLeadToSomethingToReadWhenALinkIsFollowed() throws IOException {
-        final List<Path> pages = Pages.all();
+        final List<Path> pages = Project.filesEndingIn(".md");
         assertFalse(pages.isEmpty());
         final List<String> wrong = new ArrayList<>();
         for (final Path page : pages) {

@@ -51,7 +51,7 @@ class JavaExamplesTest {
     @Test
     void shouldCompileWhenAReaderCopiesAnExample() throws IOException {
         final List<Example> examples = new ArrayList<>();
-        for (final Path page : Pages.all()) {
+        for (final Path page : Project.filesEndingIn(".md")) {
             final String text = Files.readString(page);
             final List<Example> found = examples(Project.ROOT.relativize(page).toString(), text, examples.size());
             assertEquals(text.split("```java", -1).length - 1, found.size(), "blocks that were understood in " + page);

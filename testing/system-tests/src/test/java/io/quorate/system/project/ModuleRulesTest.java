@@ -255,7 +255,7 @@ class ModuleRulesTest {
         assertFinds(noHashTables(any), culprit, List.of("hashed", "collected"));
         assertFinds(noStreams(any), culprit, List.of("streams"));
         assertFinds(
-                onlyKnow(new String[] {"io.quorate.load"}, new String[] {"io.quorate.ring.."}),
+                onlyKnow(new String[] {"io.quorate.system.project"}, new String[] {"io.quorate.ring.."}),
                 new ClassFileImporter().importClasses(BannedCalls.class, ModuleRulesTest.class),
                 List.of("com.tngtech.archunit"));
     }
