@@ -1,9 +1,7 @@
 package io.quorate.transport.grpc;
 
-import io.lettuce.core.resource.NettyCustomizer;
-import io.netty.channel.Channel;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
+
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisURI;
@@ -11,6 +9,9 @@ import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultEventLoopGroupProvider;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.quorate.bench.ClosedLoop;
 import io.quorate.bench.Keys;
 import java.util.ArrayList;
@@ -33,7 +34,8 @@ final class LettuceLoop extends ClosedLoop {
                 @Override
                 public void afterChannelInitialized(final Channel channel) {
                     // By default Lettuce flushes each command by itself, which costs it most of its throughput.
-                    channel.pipeline().addFirst(new FlushConsolidationHandler(DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+                    channel.pipeline()
+                            .addFirst(new FlushConsolidationHandler(DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
                 }
             })
             .build();

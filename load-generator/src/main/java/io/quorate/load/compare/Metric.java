@@ -1,5 +1,6 @@
 package io.quorate.load.compare;
 
+import io.quorate.load.record.Histograms;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,6 @@ public enum Metric {
 
     /** Share of the operations that did not succeed; its change is a difference, since it may be zero. */
     ERRORS("errors", 0);
-
-    private static final double NEEDED_BEYOND = 10;
 
     private final String label;
     private final double quantile;
@@ -59,7 +58,7 @@ public enum Metric {
 
     /** How many operations it takes: fewer than ten beyond a percentile leave it to chance. */
     long neededCount() {
-        return isPercentile() ? Math.round(NEEDED_BEYOND / (1 - quantile)) : 1;
+        return isPercentile() ? Math.round(Histograms.MIN_SAMPLES_BEYOND / (1 - quantile)) : 1;
     }
 
     /** Whether more of it is better. */

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.quorate.load.record.Histograms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -62,7 +63,7 @@ final class PercentileCurve {
             final long count = curve.times.getTotalCount();
             maxCount = Math.max(maxCount, count);
             xValues.add((double) count);
-            xValues.add(Math.max(1, count / (double) TimesJson.MIN_SAMPLES_BEYOND));
+            xValues.add(Math.max(1, count / (double) Histograms.MIN_SAMPLES_BEYOND));
         }
         for (int i = 0; Math.pow(10, i / (double) POINTS_PER_DECADE) < maxCount; i++) {
             // Rounding shortens the JSON, and costs no accuracy here.

@@ -2,14 +2,13 @@ package io.quorate.load.html;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.quorate.load.record.Histograms;
 import org.HdrHistogram.Histogram;
 
 /** Formats times as percentiles, marked as in the printed summary. Units: nanoseconds. */
 final class TimesJson {
 
     static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
-    /** A percentile with fewer samples than this beyond it is mostly noise. */
-    static final int MIN_SAMPLES_BEYOND = 10;
 
     private static final String LOWER_BOUND = ">=";
     private static final String FEW_SAMPLES = "~";
@@ -27,7 +26,7 @@ final class TimesJson {
         if (total > 0) {
             for (final double percentile : PERCENTILES) {
                 final long value = times.getValueAtPercentile(percentile);
-                final boolean hasFewSamples = total * (100 - percentile) / 100 < MIN_SAMPLES_BEYOND;
+                final boolean hasFewSamples = total * (100 - percentile) / 100 < Histograms.MIN_SAMPLES_BEYOND;
                 ns.add(value);
                 marks.add(shortestOpenNs <= value ? LOWER_BOUND : hasFewSamples ? FEW_SAMPLES : "");
             }

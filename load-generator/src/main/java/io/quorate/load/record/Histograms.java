@@ -14,6 +14,9 @@ public final class Histograms {
     /** Longer times are recorded as this. */
     public static final long HIGHEST_NS = TimeUnit.DAYS.toNanos(1);
 
+    /** A percentile with fewer samples than this beyond it is mostly noise. */
+    public static final int MIN_SAMPLES_BEYOND = 10;
+
     private static final long LOWEST_NS = 1;
     private static final int DIGITS = 3;
 

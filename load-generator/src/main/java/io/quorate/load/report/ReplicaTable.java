@@ -1,5 +1,6 @@
 package io.quorate.load.report;
 
+import io.quorate.load.record.Histograms;
 import io.quorate.load.record.ReplicaOutage;
 import io.quorate.load.record.ReplicaSummary;
 import io.quorate.load.record.ReplicaTraffic;
@@ -25,7 +26,6 @@ public final class ReplicaTable {
     private static final int MOST_OUTAGES = 3;
     private static final double MEDIAN = 50;
     private static final double HIGH = 99;
-    private static final double NEEDED_BEYOND = 10;
     private static final double NS_PER_S = 1e9;
     private static final String GAP = "   ";
 
@@ -134,7 +134,7 @@ public final class ReplicaTable {
         if (total == 0) {
             return "-";
         }
-        final boolean byChance = total * (100 - percentile) / 100 < NEEDED_BEYOND;
+        final boolean byChance = total * (100 - percentile) / 100 < Histograms.MIN_SAMPLES_BEYOND;
         return (byChance ? "~" : "") + Times.ms(times.getValueAtPercentile(percentile));
     }
 

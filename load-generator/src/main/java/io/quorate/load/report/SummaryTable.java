@@ -2,6 +2,7 @@ package io.quorate.load.report;
 
 import io.quorate.load.engine.LoadResult;
 import io.quorate.load.health.HealthSummary;
+import io.quorate.load.record.Histograms;
 import io.quorate.load.record.Times;
 import io.quorate.target.Outcome;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import org.HdrHistogram.Histogram;
 final class SummaryTable {
 
     static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
-    private static final double NEEDED_BEYOND = 10;
     private static final int TIME_WIDTH = 10;
 
     /** Minimum widths of operation, kind of time, count and rate. Columns grow with their content. */
@@ -110,7 +110,7 @@ final class SummaryTable {
         final long total = times.getTotalCount();
         for (final double percentile : PERCENTILES) {
             final long ns = times.getValueAtPercentile(percentile);
-            final boolean byChance = total * (100 - percentile) / 100 < NEEDED_BEYOND;
+            final boolean byChance = total * (100 - percentile) / 100 < Histograms.MIN_SAMPLES_BEYOND;
             row.add(cell(total, ns, byChance, shortestOpenNs));
         }
         row.add(cell(total, times.getMaxValue(), false, shortestOpenNs));

@@ -98,7 +98,12 @@ class JavaExamplesTest {
     private List<String> problems(final List<Example> examples) {
         final DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
         final List<String> options = List.of(
-                "-proc:none", "-Xlint:deprecation", "-d", classes.toString(), "-cp", System.getProperty("java.class.path"));
+                "-proc:none",
+                "-Xlint:deprecation",
+                "-d",
+                classes.toString(),
+                "-cp",
+                System.getProperty("java.class.path"));
         ToolProvider.getSystemJavaCompiler()
                 .getTask(null, null, found, options, null, examples)
                 .call();
