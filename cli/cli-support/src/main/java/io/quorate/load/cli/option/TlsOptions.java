@@ -14,7 +14,10 @@ import picocli.CommandLine.Spec;
 /** How a command's connections are encrypted. URLs of other targets have options of the same names. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class TlsOptions {
+    /** The option for the password, which nodes have too. */
     public static final String PASSWORD_FILE = "--tls-password-file";
+
+    /** Its help. */
     public static final String PASSWORD_TEXT =
             "File whose first line is the password of the PKCS #12 files (default: the environment variable"
                     + " QUORATE_TLS_PASSWORD, or no password).";

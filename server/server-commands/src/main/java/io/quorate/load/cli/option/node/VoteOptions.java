@@ -19,11 +19,6 @@ public final class VoteOptions {
     /** Long enough for members that are starting too. */
     private static final long ACCEPT_LOSS_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A pull takes processor time from the clients of its source, which is usually a machine like this one. One processor is left to them. */
-    private static final double RATE_PER_PROCESSOR = 2e6;
-
-    private static final double HIGHEST_DEFAULT_RATE = 64e6;
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -96,11 +91,7 @@ public final class VoteOptions {
     }
 
     private SyncOptions options() {
-        final double rate = pullRate == null
-                ? Math.min(
-                        HIGHEST_DEFAULT_RATE,
-                        RATE_PER_PROCESSOR * Math.max(1, Runtime.getRuntime().availableProcessors() - 1))
-                : pullRate;
+        final double rate = pullRate == null ? (double) SyncOptions.defaultBytesPerSecond() : pullRate;
         if (rate < 1) {
             throw new UsageError(spec, "--pull-rate=" + rate + " must be 1 or more");
         }
