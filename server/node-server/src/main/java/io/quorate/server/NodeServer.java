@@ -18,13 +18,17 @@ import io.quorate.transport.grpc.GrpcNodeServer;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import io.quorate.transport.grpc.GrpcPeers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A complete storage node: its store, its gRPC server, and its work with the other members. {@code quorate node} runs
@@ -43,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeServer implements AutoCloseable {
 
-    private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
     private static final int MAX_PORTS_TRIED = 10;
     private static final long POLL_MS = 10;
 
@@ -54,6 +58,7 @@ public final class NodeServer implements AutoCloseable {
     private @Nullable RingSource source;
     private @Nullable RingFollower follower;
     private @Nullable GrpcPeers peers;
+    private @Nullable StorageEngine engine;
     private @Nullable StorageNode node;
     private @Nullable StoreSync sync;
     private @Nullable GrpcNodeServer server;
@@ -124,9 +129,14 @@ public final class NodeServer implements AutoCloseable {
                 Stream.concat(config.former().stream(), config.members().stream())
                         .toList(),
                 settings.peerTls(options));
-        node = new StorageNode(config, openEngine(config), env);
-        // Before the server listens: a node without its sync would vote at once.
-        sync = new StoreSync(node, peers, settings.syncOptions(), env, follower);
+        engine = openEngine(config);
+        try {
+            node = new StorageNode(config, engine, env);
+            // Before the server listens: a node without its sync would vote at once.
+            sync = new StoreSync(node, peers, settings.syncOptions(), env, follower);
+        } catch (final UncheckedIOException e) {
+            throw cannotOpen(Objects.requireNonNull(e.getCause()));
+        }
         sync.onAdvice(settings.onWaiting());
         try {
             server = GrpcNodeServer.start(node, options);
@@ -168,8 +178,13 @@ public final class NodeServer implements AutoCloseable {
         try {
             return DiskEngines.find().open(folder, config, disk, env);
         } catch (final IOException e) {
-            throw new NodeStartException(Step.OPEN_DATA, "cannot open " + folder + ": " + e.getMessage(), e);
+            throw cannotOpen(e);
         }
+    }
+
+    private NodeStartException cannotOpen(final IOException cause) {
+        return new NodeStartException(
+                Step.OPEN_DATA, "cannot open " + settings.data() + ": " + cause.getMessage(), cause);
     }
 
     private void serveMetrics(final StorageNode served, final GrpcNodeServer grpc) throws NodeStartException {
@@ -238,7 +253,10 @@ public final class NodeServer implements AutoCloseable {
         }
     }
 
-    /** Stops the node. Operations under way get five seconds, and the store is synced. Idempotent. */
+    /**
+     * Stops the node, even if the thread is interrupted. Operations under way get the server's {@code stopTimeout},
+     * five seconds by default. Then the store is synced and closed. Idempotent.
+     */
     @Override
     public synchronized void close() {
         if (stopping) {
@@ -246,27 +264,33 @@ public final class NodeServer implements AutoCloseable {
         }
         // Probes hear of it first, while the node still answers what is under way.
         stopping = true;
-        if (server != null) {
-            server.stop(GRACE);
+        // With the flag set, no part would wait, and the JVM could exit before the last sync.
+        final boolean wasInterrupted = Thread.interrupted();
+        close(server, GrpcNodeServer::close);
+        close(metrics, MetricsEndpoint.Running::close);
+        close(follower, RingFollower::close);
+        close(source, RingSource::close);
+        close(sync, StoreSync::close);
+        close(peers, GrpcPeers::close);
+        if (node == null) {
+            close(engine, StorageEngine::close);
         }
-        if (metrics != null) {
-            metrics.close();
-        }
-        if (follower != null) {
-            follower.close();
-        }
-        if (source != null) {
-            source.close();
-        }
-        if (sync != null) {
-            sync.close();
-        }
-        if (peers != null) {
-            peers.close();
-        }
-        if (node != null) {
-            node.close();
-        }
+        close(node, StorageNode::close);
         env.close();
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A part that fails to close must not keep the store from its last sync. */
+    private static <T> void close(final @Nullable T part, final Consumer<T> closer) {
+        if (part == null) {
+            return;
+        }
+        try {
+            closer.accept(part);
+        } catch (final RuntimeException e) {
+            LOG.error("cannot close the node's {}", part.getClass().getSimpleName(), e);
+        }
     }
 }

@@ -23,7 +23,7 @@ public final class NodeServerBuilder {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
 
-    private String listen = "127.0.0.1:0";
+    private @Nullable String listen;
     private @Nullable String advertise;
     private @Nullable List<String> peers;
     private @Nullable Long epoch;
@@ -247,8 +247,8 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Sets who hears that the disk has failed. From then on the node fails requests, and should be closed. Default:
-     * the log.
+     * Sets who hears that the disk has failed. From then on the node fails requests. Close it, and restart the JVM,
+     * which keeps the folder locked until it ends. Default: the log.
      *
      * @param value called on the node's threads; must neither block nor close the node itself
      * @return this builder
@@ -268,8 +268,12 @@ public final class NodeServerBuilder {
      * @throws InterruptedException if the thread is interrupted while it waits for the ring
      */
     public NodeServer start() throws NodeStartException, InterruptedException {
+        if (data != null && listen == null && advertise == null) {
+            throw new IllegalArgumentException("data() needs listen() with a port, or advertise(): the folder records"
+                    + " the node's name, and a free port would give it another name at each start");
+        }
         final NodeSettings settings = new NodeSettings(
-                listen,
+                listen == null ? "127.0.0.1:0" : listen,
                 advertise,
                 peers,
                 epoch,

@@ -96,6 +96,22 @@ class NodeServerTest {
     }
 
     @Test
+    void shouldReleaseItsFolderWhenAnInterruptedThreadClosesIt() throws Exception {
+        final NodeServerBuilder builder = NodeServer.builder()
+                .listen(freeAddresses(1).get(0))
+                .placement(ONE_COPY)
+                .data(temp);
+        final NodeServer node = start(builder);
+        node.awaitReady(LONG);
+
+        Thread.currentThread().interrupt();
+        node.close();
+
+        assertTrue(Thread.interrupted(), "the interrupt is kept");
+        start(builder).awaitReady(LONG);
+    }
+
+    @Test
     void shouldTakeAFreePortAndKeepTombstonesWhenNothingIsSet() throws Exception {
         final NodeServer node = start(NodeServer.builder());
 
@@ -157,9 +173,11 @@ class NodeServerTest {
 
     @Test
     void shouldRefuseOptionsWhenTheyCouldLoseOrExposeData() {
+        assertRefused("data() needs listen()", NodeServer.builder().data(temp));
         assertRefused(
                 "sync(interval:50ms) can lose acknowledged writes",
                 NodeServer.builder()
+                        .listen("127.0.0.1:7001")
                         .data(temp)
                         .sync(SyncMode.every(Duration.ofMillis(50)))
                         .linearizablePuts(true));
