@@ -798,7 +798,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     protected void finish() {
         try {
             if (trace != null) {
-                // Before it leaves the isLingering count, so that all events are out once a client has drained.
+                // Before it leaves the lingering count, so that all events are out once a client has drained.
                 trace.ended();
             }
             retired();

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.DynamicTest;
@@ -54,11 +56,12 @@ class ModuleRulesTest {
             "transport.frame",
             "metrics",
             "quorum",
-            "engine",
+            "engine..",
             "call");
 
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
     private static final String[] CORE = corePackages();
+    private static final String GRPC = "io.quorate.transport.grpc";
     private static final String FILES = "io.quorate.internal..";
     private static final String[] JDK = {"java..", "javax.crypto..", "javax.net.."};
     private static final String[] NODE_VIEW_OF_CORE = {
@@ -169,19 +172,51 @@ class ModuleRulesTest {
             onlyKnow(new String[] {"io.quorate.redis.."}, new String[] {FILES, "io.netty..", "org.jspecify.."});
 
     @ArchTest
-    static final ArchRule TRANSPORT_REDIS_KNOWS_CORE_NODE_AND_REDIS_CLIENT = onlyKnow(
+    static final ArchRule TRANSPORT_REDIS_KNOWS_CORE_AND_REDIS_CLIENT = onlyKnow(
             new String[] {"io.quorate.transport.redis.."},
+            join(CORE, FILES, "io.quorate.redis..", "io.netty..", "org.jspecify..", "org.slf4j.."));
+
+    @ArchTest
+    static final ArchRule NODE_SERVER_KNOWS_ONLY_THE_PARTS_OF_A_NODE = onlyKnow(
+            new String[] {"io.quorate.server"},
             join(
-                    CORE,
-                    "io.quorate.node..",
+                    NODE_VIEW_OF_CORE,
+                    "io.quorate.node",
+                    "io.quorate.ringsource",
+                    "io.quorate.transport.grpc",
                     FILES,
-                    "io.quorate.redis..",
-                    "io.netty..",
                     "org.jspecify..",
                     "org.slf4j.."));
 
     @ArchTest
-    static final ArchRule NO_CYCLES = slices().assignedFrom(packages()).should().beFreeOfCycles();
+    static final ArchRule CLIENT_CODE_USES_NO_SERVER_CODE = noServerCode(clientCode());
+
+    @ArchTest
+    static final ArchRule A_SECOND_PROTOCOL_CAN_SHARE_RIGHTS_LIMITS_AND_TLS = noClasses()
+            .that()
+            .resideInAnyPackage(GRPC + ".internal.access", GRPC + ".internal.limits", "io.quorate.internal.tls")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.grpc..",
+                    "com.google.protobuf..",
+                    "io.quorate.proto..",
+                    GRPC + ".internal.client",
+                    GRPC + ".internal.server",
+                    GRPC + ".internal.wire");
+
+    /** An API package and its internal ones know each other, so here they are one. */
+    @ArchTest
+    static final ArchRule NO_CYCLES = slices().assignedFrom(
+                    packages(name -> name.replaceFirst("(io\\.quorate\\..+)\\.internal\\..*", "$1")))
+            .should()
+            .beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule NO_CYCLES_BETWEEN_INTERNAL_PACKAGES = slices().assignedFrom(
+                    packages(name -> name.contains(".internal.") ? name : ""))
+            .should()
+            .beFreeOfCycles();
 
     @ArchTest
     static final ArchRule COMMANDS_DO_NOT_KNOW_EACH_OTHER = slices().matching(
@@ -214,8 +249,8 @@ class ModuleRulesTest {
      * listed. Each of these looks things up in it, and never walks it.
      */
     private static final List<String> MAY_LOOK_UP = List.of(
-            "io.quorate.engine.ReadRepairer",
-            "io.quorate.engine.RingAsks",
+            "io.quorate.engine.internal.operation.RepairQueue",
+            "io.quorate.engine.internal.ring.RingAsks",
             "io.quorate.node.DefaultFacts",
             "io.quorate.ring.RingState",
             "io.quorate.testkit.simulation.NewVersionPerRetry");
@@ -253,6 +288,10 @@ class ModuleRulesTest {
         assertFinds(noBorrowedThreads(any), culprit, List.of("borrowed", "timed", "parallel", "commonPool"));
         assertFinds(noUnorderedCollections(any), culprit, List.of("unordered", "identity"));
         assertFinds(noHashTables(any), culprit, List.of("hashed", "collected"));
+        assertFinds(
+                noServerCode(any),
+                new ClassFileImporter().importClasses(OptionTablesTest.class),
+                List.of("NodeServerBuilder"));
         assertFinds(noStreams(any), culprit, List.of("streams"));
         assertFinds(
                 onlyKnow(new String[] {"io.quorate.system.project"}, new String[] {"io.quorate.ring.."}),
@@ -387,16 +426,48 @@ class ModuleRulesTest {
 
     private static boolean isBehind(final String packageName, final int index) {
         return packageName.equals("io.quorate")
-                || CORE_ORDER.stream().skip(index + 1L).anyMatch(later -> packageName.equals("io.quorate." + later));
+                || CORE_ORDER.stream().skip(index + 1L).anyMatch(later -> PackageMatcher.of("io.quorate." + later)
+                        .matches(packageName));
     }
 
-    private static SliceAssignment packages() {
+    private static DescribedPredicate<JavaClass> clientCode() {
+        return resideInAnyPackage(join(
+                        CORE,
+                        FILES,
+                        GRPC + "..",
+                        "io.quorate.transport.redis..",
+                        "io.quorate.redis..",
+                        "io.quorate.micrometer..",
+                        "io.quorate.opentelemetry.."))
+                .and(not(serverCode()));
+    }
+
+    /** The gRPC transport's jar has both sides, since released programs rely on that. */
+    private static DescribedPredicate<JavaClass> serverCode() {
+        return resideInAnyPackage(
+                        "io.quorate.node..",
+                        "io.quorate.server..",
+                        "io.quorate.rocksdb..",
+                        "io.quorate.ringsource..",
+                        "io.quorate.monitor..",
+                        GRPC + ".internal.server..",
+                        GRPC + ".internal.access",
+                        GRPC + ".internal.limits")
+                .or(DescribedPredicate.describe("the server's API in transport-grpc", type -> type.getName()
+                        .matches(GRPC + "\\.(GrpcNodeServer|GrpcPeers|RepairCalls|RestoreCalls).*")));
+    }
+
+    private static ArchRule noServerCode(final DescribedPredicate<JavaClass> where) {
+        return noClasses().that(where).should().dependOnClassesThat(serverCode());
+    }
+
+    /** Slices by package; the function gives the name of a package's slice, or nothing to leave it out. */
+    private static SliceAssignment packages(final UnaryOperator<String> slice) {
         return new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(final JavaClass type) {
-                return type.getPackageName().startsWith("io.quorate")
-                        ? SliceIdentifier.of(type.getPackageName())
-                        : SliceIdentifier.ignore();
+                final String name = slice.apply(type.getPackageName());
+                return name.startsWith("io.quorate") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
             }
 
             @Override
