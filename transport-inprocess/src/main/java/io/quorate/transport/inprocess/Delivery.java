@@ -95,7 +95,7 @@ final class Delivery extends TimedTask implements ReplySink {
 
     /** Passes the request to the node. */
     void handle() {
-        target.storage.handle(request, reply, this);
+        target.serving().handle(request, reply, this);
     }
 
     /** Marks it as answered; it now travels back. */

@@ -3,14 +3,12 @@ package io.quorate.transport.inprocess;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -185,10 +183,13 @@ public final class EmbeddedCluster implements AutoCloseable {
                     members.stream().map(this::newStorage).toList();
             for (int i = 0; i < storages.size(); i++) {
                 // A node whose folder is gone, while others have theirs from an earlier cluster.
-                if (storages.get(i).entryCount() == 0) {
-                    rebuild(storages.get(i), storages);
+                final StorageNode storage = storages.get(i);
+                if (storage.entryCount() == 0 && anyHasData(storages)) {
+                    final List<StorageNode> others = storages.stream().filter(other -> other != storage).toList();
+                    nodes.get(i).startJoining(storage, new Join(storage, storage.config(), others, false, env));
+                } else {
+                    nodes.get(i).start(storage);
                 }
-                nodes.get(i).start(storages.get(i));
             }
         }
         scheduler.start();
@@ -205,24 +206,45 @@ public final class EmbeddedCluster implements AutoCloseable {
                 // First a new epoch, so that no operation counts what the lost store has acknowledged.
                 changeMembers(members);
                 storage.updateRing(ringStateOf(node.descriptor()));
-                rebuild(
-                        storage,
-                        nodes.stream()
-                                .map(EmbeddedNode::storage)
-                                .filter(Objects::nonNull)
-                                .toList());
+                rebuild(node, storage);
+            } else {
+                node.start(storage);
             }
+        }
+    }
+
+    /** Starts a node that has lost its store. */
+    private void rebuild(final EmbeddedNode node, final StorageNode storage) {
+        final NodeConfig nodeConfig = nodeConfig(node.descriptor());
+        final List<StorageNode> sources = new ArrayList<>();
+        for (final EmbeddedNode other : nodes) {
+            final StorageNode source = other.storage();
+            if (source != null && members.contains(other.descriptor())) {
+                sources.add(source);
+            } else if (source != null && source.entryCount() > 0) {
+                pullFromRetired(storage, nodeConfig, other.descriptor(), source);
+            }
+        }
+        if (anyHasData(sources)) {
+            // No keys move when members change, so they may lie on any node since then.
+            final boolean haveMembersChanged = nodes.size() != config.members().size() || nodes.size() != members.size();
+            node.startJoining(storage, new Join(storage, nodeConfig, sources, haveMembersChanged, env));
+        } else {
             node.start(storage);
         }
     }
 
-    private void rebuild(final StorageNode target, final List<StorageNode> others) {
-        final List<StorageNode> sources =
-                others.stream().filter(other -> other.entryCount() > 0).toList();
-        if (!sources.isEmpty()) {
-            final Rebuild rebuild = new Rebuild(RingSnapshot.build(members, config.placement(), epoch), target);
-            sources.forEach(rebuild::copyFrom);
-        }
+    /** A store pulls only from members, so it joins a ring that the node is still leaving. No client sees that ring. */
+    private void pullFromRetired(final StorageNode target, final NodeConfig nodeConfig, final NodeDescriptor retired, final StorageNode source) {
+        final List<NodeDescriptor> former = new ArrayList<>(members);
+        former.add(retired);
+        final RingState ring = nodeConfig.ringState(0);
+        final RingState leaving = new RingState(false, epoch, null, ring.members(), former, null, 0, null);
+        new Join(target, nodeConfig.withRing(leaving), List.of(source), true, env).run(() -> {});
+    }
+
+    private static boolean anyHasData(final List<StorageNode> storages) {
+        return storages.stream().anyMatch(storage -> storage.entryCount() > 0);
     }
 
     void forget(final InProcessTransport transport) {

@@ -40,7 +40,12 @@ public final class EmbeddedNode {
         return port.faults();
     }
 
-    /** {@return the storage node itself, to inspect its data or change its ring; null while it is down} */
+    /**
+     * The storage node itself, to inspect its data or change its ring. While {@link #restart} rebuilds the node, this
+     * is a stand-in without a vote, which is closed afterwards.
+     *
+     * @return the node; null while it is down
+     */
     public @Nullable StorageNode storage() {
         return port.storage();
     }
@@ -80,10 +85,12 @@ public final class EmbeddedNode {
     /**
      * Restarts the node at the same address, with what it has on disk. Clients have to reconnect.
      *
-     * <p>If it has lost its data, it first gets it back from the other running nodes, as a node of its own process does. That starts a new epoch. What
-     * none of them has is lost.
+     * <p>If it has lost its data, it joins as a real node does, and that starts a new epoch. While it pulls its keys
+     * from the other running nodes, it accepts writes and refuses reads. It votes when this method returns. It does
+     * not wait for nodes that are down: what no running node has is lost. Pauses and faults do not hinder the pull.
      *
-     * @throws IllegalStateException if the node is running, the cluster is closed, the node has left the ring, or it cannot store what it gets back
+     * @throws IllegalStateException if the node is running, the cluster is closed, the node has left the ring, or it
+     *     cannot store what it gets back
      */
     public void restart() {
         cluster.restart(this);
@@ -95,7 +102,29 @@ public final class EmbeddedNode {
 
     /** For the cluster, which holds its lock. */
     void start(final StorageNode storage) {
-        port.start(storage);
+        port.start(storage, storage);
+        rememberStore(storage);
+    }
+
+    /**
+     * For the cluster, which holds its lock: starts without a vote, and returns after the join. If that fails, or the
+     * node crashes meanwhile, it is down, and joins again at its next start.
+     */
+    void startJoining(final StorageNode storage, final Join join) {
+        final RunningNode running = port.start(storage, join.joiner());
+        boolean hasJoined = false;
+        try {
+            hasJoined = join.run(running::endJoin);
+        } finally {
+            if (hasJoined) {
+                rememberStore(storage);
+            } else {
+                port.crash();
+            }
+        }
+    }
+
+    private void rememberStore(final StorageNode storage) {
         storeHigh = storage.incarnationHigh();
         storeLow = storage.incarnationLow();
     }

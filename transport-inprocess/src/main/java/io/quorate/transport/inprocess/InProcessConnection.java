@@ -254,7 +254,7 @@ final class InProcessConnection implements ReplicaConnection {
                         ReplicaListener.CODE_DEADLINE,
                         "the deadline was over before the send");
             } else {
-                current.storage.handle(request, call.reply, call);
+                current.serving().handle(request, call.reply, call);
             }
             ended = call.leaveSend();
         } finally {

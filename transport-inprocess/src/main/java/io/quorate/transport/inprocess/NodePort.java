@@ -55,7 +55,7 @@ final class NodePort {
     @Nullable
     StorageNode storage() {
         synchronized (lock) {
-            return running == null ? null : running.storage;
+            return running == null ? null : running.serving();
         }
     }
 
@@ -73,13 +73,16 @@ final class NodePort {
         }
     }
 
-    void start(final StorageNode storage) {
+    /** Opens the port. Requests go to {@code serving} until {@link RunningNode#endJoin}. */
+    RunningNode start(final StorageNode storage, final StorageNode serving) {
+        final RunningNode started = new RunningNode(this, storage, serving);
         synchronized (lock) {
             checkStopped();
-            running = new RunningNode(this, storage);
+            running = started;
             paused = false;
         }
         onChange();
+        return started;
     }
 
     void crash() {
@@ -90,7 +93,6 @@ final class NodePort {
             if (crashed == null) {
                 return;
             }
-            crashed.goDown();
             running = null;
             paused = false;
             broken = new ArrayList<>(connections);
@@ -102,7 +104,7 @@ final class NodePort {
         for (final InProcessConnection connection : broken) {
             connection.breakFrom(crashed, "the connection to " + address + " broke: the node went down");
         }
-        crashed.storage.close();
+        crashed.close();
     }
 
     void setPaused(final boolean newPaused) {
