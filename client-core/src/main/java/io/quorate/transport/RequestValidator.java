@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.util.function.LongSupplier;
 
 /**
- * Enforces the limits of a replica. Each check answers a bad request itself, and returns whether the request may proceed.
+ * Enforces the limits of a replica. Each check answers a bad request itself, and returns whether the request may
+ * proceed.
  *
  * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None, except the text of refusals.
  */
@@ -75,7 +76,9 @@ public final class RequestValidator {
                 "requests of kind " + request.kind() + " are unknown to this node");
     }
 
-    /** Refuses requests from an older ring, where the key may belong to other nodes. Senders without a ring use epoch 0. */
+    /**
+     * Refuses requests from an older ring, where the key may belong to other nodes. Senders without a ring use epoch 0.
+     */
     private static boolean admitsEpoch(final ReplicaRequest request, final RefusalSink reply, final long ringEpoch) {
         final long epoch = request.ringEpoch();
         if (epoch != 0 && epoch < ringEpoch) {
@@ -127,9 +130,9 @@ public final class RequestValidator {
     }
 
     /*
-     * Checks only writes of Quorate clients. Clients of the plain contract, which have no ring epoch, may use another unit of time. Repairs are
-     * exempt, because another replica has already accepted the version: if this node refused it, a get that found it could never confirm it, and
-     * a node with a slow clock could not catch up.
+     * Checks only writes of Quorate clients. Clients of the plain contract, which have no ring epoch, may use another
+     * unit of time. Repairs are exempt, because another replica has already accepted the version: if this node refused
+     * it, a get that found it could never confirm it, and a node with a slow clock could not catch up.
      */
     private boolean admitsTimestamp(final ReplicaRequest request, final RefusalSink reply) {
         if ((request.flags() & ReplicaRequest.FLAG_PURGE) != 0) {

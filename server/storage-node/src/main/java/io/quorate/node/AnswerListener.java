@@ -1,12 +1,15 @@
 package io.quorate.node;
 
 /**
- * Hears of each answer of a {@link StorageNode}, for metrics.
+ * Is told of each answer of a {@link StorageNode}, for metrics.
  *
  * <p><b>Threads.</b> Called concurrently, on the thread that answers. Must not block or throw.
  */
 public interface AnswerListener {
-    /** Fate of a request that was answered; any other one is a constant of {@link io.quorate.transport.ReplicaListener}. */
+    /**
+     * The fate of a request that was answered. The other fates are constants of
+     * {@link io.quorate.transport.ReplicaListener}.
+     */
     int ANSWERED = 0;
 
     /**

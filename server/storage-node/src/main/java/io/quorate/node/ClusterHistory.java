@@ -6,15 +6,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every store of a cluster remembers of the cluster's past. Nodes tell it to each other with each call. Its facts move in one direction
- * only, so they merge in any order.
+ * What every store of a cluster remembers of the cluster's past. Every call between nodes carries it. Its facts move in
+ * one direction only, so they merge in any order.
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param id tells this cluster from every other one, also from a later one with the same members; only a proposal until it is settled
+ * @param id distinguishes this cluster from all others, even from a later one with the same members; only a proposal
+ *     until it is settled
  * @param origin how the cluster got its ID
  * @param writeQuorum the smallest W that an operator has declared; 0 if none has
- * @param purgedUpTo no tombstone with a higher timestamp has been forgotten, compared unsigned; 0 if none has
+ * @param purgedUpTo no tombstone with a higher timestamp has been purged, compared unsigned; 0 if none has
  * @param lossAcceptedMs when a store last got its vote without all its data, in milliseconds since 1970; 0 if none has
  */
 public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purgedUpTo, long lossAcceptedMs) {
@@ -24,11 +25,11 @@ public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purge
 
     /** How a cluster got its ID. */
     public enum Origin {
-        /** It has none yet, as far as this store knows. */
+        /** The ID is only a proposal, as far as this store knows. */
         PROPOSED,
-        /** With its first stores. So all its folders and backups have the ID. */
+        /** The cluster got its ID when it was founded. So all its folders and backups have it. */
         FOUNDED,
-        /** When it had data already, because an older release has founded it. Its older backups have no ID. */
+        /** An older release founded the cluster, which got its ID later. Its older backups have no ID. */
         UPGRADED
     }
 
@@ -48,7 +49,7 @@ public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purge
     }
 
     /**
-     * Whether two histories are known to be those of two clusters.
+     * Whether two histories are known to belong to different clusters.
      *
      * @param other another history, or null for none
      * @return true if both are settled, with different IDs

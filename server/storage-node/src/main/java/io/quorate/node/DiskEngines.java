@@ -7,8 +7,8 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /**
- * Opens, copies and checks stores that live in folders. Implementations are found by {@link ServiceLoader}, so that programs work without
- * them.
+ * Opens, copies and checks stores that live in folders. Implementations are found by {@link ServiceLoader}, so that
+ * programs work without them.
  *
  * <p><b>Threads.</b> Thread-safe; every method waits for the disk.
  */
@@ -40,8 +40,9 @@ public interface DiskEngines {
     StorageEngine open(Path folder, NodeConfig config, DiskOptions options, Env env) throws IOException;
 
     /**
-     * Copies a store as it is at one instant, whether or not a node uses it. What the copy shares with the store takes no space if both are on one
-     * file system. A node that starts from the copy has a new UUID, since the copy is older than what the node has acknowledged.
+     * Copies a store as it is at one instant, whether or not a node uses it. Files that the copy shares with the store
+     * take no extra space if both are on one file system. A node that starts from the copy has a new UUID, since the
+     * copy is older than what the node has acknowledged.
      *
      * @param folder where the data is
      * @param target folder to create for the copy
@@ -54,20 +55,20 @@ public interface DiskEngines {
      * Reads and verifies everything in a store that no node uses. Changes nothing.
      *
      * @param folder where the data is
-     * @param problems takes one line for each damage found
-     * @return the number of keys that are whole, tombstones included
+     * @param problems gets one line for each problem
+     * @return the number of keys that are intact, tombstones included
      * @throws StoreRefusedException if there is no store in the folder, or it is in use
      * @throws IOException if the disk fails
      */
     long check(Path folder, Consumer<String> problems) throws IOException;
 
     /**
-     * Tells what a store or a backup says of itself, whether or not a node uses it. Changes nothing.
+     * Reads the label of a store or a backup, whether or not a node uses it. Changes nothing.
      *
      * @param folder where the data is
      * @return its label
      * @throws StoreRefusedException if there is no store in the folder
-     * @throws IOException if the disk fails, or these engines cannot tell
+     * @throws IOException if the disk fails, or these engines have no labels
      */
     default StoreLabel label(final Path folder) throws IOException {
         throw new StoreRefusedException(getClass().getName() + " cannot tell what " + folder + " holds");

@@ -8,10 +8,12 @@ import io.quorate.transport.ReplicaReply;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Digests of all that a store holds, by ranges of tokens. An engine that keeps one up to date lets a repair find what differs without reading the rest.
+ * A Merkle tree for anti-entropy: digests of a store's records, by ranges of tokens. An engine that keeps one up to
+ * date lets a repair find what differs without reading the rest.
  *
- * <p>A leaf is the XOR of the {@link #digestOf digests} of its versions, and an inner node that of its leaves. So a store changes one word, and the order
- * of changes does not matter: an engine can add a snapshot of its old keys while it takes new ones.
+ * <p>A leaf is the XOR of the {@link #digestOf digests} of its versions, and an inner node that of its leaves. So a
+ * write changes one word, and the order of changes does not matter: an engine can add a snapshot of its old keys while
+ * it accepts new writes.
  *
  * <p><b>Threads.</b> Thread-safe.
  *
@@ -19,7 +21,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
  *
  * <p><b>Guarantee.</b> Only repairs use it. No vote and no change of members relies on it.
  *
- * <p>Source: Bellare and Micciancio: <i>A New Paradigm for Collision-free Hashing: Incrementality at Reduced Cost</i>, 1997.
+ * <p>Source: Bellare and Micciancio: <i>A New Paradigm for Collision-free Hashing: Incrementality at Reduced Cost</i>,
+ * 1997.
  */
 public final class HashTree {
     private final AtomicLongArray leaves = new AtomicLongArray(TreeLeaves.COUNT);
@@ -41,7 +44,7 @@ public final class HashTree {
     }
 
     /**
-     * Adds a version, or takes it away if it is there.
+     * Adds a version, or removes it if it is there.
      *
      * @param token the key's hash on the ring
      * @param digest the version's digest; to replace a version, the XOR of the old and the new one
@@ -51,7 +54,7 @@ public final class HashTree {
     }
 
     /**
-     * A visitor that adds all that a scan finds.
+     * A visitor that adds every record of a scan.
      *
      * @param ringHash the hash that places keys on the ring
      * @return the visitor

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the source of a ring remembers of its cluster: that it has been founded, and by which stores. It outlives all disks.
+ * What the ring's source records about its cluster: that it has been founded, and by which stores. It outlives all
+ * disks.
  *
  * <p><b>Threads.</b> Immutable.
  *
@@ -29,8 +30,8 @@ public record HistoryRecord(ClusterHistory history, List<StoreRecord> stores) {
     /**
      * Adds to this record. The first settled history stays for ever, which is why a cluster is founded only once.
      *
-     * @param more what a node or an operator wants to be remembered
-     * @return the record with both; this one if the other is of another cluster
+     * @param more what a node or an operator wants to add
+     * @return the record with both; this one if the other belongs to another cluster
      */
     public HistoryRecord merge(final HistoryRecord more) {
         if (history.contradicts(more.history)) {

@@ -1,14 +1,14 @@
 package io.quorate.node;
 
 /**
- * The source of a node's ring, as the place that remembers the cluster when no disk does.
+ * The part of a ring source that records the cluster's history. It remembers the cluster even if every disk is lost.
  *
  * <p><b>Threads.</b> Thread-safe. No method blocks.
  */
 public interface HistorySource {
 
     /**
-     * What the source had when it was last read. It has been read before the node started.
+     * The record as it was last read. The first read must happen before the node starts.
      *
      * @return the record; {@link HistoryRecord#EMPTY} if there is none
      */
@@ -18,7 +18,7 @@ public interface HistorySource {
      * Adds to the source's record by {@link HistoryRecord#merge}, atomically. If that fails, it is tried again later.
      *
      * @param more what to add
-     * @param tried called on any thread after the first try; {@link #latest} shows what came of it
+     * @param tried called on any thread after the first try; {@link #latest} shows the outcome
      */
     void remember(HistoryRecord more, Runnable tried);
 

@@ -18,11 +18,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the rings of a change of members. A change takes two steps: a ring with the old and the new members, in which every operation needs its
- * quorums among both, and, once the data has moved, a ring with the new ones alone.
+ * Builds the two rings of a change of members. The first is a joint ring with the old and the new members, in which
+ * every operation needs its quorums among both. Once the data has moved, the second has the new members alone.
  *
- * <p>Whoever drives a change publishes the first ring, asks {@link #waitsFor} again and again, and publishes the last ring when nothing is left to
- * wait for. Nothing else has to be remembered, so a driver can stop at any time, and another one can go on.
+ * <p>The driver of a change publishes the first ring, polls {@link #waitsFor}, and publishes the second when nothing is
+ * left to wait for. Nothing else has to be remembered, so a driver can stop at any time, and another one can take over.
  *
  * <p><b>Threads.</b> Thread-safe; pure functions.
  */
@@ -37,7 +37,8 @@ public final class MemberChange {
      * @param members the members after the change
      * @param nowMs wall clock, in milliseconds since 1970
      * @return the ring to publish
-     * @throws IllegalArgumentException if too few members would be left, or if more change at once than {@link #step} allows
+     * @throws IllegalArgumentException if too few members would be left, or if more change at once than {@link #step}
+     *     allows
      */
     public static RingState begin(final RingState ring, final List<NodeDescriptor> members, final long nowMs) {
         checkChanging(ring, false);
@@ -61,11 +62,11 @@ public final class MemberChange {
     }
 
     /**
-     * The first step towards other members. New members cannot answer gets until they have their data, so only a minority of a key's replicas may be
-     * new at a time.
+     * The first step towards other members. New members cannot answer gets until they have their data, so only a
+     * minority of a key's replicas may be new at a time.
      *
      * @param ring the ring before it, without a change under way
-     * @param members the members in the end
+     * @param members the members that are wanted in the end
      * @return the members after this step: all of {@code members}, but without new ones that have to wait
      */
     public static List<NodeDescriptor> step(final RingState ring, final List<NodeDescriptor> members) {
@@ -102,7 +103,7 @@ public final class MemberChange {
     }
 
     /**
-     * Takes a change back. The old members hold everything that was written meanwhile, so nothing has to move.
+     * Undoes a change. The old members hold everything that was written meanwhile, so nothing has to move.
      *
      * @param ring the ring in force, with a change under way
      * @param nowMs wall clock, in milliseconds since 1970
@@ -118,8 +119,8 @@ public final class MemberChange {
      *
      * @param ring the ring in force, with a change under way
      * @param served the ring that each member serves, by member name; without those that do not answer
-     * @param leavingAreStopped whether members that leave need not answer, because their operator knows that they are stopped. They serve nobody by the
-     *     old ring, and learn the new one before they serve again
+     * @param leavingAreStopped whether members that leave need not answer, because their operator knows that they are
+     *     stopped. They answer no request in the old ring, and learn the new one before they serve again
      * @return a line for each member that is waited for; empty once the change can be finished
      */
     public static List<String> waitsFor(
@@ -156,7 +157,7 @@ public final class MemberChange {
             final Set<String> staying,
             final Map<String, RingState> served,
             final boolean leavingAreStopped) {
-        // A complete store still reads the remaining replicas, for writes that few of them have.
+        // A complete store still reads the remaining replicas, for writes with a small W.
         final boolean readsTheRest = !leavingAreStopped && !roster.progress().isEmpty();
         if (roster.standing() != Standing.VOTES || roster.completeEpoch() < epoch || readsTheRest) {
             return roster.progress().isEmpty() ? "has not begun to get its keys" : roster.progress();
@@ -166,8 +167,8 @@ public final class MemberChange {
             final RingState answer = served.get(other);
             final Roster theirs = answer == null || other.equals(name) ? null : answer.roster();
             final StoreRecord known = theirs == null ? own : storeOf(name, theirs);
-            // Those that leave take what they know with them. Without it, nobody could tell an old copy of this store
-            // from the store.
+            // Members that leave take their knowledge of this store with them. Those that stay need it to recognise an
+            // old copy of the store.
             if (own != null && (known == null || !known.isSameStore(own))) {
                 return "is not known to " + other + " yet";
             }
@@ -185,7 +186,7 @@ public final class MemberChange {
     }
 
     /**
-     * Describes a change for people.
+     * Describes a change for operators.
      *
      * @param before the members before it
      * @param after the members after it
@@ -212,7 +213,7 @@ public final class MemberChange {
         return parts.isEmpty() ? "changes nothing" : String.join(", ", parts);
     }
 
-    /** How many replicas a key can get at most that it did not have before. */
+    /** The most replicas that one key can gain by the change. */
     private static int countNew(final List<NodeDescriptor> before, final List<NodeDescriptor> after) {
         int count = 0;
         for (final NodeDescriptor node : after) {
@@ -220,7 +221,7 @@ public final class MemberChange {
                     .filter(other -> other.name().equals(node.name()))
                     .findFirst();
             if (old.isEmpty() || !old.get().ownsLike(node)) {
-                // One that leaves a zone makes room there, and takes it in the other one.
+                // A member that changes its zone can change two replicas of a key: one in each zone.
                 count += old.isPresent() && !old.get().zone().equals(node.zone()) ? 2 : 1;
             }
         }

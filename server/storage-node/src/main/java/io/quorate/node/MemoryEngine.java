@@ -19,29 +19,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * An in-memory {@link StorageEngine} on the heap. Its data is lost when the process ends.
  *
- * <p><b>Threads.</b> Thread-safe. Answers on the calling thread. Reads take no lock; stores of the same key exclude each other while they
- * compare and copy. No method waits for anything longer than the copy of one value.
+ * <p><b>Threads.</b> Thread-safe. Answers on the calling thread. Reads take no lock; writes of the same key exclude
+ * each other while they compare and copy. No method waits for anything longer than the copy of one value.
  *
- * <p><b>Units.</b> Bytes as {@link #usedBytes()} counts them: the key, the space for its value, and {@value #ENTRY_OVERHEAD_BYTES} of overhead
- * per key.
+ * <p><b>Units.</b> Bytes as {@link #usedBytes()} counts them: the key, the space for its value, and
+ * {@value #ENTRY_OVERHEAD_BYTES} of overhead per key.
  *
- * <p><b>Allocation.</b> None for reads, or for stores that fit into the space of the key's previous value.
+ * <p><b>Allocation.</b> None for reads, or for writes that fit into the space of the key's previous value.
  *
- * <p><b>Errors.</b> A store that would exceed a limit fails as {@link ReplicaListener#OVERLOADED} and changes nothing. Overwrites that need no
- * more space always succeed.
+ * <p><b>Errors.</b> A write that would exceed a limit fails as {@link ReplicaListener#OVERLOADED} and changes nothing.
+ * Overwrites that need no more space always succeed.
  *
- * <p><b>Guarantee.</b> Reads are never torn: they see one whole version. A store is acknowledged at once, with no further durability.
- * <b>Ownership.</b> Copies all bytes.
+ * <p><b>Guarantee.</b> Reads are never torn: they see one whole version. A write is acknowledged at once, and is not
+ * durable.
+ *
+ * <p><b>Ownership.</b> Copies all bytes.
  */
 public final class MemoryEngine implements StorageEngine {
     /** Overhead per key, in bytes: its objects and its slots in table and index. */
     public static final int ENTRY_OVERHEAD_BYTES = 128;
 
     /*
-     * Point lookups use striped open-addressing tables. They need no key object, and their hash is keyed with random bits of this instance, so
-     * attackers cannot choose colliding keys. Scans need order, and sorting a snapshot for each page would make a full scan quadratic. So a skip
-     * list orders the same entries. It shares their arrays and costs one node of about 40 bytes per key, which ENTRY_OVERHEAD_BYTES
-     * includes. It changes only when a key is first seen or forgotten, under the monitor of its stripe.
+     * Point lookups use striped open-addressing tables. They need no key object, and their hash is keyed with random
+     * bits of this instance, so attackers cannot choose colliding keys. Scans need order, and sorting a snapshot for
+     * each page would make a full scan quadratic. So a skip list orders the same entries. It shares their arrays and
+     * costs one node of about 40 bytes per key, which ENTRY_OVERHEAD_BYTES includes. It changes only when a key is
+     * first seen or forgotten, under the monitor of its stripe.
      */
     private static final int STRIPES = 64;
 
@@ -68,7 +71,7 @@ public final class MemoryEngine implements StorageEngine {
      * Creates an empty store that may use half of the heap.
      *
      * @param env provides random bits for the store's UUID
-     * @param ringHash the hash that places keys on the ring, by which scans go
+     * @param ringHash the hash that places keys on the ring, which is the order of scans
      */
     public MemoryEngine(final Env env, final KeyHash ringHash) {
         this(env, ringHash, Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 2);
@@ -78,8 +81,8 @@ public final class MemoryEngine implements StorageEngine {
      * Creates an empty store with limits, for a ring with the default hash.
      *
      * @param env source of the store's identity
-     * @param maxEntriesCount most keys, tombstones included, 1 or more
-     * @param maxBytes most bytes, as {@link #usedBytes()} counts them, 1 or more
+     * @param maxEntriesCount largest number of keys, tombstones included, 1 or more
+     * @param maxBytes largest size in bytes, as {@link #usedBytes()} counts it, 1 or more
      * @deprecated use {@link #MemoryEngine(Env, KeyHash, long, long)}, which also takes the ring's hash
      */
     @Deprecated
@@ -91,7 +94,7 @@ public final class MemoryEngine implements StorageEngine {
      * Creates an empty store with limits.
      *
      * @param env provides random bits for the store's UUID
-     * @param ringHash the hash that places keys on the ring, by which scans go
+     * @param ringHash the hash that places keys on the ring, which is the order of scans
      * @param maxEntriesCount largest number of keys, tombstones included, 1 or more
      * @param maxBytes largest size in bytes, as {@link #usedBytes()} counts it, 1 or more
      */
@@ -256,7 +259,7 @@ public final class MemoryEngine implements StorageEngine {
         if (present != null) {
             overwrite(stripe, present, request, reply);
         } else if (fits) {
-            // What was stored, not what the entry holds by now: others can see it already.
+            // Report the request's version, not the entry's: another thread may have overwritten it already.
             final boolean isPurge = MemoryEntry.isPurge(request);
             reply.setHeld(ReplicaReply.STORED, isPurge ? 0 : request.timestamp(), isPurge ? 0 : request.writerId());
             reply.setPrevious(ReplicaReply.ABSENT, 0, 0);
@@ -290,7 +293,10 @@ public final class MemoryEngine implements StorageEngine {
         return (int) (keyHash >>> Integer.SIZE);
     }
 
-    /** Copies the key to the start of an array, so that hashing and comparing need only one implementation for all kinds of buffers. */
+    /**
+     * Copies the key to the start of an array, so that hashing and comparing need only one implementation for all kinds
+     * of buffers.
+     */
     private static byte[] keyOf(final ReplicaRequest request, final NodeReply reply) {
         final byte[] key = reply.keyScratch(request.keyLength());
         request.bytes().get(request.keyOffset(), key, 0, request.keyLength());

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** Facts of a store that lives as long as this object: it is opened once. Thread-safe. */
+/** The facts of a store in memory. Such a store is opened only once. Thread-safe. */
 public final class MemoryFacts implements StoreFacts {
     private final Map<String, String> facts = new ConcurrentSkipListMap<>();
 

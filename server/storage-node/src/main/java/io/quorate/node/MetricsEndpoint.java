@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the metrics and the health of a node over HTTP: {@code /metrics}, {@code /livez} and {@code /readyz}. The implementation is found by
- * {@link ServiceLoader}, so that programs work without it.
+ * Serves the metrics and the health of a node over HTTP: {@code /metrics}, {@code /livez} and {@code /readyz}. The
+ * implementation is found by {@link ServiceLoader}, so that programs work without it.
  *
  * <p><b>Threads.</b> Thread-safe; starting and stopping block.
  */
@@ -31,7 +31,7 @@ public interface MetricsEndpoint {
      *
      * @param listen {@code host:port}; port 0 picks a free one
      * @param node the node; its requests are timed from now on
-     * @param more what others know of the node, such as its server
+     * @param more further meters, such as those of the node's server
      * @param notReady tells why the node should get no traffic now, or null if it should
      * @return the running server
      * @throws IOException if the host is unknown or the port cannot be bound
@@ -39,7 +39,7 @@ public interface MetricsEndpoint {
     Running start(String listen, StorageNode node, List<NodeMeter> more, Supplier<@Nullable String> notReady)
             throws IOException;
 
-    /** A server that runs, until it is closed. */
+    /** A running server. */
     interface Running extends AutoCloseable {
         /** {@return the address that it listens on, with the actual port} */
         String address();

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 /**
  * The configuration of a {@link StorageNode}: its name, the cluster's ring, and its limits.
  *
- * <p><b>Threads.</b> Immutable. <b>Errors.</b> Throws an {@link IllegalArgumentException} if a value is out of range, or if the node is not one
- * of the members.
+ * <p><b>Threads.</b> Immutable. <b>Errors.</b> Throws an {@link IllegalArgumentException} if a value is out of range,
+ * or if the node is not one of the members.
  *
  * @param selfName member name of this node, exactly as in {@code members}
  * @param members all members of the ring, this node included unless it is about to leave
@@ -25,11 +25,12 @@ import java.util.function.Consumer;
  * @param linearizablePuts whether the cluster's clients use LINEARIZABLE puts
  * @param maxKeyBytes longest key that the node accepts, in bytes
  * @param maxValueBytes longest value that the node accepts, in bytes
- * @param maxAheadMs how far a version from a Quorate client may be ahead of the node's wall clock, in milliseconds; {@link #ANY_AHEAD} for no
- *     limit, which lets one writer with a clock far in the future beat all others until that date. Does not apply to repairs or to clients of
- *     the plain {@code kvstore} contract
- * @param tombstoneGraceMs how long a deleted key is remembered, in milliseconds, the same for all nodes; {@link #KEEP_TOMBSTONES} for ever. Clients may
- *     not be late by more than half of it, and no clock may be off by more than a quarter
+ * @param maxAheadMs how far a version from a Quorate client may be ahead of the node's wall clock, in milliseconds;
+ *     {@link #ANY_AHEAD} for no limit, which lets one writer with a clock far in the future beat all others until that
+ *     date. Does not apply to repairs or to clients of the plain {@code kvstore} contract
+ * @param tombstoneGraceMs how long a deleted key is remembered, in milliseconds, the same for all nodes;
+ *     {@link #KEEP_TOMBSTONES} for ever. No write may arrive later than half of it, and no clock may be off by more
+ *     than a quarter
  */
 public record NodeConfig(
         String selfName,
@@ -200,7 +201,8 @@ public record NodeConfig(
     /**
      * Returns a copy with another limit on timestamps.
      *
-     * @param newMaxAheadMs how far a version may be ahead of the node's wall clock, in milliseconds; {@link #ANY_AHEAD} for no limit
+     * @param newMaxAheadMs how far a version may be ahead of the node's wall clock, in milliseconds; {@link #ANY_AHEAD}
+     *     for no limit
      * @return the changed copy
      */
     public NodeConfig withMaxAheadMs(final long newMaxAheadMs) {
@@ -210,7 +212,8 @@ public record NodeConfig(
     /**
      * Returns a copy with another time for tombstones.
      *
-     * @param newTombstoneGraceMs how long a deleted key is remembered, in milliseconds; {@link #KEEP_TOMBSTONES} for ever
+     * @param newTombstoneGraceMs how long a deleted key is remembered, in milliseconds; {@link #KEEP_TOMBSTONES} for
+     *     ever
      * @return the changed copy
      */
     public NodeConfig withTombstoneGraceMs(final long newTombstoneGraceMs) {

@@ -4,7 +4,7 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One number that a node tells about itself, read when somebody asks for it.
+ * One metric of a node, which is read on demand.
  *
  * @param name lower-case words with dots between them, without the unit: {@code quorate.node.keys}
  * @param isCounter whether it only grows while the process lives

@@ -11,12 +11,14 @@ import org.slf4j.LoggerFactory;
 /**
  * A reusable reply of a {@link StorageNode}: the storage engine fills it, the caller reads it.
  *
- * <p><b>Threads.</b> Has one owner at a time: the caller of {@link StorageNode#handle}, then the node and its engine, and the caller again from
- * the call to the {@link ReplySink}. An engine that answers on another thread makes that call after all its writes, which publishes them.
+ * <p><b>Threads.</b> Has one owner at a time: the caller of {@link StorageNode#handle}, then the node and its engine,
+ * and the caller again from the call to the {@link ReplySink}. An engine that answers on another thread makes that call
+ * after all its writes, which publishes them.
  *
  * <p><b>Allocation.</b> None once its buffer has grown to the largest value seen.
  *
- * <p><b>Errors.</b> Throws an {@link IllegalStateException} if it is answered twice, or used for a second request before the first is answered.
+ * <p><b>Errors.</b> Throws an {@link IllegalStateException} if it is answered twice, or used for a second request
+ * before the first is answered.
  */
 @SuppressWarnings("deprecation") // released programs pass it as Refusals
 public final class NodeReply extends ReplyFields implements Refusals {
@@ -132,7 +134,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
     /**
      * Scratch space for a copy of the key. The engine may use it while it handles the request.
      *
-     * @param length least length in bytes
+     * @param length minimum length in bytes
      * @return an array of at least that length, with any content
      */
     public byte[] keyScratch(final int length) {
@@ -150,7 +152,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
         }
         node = owner;
         sink = receiver;
-        // Whoever asks for the ring may have an old one.
+        // A client that asks for the ring may have an old epoch, which must not fail the request.
         askedEpoch = request.kind() == ReplicaRequest.RING_STATE ? 0 : request.ringEpoch();
         askedRoster = request.roster();
         stores = request.kind() == ReplicaRequest.STORE || request.kind() == ReplicaRequest.REPAIR;
@@ -165,7 +167,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
         wrapValue(buffer, 0, 0);
     }
 
-    /** Tells a listener of the answer to the request that has just begun. */
+    /** Times the request that has just begun, and reports its end to a listener. */
     void startTiming(final AnswerListener answerListener, final byte requestKind, final long nowNs) {
         listener = answerListener;
         kind = requestKind;

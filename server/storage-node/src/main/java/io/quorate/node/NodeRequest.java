@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 /**
  * A reusable request that owns its bytes. Servers decode into it, or copy requests that have to wait.
  *
- * <p><b>Threads.</b> Not thread-safe. <b>Allocation.</b> None once its buffer has grown to the largest key and value seen. <b>Ownership.</b>
- * Copies all bytes.
+ * <p><b>Threads.</b> Not thread-safe. <b>Allocation.</b> None once its buffer has grown to the largest key and value
+ * seen. <b>Ownership.</b> Copies all bytes.
  */
 public final class NodeRequest implements ReplicaRequest {
     private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0);

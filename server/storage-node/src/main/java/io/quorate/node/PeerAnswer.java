@@ -8,25 +8,27 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node answers to a {@link PeerCall}.
+ * A node's answer to a {@link PeerCall}.
  *
- * @param self its own store
- * @param standing whether it votes
- * @param isNew whether its store has never had any data, nor voted
- * @param hasVoted whether its store has voted and not lost anything since, as far as it knows: it then knows which stores came later
- * @param remembered the asking member's store as this node remembered it before the call, or null
- * @param knowsAsker whether this node has the asking store for the member's present one, so that it refuses the roster numbers from before
- * @param stores what this node remembers of the stores of other members; empty with a page
- * @param ringEpoch the epoch of the ring that this node serves
- * @param isHelp whether it has done what was asked: only a node that votes, knows the asking store and serves its ring does, and tells of single keys only
- *     if it does not pull any itself
+ * @param self the node's own store
+ * @param standing whether the node votes
+ * @param isNew whether its store has never had data or a vote
+ * @param hasVoted whether its store has voted and, as far as it knows, lost nothing since; it is then a witness of
+ *     later stores
+ * @param remembered the store that the node remembered for the caller's member before the call, or null
+ * @param knowsAsker whether the node regards the caller's store as the current one of that member, and so refuses
+ *     earlier roster numbers
+ * @param stores the stores of other members that the node remembers; empty with a page
+ * @param ringEpoch the epoch of the ring that the node serves
+ * @param isHelp whether the node has served the request. It must vote, know the caller's store and serve the caller's
+ *     ring. It reports on single keys only while it pulls nothing itself
  * @param entries the page
  * @param next start of the next page, or null at the end of the range
- * @param checksum {@link #checksumOf} the entries, made where they were read
- * @param equalParts a bit for each of the {@link PeerCall#digests} that is the same here
- * @param tombstoneGraceMs as in its {@link NodeConfig}
- * @param isDamaged whether the records from the start of the page to {@code next} cannot be read, so that the page lacks them
- * @param fingerprint that of the ring that this node serves; null from a release that does not tell it
+ * @param checksum {@link #checksumOf} the entries, computed where they were read
+ * @param equalParts a bit for each of the {@link PeerCall#digests} that is equal at this node
+ * @param tombstoneGraceMs as in the node's {@link NodeConfig}
+ * @param isDamaged whether the records from the start of the page to {@code next} are unreadable, and so missing
+ * @param fingerprint that of the ring that the node serves; null from a release that does not send it
  * @param history the history of its store; null from a release that has none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -5,20 +5,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node asks another: whether it knows a later store of the asking member, to remember a new one, and for a page of keys.
+ * A request from one node to a peer, in the flat form that networks carry. It is a greeting, a fence, or a request for
+ * a page, for a comparison of digests, or about single keys.
  *
- * @param from the asking node's store
+ * @param from the caller's store
  * @param votes whether that store has all its data
- * @param fence whether the store is new, so that the other node must remember it and change its roster number
- * @param ringEpoch the epoch of the asking node's ring: keys are given only by a node that serves the same ring
+ * @param fence whether that store replaces another, so that the peer must remember it and change its roster number
+ * @param ringEpoch the epoch that the peer must serve to hand out keys; 0 for any
  * @param start first {@link RingPlace} of the page
  * @param end end of the range, exclusive; empty for no end
- * @param limitCount most keys; 0 to ask for no keys
- * @param keys keys and versions, to tell what the other node holds of them, instead of a page
- * @param forgets whether the other node is to forget these tombstones, instead of telling
- * @param digests what the asking store holds in the range, to be compared instead of a page; or null
- * @param salvages whether the asking store has accepted a loss, and takes pages also from a store without a vote
- * @param history the history of the asking store; null from a release that has none
+ * @param limitCount largest number of keys in the page; 0 for no page
+ * @param keys the keys to look up, with the caller's versions; empty for none
+ * @param forgets whether {@code keys} are tombstones to purge instead
+ * @param digests the caller's digests of the range, to compare; or null
+ * @param salvages whether the caller has accepted a loss, and takes pages even from a store without a vote
+ * @param history the history of the caller's store; null from a release that has none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerCall(

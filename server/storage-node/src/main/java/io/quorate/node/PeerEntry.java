@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 /**
- * One key that a joining store gets from another replica. Owns its arrays, which must not change.
+ * One record, as it travels between replicas or from a backup. Owns its arrays, which must not change.
  *
  * @param key the key
  * @param tombstone whether the version is a delete

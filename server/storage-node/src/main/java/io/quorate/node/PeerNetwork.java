@@ -4,14 +4,14 @@ import io.quorate.ring.NodeDescriptor;
 import java.util.List;
 
 /**
- * How a node reaches the other members, and its timer. Nodes talk to each other only to find out whether they lack data, and to get it.
+ * The network and the timer of a {@link StoreSync}. Nodes call each other only to rebuild, move and repair their data.
  *
- * <p><b>Threads.</b> {@link #call} and {@link #after} never block. Everything that they cause runs later, one after the other, on a thread that may
- * wait for the disk.
+ * <p><b>Threads.</b> {@link #call} and {@link #after} never block. Their callbacks and actions run later, one at a
+ * time, on a thread that may wait for the disk.
  */
 public interface PeerNetwork {
 
-    /** Takes the end of a call. */
+    /** Receives the outcome of a call. */
     interface Callback {
         /**
          * The node has answered.
@@ -33,24 +33,24 @@ public interface PeerNetwork {
      *
      * @param member member name
      * @param call what to ask
-     * @param callback takes the end
+     * @param callback gets the outcome
      */
     void call(String member, PeerCall call, Callback callback);
 
     /**
-     * Tells which members there are from now on, because they have changed.
+     * Called when the members have changed.
      *
-     * @param present all members, also those before a change that is under way
+     * @param present all members, including those from before a change that is under way
      */
     default void members(final List<NodeDescriptor> present) {
-        // For networks that reach a member by its name alone.
+        // Nothing to do for a network that reaches a member by its name alone.
     }
 
     /**
-     * Does something later.
+     * Runs an action after a delay.
      *
      * @param delayNs nanoseconds, 0 or more
-     * @param action what to do
+     * @param action what to run
      */
     void after(long delayNs, Runnable action);
 }

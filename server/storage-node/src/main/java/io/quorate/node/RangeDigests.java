@@ -1,15 +1,16 @@
 package io.quorate.node;
 
 /**
- * What a store holds in each part of a range: digests of its keys and versions, to be compared with those of another replica.
+ * Digests of a store's keys and versions in the parts of a range. A peer compares them with its own.
  *
- * @param bounds the tokens at which the range is cut into parts, ascending; none for a tree, whose parts have the same size
+ * @param bounds the tokens at which the range is cut into parts, ascending; none for a tree, whose parts have the same
+ *     size
  * @param digests a digest of each part
  * @param ofTree whether the digests are nodes of a {@link HashTree}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record RangeDigests(long[] bounds, long[] digests, boolean ofTree) {
-    /** The most parts of a range. */
+    /** The largest number of parts of a range. */
     public static final int MAX_PARTS = Long.SIZE;
 
     /** Checks the lengths. */

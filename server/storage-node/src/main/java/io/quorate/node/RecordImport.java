@@ -11,37 +11,38 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the records of backups in a node, with their versions.
  *
- * <p>Unlike a client's write, a record is taken however old it is. So it may bring back a key whose tombstone is gone: only an operator may send it.
+ * <p>Unlike a client's write, a record is accepted however old it is. So it may bring back a key whose tombstone has
+ * been purged, and only an operator may send it.
  *
  * <p><b>Threads.</b> Thread-safe. <b>Guarantee.</b> The higher version wins, so records may be sent again.
  */
 public final class RecordImport {
-    /** Most records of one call. */
+    /** The largest number of records in one call. */
     public static final int MAX_RECORDS = 4_096;
 
     /**
-     * Why records were not all taken. Some of them may have been.
+     * Why a call has failed. Some of its records may have been stored.
      *
-     * @param reason for people
-     * @param isRetryable whether the same records may be taken later
+     * @param reason for the operator
+     * @param isRetryable whether the same records may be accepted later
      */
     public record Refusal(String reason, boolean isRetryable) {}
 
     private final StorageNode node;
 
     /**
-     * Serves a node.
+     * Creates an import into a node.
      *
-     * @param node takes the records
+     * @param node stores the records
      */
     public RecordImport(final StorageNode node) {
         this.node = node;
     }
 
     /**
-     * Tells whose data the node has. May wait for the disk.
+     * Tells which cluster and ring the node's data belongs to. May wait for the disk.
      *
-     * @return what its store says
+     * @return the origin of its store
      */
     public StoreOrigin origin() {
         return StoreOrigin.of(node.store().engine().facts());
@@ -66,11 +67,11 @@ public final class RecordImport {
             callback.accept(refusal);
             return;
         }
-        // As with a pull, no tombstone may go while older versions are on their way.
+        // Counts as a pull: no tombstone may be purged while older versions are in flight.
         node.store().pulls().begin();
         final Tally tally = new Tally(records.size() + 1, failed -> {
             node.store().pulls().end();
-            // Again, since a change of members that has begun meanwhile may have moved these keys already.
+            // Check again: a change of members that began meanwhile may have moved these keys without the records.
             callback.accept(failed == null ? check(epoch, fingerprint) : failed);
         });
         records.forEach(record -> node.store().put(record, tally));
@@ -124,7 +125,7 @@ public final class RecordImport {
         return record.tombstone() && valueBytes > 0 ? "a tombstone has a value, and must have none" : null;
     }
 
-    /** Waits for the stores of a call, and keeps the first failure. */
+    /** Waits for the writes of a call, and keeps the first failure. */
     private static final class Tally implements ReplySink {
         private final AtomicInteger left;
         private final AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();

@@ -12,7 +12,7 @@ import java.util.HexFormat;
  * @param readsAll whether to read every key, instead of only those where the {@link HashTree hash trees} differ
  */
 public record RepairScope(long firstToken, long lastToken, boolean readsAll) {
-    /** The whole ring, by the hash trees: what nodes do by themselves. */
+    /** The whole ring, compared by hash trees. Scheduled repairs use this scope. */
     public static final RepairScope DEFAULT = new RepairScope(0, -1, false);
 
     /** Checks the order of the tokens. */

@@ -3,15 +3,15 @@ package io.quorate.node;
 import java.util.List;
 
 /**
- * How far a node is with comparing its keys with the other replicas.
+ * The state of a node's anti-entropy repairs. All but the first two components describe the last repair that has ended.
  *
  * @param endedCount repairs that have ended since the node started
- * @param isRunning whether one is under way
- * @param scope what the last one that has ended compared
- * @param missedCount writes that it has brought
- * @param byteCount what it has sent and received for that, in bytes of keys, values and digests
- * @param damagedCount how often it met a record of this node that is damaged, and so cannot be replaced
- * @param skipped members that it could not compare with
+ * @param isRunning whether a repair is running
+ * @param scope what the last repair compared
+ * @param missedCount the writes that it has pulled
+ * @param byteCount what it has sent and received, in bytes of keys, values and digests
+ * @param damagedCount how often it could not replace a record of this node, because that is damaged
+ * @param skipped the members that it could not compare with
  */
 public record RepairState(
         long endedCount,

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Where a key lies on the ring, as bytes: its token (8 bytes, big-endian), then the key. {@link StorageEngine#scan} goes in the unsigned order of
- * these bytes, so a range of tokens is one scan.
+ * Where a key lies on the ring, as bytes: its token (8 bytes, big-endian), then the key. {@link StorageEngine#scan}
+ * goes in the unsigned order of these bytes, so a range of tokens is one scan.
  *
  * <p><b>Allocation.</b> Each method makes one array.
  */
@@ -13,8 +13,8 @@ public final class RingPlace {
     private RingPlace() {}
 
     /**
-     * The first place of a token. A range of tokens from {@code a} to before {@code b}, both unsigned, is a scan from {@code of(a)} to
-     * {@code of(b)}.
+     * The first place of a token. A range of tokens from {@code a} to before {@code b}, both unsigned, is a scan from
+     * {@code of(a)} to {@code of(b)}.
      *
      * @param token hash of keys by the ring's {@link io.quorate.ring.KeyHash}
      * @return the place

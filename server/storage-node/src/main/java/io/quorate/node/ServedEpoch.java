@@ -3,7 +3,8 @@ package io.quorate.node;
 import io.quorate.ring.RingState;
 
 /**
- * The highest ring that a store has served, which outlives its node. It tells a store of another cluster, and a node that starts with an old epoch.
+ * The last ring that a store has served, which the store remembers across restarts. It exposes the store of another
+ * cluster, and a node that starts with an old epoch.
  */
 public final class ServedEpoch {
     /** Name of the fact; a backup keeps it too. */

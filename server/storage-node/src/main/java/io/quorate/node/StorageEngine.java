@@ -8,37 +8,44 @@ import org.jspecify.annotations.Nullable;
 /**
  * The storage of a {@link StorageNode}: a map from key to its highest version, in the order of the ring.
  *
- * <p><b>Threads.</b> Thread-safe. {@link #read} and {@link #store} do not block, and may answer later on a thread of the engine. {@link #scan}
- * may block on disk I/O, so do not call it on threads that serve requests.
+ * <p><b>Threads.</b> Thread-safe. {@link #read} and {@link #store} do not block, and may answer later on a thread of
+ * the engine. {@link #scan} may block on disk I/O, so do not call it on threads that serve requests.
  *
  * <p><b>Units.</b> Keys are ordered as {@link RingPlace} says. Versions are compared unsigned, timestamp first.
  *
- * <p><b>Allocation.</b> In-memory engines allocate nothing in steady state for a {@link #read}, or for a {@link #store} that needs no more
- * space.
+ * <p><b>Allocation.</b> In-memory engines allocate nothing in steady state for a {@link #read}, or for a {@link #store}
+ * that needs no more space.
  *
  * <p><b>Errors.</b> An engine either answers or throws, never both.
  *
- * <p><b>Guarantee.</b> Compare-and-replace of one key is atomic. What {@link #read} returns is as durable as an acknowledged {@link #store}: a
- * crash that a store survives cannot lose anything that was read, or visited by a {@link #scan}. Tombstones are kept like values.
+ * <p><b>Guarantee.</b> Compare-and-replace of one key is atomic. What {@link #read} returns is as durable as an
+ * acknowledged {@link #store}: a crash that acknowledged writes survive cannot lose anything that was read, or visited
+ * by a {@link #scan}. Tombstones are kept like values.
  */
 public interface StorageEngine extends AutoCloseable {
-    /** Flag of a {@link #store} that only the node itself sets: the engine forgets the key if it holds this very version. */
+    /**
+     * Flag of a {@link #store} that only the node itself sets: the engine forgets the key if it holds exactly this
+     * version.
+     */
     int FLAG_FORGET = 1 << 16;
 
-    /** Flag of a {@link #store} that only the node itself sets: the engine refuses it if the key is absent, or has an older tombstone. */
+    /**
+     * Flag of a {@link #store} that only the node itself sets: the engine refuses it if the key is absent, or has an
+     * older tombstone.
+     */
     int FLAG_IF_HELD = 1 << 17;
 
-    /** Why a store with {@link #FLAG_IF_HELD} was refused. */
+    /** The detail of a refusal because of {@link #FLAG_IF_HELD}. */
     String MAY_BE_DELETED = "the version is so old that the key may have been deleted since";
 
     /**
-     * Whether an engine must refuse a store as {@link #MAY_BE_DELETED}: it has {@link #FLAG_IF_HELD}, and would give a
+     * Whether an engine must refuse a write as {@link #MAY_BE_DELETED}: it has {@link #FLAG_IF_HELD}, and would give a
      * value to a key that has none. An older tombstone is no better than none, since it may have arrived late too.
      *
      * @param flags the flags of the request
      * @param heldState {@link ReplicaReply#VALUE}, {@link ReplicaReply#TOMBSTONE} or {@link ReplicaReply#ABSENT}
      * @param isNewer whether the request's version is higher than the one held; ignored for an absent key
-     * @return true to refuse the store
+     * @return true to refuse the write
      */
     static boolean refusesLateValue(final int flags, final int heldState, final boolean isNewer) {
         return (flags & FLAG_IF_HELD) != 0
@@ -60,8 +67,8 @@ public interface StorageEngine extends AutoCloseable {
     long incarnationLow();
 
     /**
-     * What the store remembers beside its keys. By default they are kept in memory, so the store looks new after each start. An engine whose keys
-     * outlast the process must keep its facts as long.
+     * What the store remembers besides its keys. By default these facts are kept in memory, so the store looks new
+     * after each start. An engine whose keys outlast the process must keep its facts just as long.
      *
      * @return the facts, the same object each time
      */
@@ -70,34 +77,37 @@ public interface StorageEngine extends AutoCloseable {
     }
 
     /**
-     * Reads a key. Calls {@link NodeReply#setHeld}, sets the value unless the kind is {@link ReplicaRequest#READ_VERSION}, then calls
-     * {@link NodeReply#complete}.
+     * Reads a key. Calls {@link NodeReply#setHeld}, sets the value unless the kind is
+     * {@link ReplicaRequest#READ_VERSION}, then calls {@link NodeReply#complete}.
      *
-     * @param request a {@link ReplicaRequest#READ} or {@link ReplicaRequest#READ_VERSION}, checked by the node; valid only during the call
+     * @param request a {@link ReplicaRequest#READ} or {@link ReplicaRequest#READ_VERSION}, checked by the node; valid
+     *     only during the call
      * @param reply takes the answer
      */
     void read(ReplicaRequest request, NodeReply reply);
 
     /**
-     * Stores a version if it is newer than the one held. Calls {@link NodeReply#setHeld} and {@link NodeReply#setPrevious}, sets the previous
-     * value if {@link ReplicaRequest#FLAG_WANT_PREVIOUS} is set, and calls {@link NodeReply#complete} once the outcome is durable. Without
-     * space, it changes nothing and calls {@link NodeReply#fail} with {@link ReplicaListener#OVERLOADED}.
+     * Stores a version if it is newer than the one held. Calls {@link NodeReply#setHeld} and
+     * {@link NodeReply#setPrevious}, sets the previous value if {@link ReplicaRequest#FLAG_WANT_PREVIOUS} is set, and
+     * calls {@link NodeReply#complete} once the outcome is durable. Without space, it changes nothing and calls
+     * {@link NodeReply#fail} with {@link ReplicaListener#OVERLOADED}.
      *
-     * <p>With {@link ReplicaRequest#FLAG_PURGE}, the engine forgets the version if it holds it; the key is then absent until the next store.
-     * Later stores of the purged version change nothing, as if they had lost against a newer one.
+     * <p>With {@link ReplicaRequest#FLAG_PURGE}, the engine forgets the version if it holds it; the key is then absent
+     * until the next write. Later writes of the purged version change nothing, as if they had lost against a newer one.
      *
-     * <p>With {@link #FLAG_FORGET}, the engine forgets all of the key if it holds the version, as if nothing had ever been stored, and changes
-     * nothing otherwise. With {@link #FLAG_IF_HELD}, it refuses the store of a key that is absent or has an older tombstone, as
-     * {@link ReplicaListener#OVERLOADED}.
+     * <p>With {@link #FLAG_FORGET}, the engine forgets the key completely if it holds the version, as if nothing had
+     * ever been stored, and changes nothing otherwise. With {@link #FLAG_IF_HELD}, it fails the write as
+     * {@link ReplicaListener#OVERLOADED} if {@link #refusesLateValue} says so.
      *
-     * @param request a {@link ReplicaRequest#STORE} or {@link ReplicaRequest#REPAIR}, checked by the node; valid only during the call
+     * @param request a {@link ReplicaRequest#STORE} or {@link ReplicaRequest#REPAIR}, checked by the node; valid only
+     *     during the call
      * @param reply takes the answer
      */
     void store(ReplicaRequest request, NodeReply reply);
 
     /**
-     * Visits the keys of a range of the ring, in its order. Not a snapshot: it visits every version held throughout the scan, and may or may not
-     * visit those stored meanwhile.
+     * Visits the keys of a range of the ring, in its order. Not a snapshot: it visits every version held throughout the
+     * scan, and may or may not visit those stored meanwhile.
      *
      * @param start first {@link RingPlace} of the range, inclusive; empty for the lowest
      * @param end end of the range, exclusive; empty for no end
@@ -109,7 +119,7 @@ public interface StorageEngine extends AutoCloseable {
     byte @Nullable [] scan(byte[] start, byte[] end, int limitCount, boolean wantValues, Visitor visitor);
 
     /**
-     * The digests of all that the store holds, which spare repairs the scans. It includes every acknowledged store.
+     * The digests of all records, with which a repair need not scan them. The tree includes every acknowledged write.
      *
      * @return the tree; null if the engine keeps none, or has not built it yet
      */
@@ -131,7 +141,9 @@ public interface StorageEngine extends AutoCloseable {
      */
     long usedBytes();
 
-    /** Releases all resources. Every acknowledged store is durable. No request may be in flight or follow. Idempotent. */
+    /**
+     * Releases all resources. Every acknowledged write is durable. No request may be in flight or follow. Idempotent.
+     */
     @Override
     void close();
 
@@ -141,7 +153,8 @@ public interface StorageEngine extends AutoCloseable {
          * Visits one entry.
          *
          * @param key owned by the engine; valid only during the call, do not change it
-         * @param entry {@link ReplicaReply#result()} is {@link ReplicaReply#VALUE} or {@link ReplicaReply#TOMBSTONE}; valid only during the call
+         * @param entry {@link ReplicaReply#result()} is {@link ReplicaReply#VALUE} or {@link ReplicaReply#TOMBSTONE};
+         *     valid only during the call
          * @return true to continue; false to stop before this entry, so that the next page starts with it
          */
         boolean visit(byte[] key, ReplicaReply entry);

@@ -20,16 +20,21 @@ import org.slf4j.LoggerFactory;
 /**
  * One replica, without a network. Checks requests against its limits and answers them from a {@link StorageEngine}.
  *
- * <p><b>Threads.</b> Thread-safe. {@link #handle} does not block, and answers on the calling thread unless the engine answers later on one of
- * its own.
+ * <p>On its own, a node <b>always votes and never repairs</b>: it answers reads even if it has lost its data, and never
+ * fetches a write that it has missed. A {@link StoreSync} adds both. To start a complete node, with store, sync, peers
+ * and gRPC server, use {@code io.quorate.server.NodeServer} of {@code quorate-node-server}.
+ *
+ * <p><b>Threads.</b> Thread-safe. {@link #handle} does not block, and answers on the calling thread unless the engine
+ * answers later on one of its own.
  *
  * <p><b>Allocation.</b> None in steady state if the engine allocates nothing; refusals allocate their text.
  *
  * <p><b>Errors.</b> Bad requests are refused through the sink, never by an exception. An engine failure ends in
  * {@link ReplicaListener#MAYBE_APPLIED}.
  *
- * <p><b>Guarantee.</b> Keeps the highest version of each key: unsigned timestamp, then unsigned writer id. An absent key ranks below (0, 0), so
- * a first store with timestamp 0 is kept. Requests are idempotent. Tombstones end as the configuration says.
+ * <p><b>Guarantee.</b> Keeps the highest version of each key: unsigned timestamp, then unsigned writer id. An absent
+ * key ranks below (0, 0), so a first write with timestamp 0 is kept. Requests are idempotent. Only a {@link StoreSync}
+ * purges tombstones, after the configured grace.
  *
  * <p><b>Ownership.</b> The caller owns the request and its buffer; they are not read after {@code handle} has returned.
  */
@@ -51,7 +56,8 @@ public final class StorageNode implements AutoCloseable {
      * @param config name, ring and limits
      * @param engine stores the keys; closed with the node
      * @param env provides the clock
-     * @throws IllegalArgumentException if the engine's store has served a higher epoch, or another ring with the same epoch
+     * @throws IllegalArgumentException if the engine's store has served a higher epoch, or another ring with the same
+     *     epoch
      */
     public StorageNode(final NodeConfig config, final StorageEngine engine, final Env env) {
         this.config = config;
@@ -147,11 +153,11 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
-     * Answers another member, for a node with a {@link StoreSync}. May wait for the disk.
+     * Answers a peer. May wait for the disk.
      *
-     * @param call what the member asks
+     * @param call what the peer asks
      * @return the answer
-     * @throws IllegalStateException if the node has none
+     * @throws IllegalStateException if the node has no {@link StoreSync}, or is closed
      */
     public PeerAnswer answer(final PeerCall call) {
         final StoreSync current = sync;
@@ -162,11 +168,11 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
-     * Tells how far this node is with comparing its keys with the other replicas, for a node with a {@link StoreSync}.
+     * Returns the state of anti-entropy repairs, and can start one. Needs a {@link StoreSync}.
      *
-     * @param scope what to compare now, unless it is comparing already; null to begin nothing
-     * @return the state before that
-     * @throws IllegalStateException if the node cannot begin, with the reason
+     * @param scope what to repair now, unless a repair is running; null to start nothing
+     * @return the state before this call
+     * @throws IllegalStateException if the node cannot repair now, with the reason
      */
     public RepairState repair(final @Nullable RepairScope scope) {
         final StoreSync current = sync;
@@ -183,34 +189,36 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
-     * Forgets a key that belongs to others, unless it has another version by now.
+     * Forgets a key that this node no longer owns, unless it has another version by now.
      *
      * @param entry the key and the version; its value does not matter
-     * @param sink takes the end, on any thread; a failure means that the key may still be there
+     * @param sink gets the outcome, on any thread; a failure means that the key may still be there
      */
     public void forget(final PeerEntry entry, final ReplySink sink) {
         store.forget(entry, sink);
     }
 
-    /** {@return whether the node votes; always, unless a {@link StoreSync} looks after it} */
+    /** {@return whether the node votes; without a {@link StoreSync} it always does} */
     public Standing standing() {
         return ring.standing();
     }
 
     /**
-     * Replaces the ring that the node reports, once the store remembers it, which may wait for the disk. Needs a higher epoch, or the same epoch and
-     * members with a different view of which are active.
+     * Replaces the ring that the node reports. May wait for the disk, because the store remembers the ring first. Needs
+     * a higher epoch, or the same epoch and members with a different view of which members are active.
      *
      * @param next the new ring
-     * @throws IllegalArgumentException if the epoch is lower, or the same with a different placement; a ring change needs a higher epoch
+     * @throws IllegalArgumentException if the epoch is lower, or the same with a different placement; a ring change
+     *     needs a higher epoch
      */
     public void updateRing(final RingState next) {
         ring.update(next);
     }
 
     /**
-     * Like {@link #updateRing}, for a ring from a source that moves keys when members change. A node with a vote refuses a ring that places its keys
-     * elsewhere without such a change, and from then on all requests by that ring.
+     * Like {@link #updateRing}, for a ring from a source that moves keys when members change. A node with a vote
+     * refuses a ring that places keys differently without such a change. From then on it also refuses all requests with
+     * that ring's epoch.
      *
      * @param next the new ring
      * @throws IllegalArgumentException if the ring is refused, with what the operator should do
@@ -255,7 +263,7 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
-     * Tells a listener of every answer from now on. Without one, the node reads no clock for it.
+     * Tells a listener of every answer from now on. Without one, requests are not timed.
      *
      * @param newListener replaces the earlier one; null for none
      */
@@ -272,7 +280,7 @@ public final class StorageNode implements AutoCloseable {
         return current.votes() ? null : current.whyNoVote();
     }
 
-    /** {@return what the node can tell about itself at any time} */
+    /** {@return the node's metrics} */
     public List<NodeMeter> meters() {
         return List.of(
                 NodeMeter.gauge("quorate.node.keys", null, "Keys held, tombstones included.", engine::entryCount),

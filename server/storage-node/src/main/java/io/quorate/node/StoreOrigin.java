@@ -36,10 +36,12 @@ public final class StoreOrigin {
         this.servedRing = facts.recall(ServedEpoch.FACT);
         this.lacksData = store != null && store.phase() != Phase.VOTED;
         this.awaitsVote = lacksData || (store != null && store.startCount() != facts.bootCount());
-        // An older release goes on to other rings, and leaves the facts that it does not know as they are.
+        // An older release updates only the fingerprint when the ring changes. The members are then those of an earlier
+        // ring.
         final boolean hasOwnRing = ring != null || facts.recall(StoredRing.MEMBERS_FACT) == null;
         this.isUnchangedBackup = lacksData && hasOwnRing && BackupMark.isBackup(facts);
-        // The backup of an older release gets a history when a node starts on it, which knows nothing of its past.
+        // An older release purges without recording it. Its backup gets a history when a node starts on it, but that
+        // history knows nothing of earlier purges.
         this.mayHavePurgedUnnoted =
                 (text != null && StoreHistory.isStale(text, facts.bootCount())) || (isUnchangedBackup && ring == null);
         if (store == null || isUnchangedBackup) {
@@ -61,7 +63,8 @@ public final class StoreOrigin {
     }
 
     /**
-     * The facts that a backup keeps. It must keep no others: a node that starts on it would take it for the store itself.
+     * The facts that a backup keeps. It must keep no others, or a node that starts on it would mistake it for the
+     * original store.
      *
      * @param facts those of the store
      * @return facts by name
@@ -94,7 +97,7 @@ public final class StoreOrigin {
         return isComplete;
     }
 
-    /** {@return whether the store is new or joins, so that a backup of it is worthless} */
+    /** {@return whether the store is new or joining, so that a backup of it is worthless} */
     public boolean lacksData() {
         return lacksData;
     }
@@ -110,9 +113,9 @@ public final class StoreOrigin {
     }
 
     /**
-     * Compares what a store has said at two times. Forgotten tombstones make no difference.
+     * Compares the origin of a store at two times. Purged tombstones make no difference.
      *
-     * @param other what it has said at the other time
+     * @param other the origin at the other time
      * @return whether cluster, ring and completeness are the same
      */
     public boolean hasSameKeysAs(final StoreOrigin other) {
@@ -121,7 +124,9 @@ public final class StoreOrigin {
                 && isComplete == other.isComplete;
     }
 
-    /** {@return whether the cluster may have forgotten tombstones by then; true if the store cannot tell} */
+    /**
+     * {@return whether the cluster may have purged tombstones by the time of this data; true if the store cannot tell}
+     */
     public boolean mayHavePurged() {
         return history == null || history.purgedUpTo() != 0 || mayHavePurgedUnnoted;
     }

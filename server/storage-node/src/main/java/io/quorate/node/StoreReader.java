@@ -4,16 +4,18 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records of a store that no node uses, in the order of the ring. It steps over damage, and tells where that is.
+ * Reads the records of a store that no node uses, in the order of the ring. It skips damaged records, and reports their
+ * range.
  *
- * <p><b>Threads.</b> One at a time; every method waits for the disk. <b>Allocation.</b> Each record has arrays of its own.
+ * <p><b>Threads.</b> One at a time; every method waits for the disk. <b>Allocation.</b> Each record has arrays of its
+ * own.
  */
 public interface StoreReader extends AutoCloseable {
 
-    /** Hears of records that cannot be read. */
+    /** Is told of records that cannot be read. */
     interface DamageListener {
         /**
-         * The store may lack records in a range. Called before any record behind the range is returned.
+         * The store may lack records in a range. Called before any record after the range is returned.
          *
          * @param firstToken first token of the range, unsigned
          * @param lastToken its last token, included
@@ -23,17 +25,17 @@ public interface StoreReader extends AutoCloseable {
     }
 
     /**
-     * What the store says of itself.
+     * Describes the store.
      *
      * @return its label
      */
     StoreLabel label();
 
     /**
-     * Goes to a place, from which {@link #next} reads.
+     * Moves to a place, from which {@link #next} reads.
      *
      * @param start a {@link RingPlace}, included; empty for the lowest
-     * @param listener hears of the damage from there on
+     * @param listener is told of damage from there on
      */
     void seek(byte[] start, DamageListener listener);
 

@@ -3,7 +3,10 @@ package io.quorate.node;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A folder cannot be used as a store: it belongs to another node, is in use, is damaged, or holds something else. Nothing was changed in it. */
+/**
+ * A folder cannot be used as a store: it belongs to another node, is in use, is damaged, or holds something else.
+ * Nothing was changed in it.
+ */
 public final class StoreRefusedException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -3,16 +3,17 @@ package io.quorate.node;
 import java.time.Duration;
 
 /**
- * How durable a store is when a disk engine acknowledges it. A killed process loses nothing in any mode; the modes differ in what a power loss or a
- * crash of the operating system can take.
+ * How durable a write is when a disk engine acknowledges it. A killed process loses nothing in any mode; the modes
+ * differ in what a power loss or a crash of the operating system can destroy.
  *
- * @param intervalNs nanoseconds between syncs; 0 to sync before each acknowledgement, {@link Long#MAX_VALUE} to leave it to the operating system
+ * @param intervalNs nanoseconds between syncs; 0 to sync before each acknowledgement, {@link Long#MAX_VALUE} to leave
+ *     it to the operating system
  */
 public record SyncMode(long intervalNs) {
-    /** Acknowledges what is synced. A power loss takes nothing that was acknowledged. */
+    /** Syncs before each acknowledgement. A power loss destroys no acknowledged write. */
     public static final SyncMode ALWAYS = new SyncMode(0);
 
-    /** Never syncs. A power loss takes what the operating system has not written yet, usually up to 30 s. */
+    /** Never syncs. A power loss destroys what the operating system has not written yet, usually up to 30 s. */
     public static final SyncMode NONE = new SyncMode(Long.MAX_VALUE);
 
     private static final Duration MAX_INTERVAL = Duration.ofHours(1);
@@ -25,7 +26,7 @@ public record SyncMode(long intervalNs) {
     }
 
     /**
-     * Syncs again and again. A power loss takes what was acknowledged within the last interval, and while the last sync ran.
+     * Syncs periodically. A power loss destroys what was acknowledged during the last interval and the last sync.
      *
      * @param interval time between syncs, 1 ms to 1 h
      * @return the mode

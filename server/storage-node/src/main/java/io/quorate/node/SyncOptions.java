@@ -4,16 +4,17 @@ import io.quorate.ring.RingConfig;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a store gets its vote.
+ * The options of a {@link StoreSync}.
  *
  * @param readQuorum R of the clients, the highest if they differ; 0 for a majority of the replicas
  * @param bytesPerSecond how fast a store that lacks data pulls it, in bytes of keys and values per second
- * @param acceptLossAfterNs how long to wait for members that are needed, in nanoseconds, before voting without them, although acknowledged writes may
- *     be lost by that; {@link #NEVER} to wait for ever
- * @param reclaimAfterNs how long a node keeps the keys that a change of members has given to others, in nanoseconds; or {@link #NEVER}
- * @param repairEveryNs how long a node waits before it compares its keys with the other replicas again, in nanoseconds; or {@link #NEVER}
- * @param writeQuorum W of the clients, the lowest if they differ; 0 to leave it as it is. The whole cluster remembers the lowest one that any node
- *     has been given
+ * @param acceptLossAfterNs how long to wait for needed peers before voting without them, in nanoseconds. That may lose
+ *     acknowledged writes; {@link #NEVER} to wait for ever
+ * @param reclaimAfterNs how long a node keeps the keys that a change of members has given to others, in nanoseconds; or
+ *     {@link #NEVER}
+ * @param repairEveryNs time between two anti-entropy repairs, in nanoseconds; or {@link #NEVER}
+ * @param writeQuorum W of the clients, the lowest if they differ; 0 to leave it as it is. The whole cluster remembers
+ *     the lowest one that any node has been given
  */
 public record SyncOptions(
         int readQuorum,
@@ -30,16 +31,19 @@ public record SyncOptions(
     @Deprecated
     public static final long DEFAULT_BYTES_PER_SECOND = 16L << 20;
 
-    /** No loss is accepted, no space reclaimed, or nothing repaired. */
+    /** As a time: never accept a loss, never reclaim space, or never repair. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** Default time until keys of others are forgotten: a day. */
+    /** Default time for which a node keeps keys that it no longer owns: a day. */
     public static final long DEFAULT_RECLAIM_AFTER_NS = TimeUnit.DAYS.toNanos(1);
 
     /** Default time between two repairs: a day. */
     public static final long DEFAULT_REPAIR_EVERY_NS = TimeUnit.DAYS.toNanos(1);
 
-    /** Clients read from a majority of the replicas; no loss is accepted. */
+    /**
+     * Clients read from a majority of the replicas, no loss is accepted, and pulls run at
+     * {@link #defaultBytesPerSecond()}.
+     */
     public static final SyncOptions DEFAULT = new SyncOptions(0, defaultBytesPerSecond(), NEVER);
 
     private static final long BYTES_PER_SECOND_PER_PROCESSOR = 2_000_000;
@@ -77,7 +81,7 @@ public record SyncOptions(
     }
 
     /**
-     * Options with the usual times to reclaim and repair.
+     * Options with the default times to reclaim and repair.
      *
      * @param readQuorum as above
      * @param bytesPerSecond as above

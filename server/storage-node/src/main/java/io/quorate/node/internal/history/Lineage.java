@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells whether another store, or the record in the ring's source, belongs to the same cluster as this store.
  *
- * <p>History IDs decide that. Stores of older releases have none. Then the proof is a store that both sides know.
+ * <p>History IDs decide that. Stores of older releases have none. For them, the proof is a store that both sides know.
  *
  * <p><b>Threads.</b> Thread-safe. Methods that change something wait for the disk.
  */
@@ -29,23 +29,27 @@ public final class Lineage {
         this.isBackup = BackupMark.isBackup(engine.facts());
     }
 
-    /** Whether the store has nothing that ties it to a cluster: no record, and no vote in its past. It may join any. */
+    /**
+     * Whether nothing ties the store to a cluster: it has no record, and has never voted. It may then join any cluster.
+     */
     public boolean isBlank() {
         return roster.phase() != Phase.VOTED && engine.entryCount() == 0;
     }
 
-    /** Whether the store may help to found a cluster. A backup may not: it proves that there was one. */
+    /**
+     * Whether the store may help to found a cluster. A backup may not, because it proves that a cluster has existed.
+     */
     public boolean isNew() {
         return roster.phase() == Phase.NEW && isBlank() && !isBackup;
     }
 
     /**
-     * Judges another store, and takes over what it knows if it is of this cluster.
+     * Decides whether another store belongs to this cluster, and if so merges its history.
      *
      * @param theirs its history, or null if its release has none
      * @param stores its own store and those that it knows
      * @param hasVoted whether it has voted, so that it knows the stores of its cluster
-     * @return false if it is of another cluster, or of one that this blank store has not chosen
+     * @return false if it belongs to another cluster, or to one that this blank store has not chosen
      */
     public boolean meet(final @Nullable ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
         final boolean areTheirsSettled = theirs != null && theirs.isSettled();
@@ -56,7 +60,7 @@ public final class Lineage {
             return true;
         }
         if (areTheirsSettled && !history.isSettled() && (hasVoted || knowsAnyOf(stores))) {
-            // First: whoever hears of the ID from this store has to find the founders with it.
+            // Stores first: a peer that learns the ID from this store must get the founders with it.
             roster.learn(stores);
             history.adopt(theirs);
         }
@@ -64,7 +68,7 @@ public final class Lineage {
         return !history.get().contradicts(theirs);
     }
 
-    /** For two sides of which at least one has no ID. */
+    /** Decides for two stores of which at least one has no ID. */
     private boolean isRelated(
             final @Nullable ClusterHistory theirs, final List<StoreRecord> stores, final boolean hasVoted) {
         if (knowsAnyOf(stores)) {
@@ -76,7 +80,7 @@ public final class Lineage {
         if (roster.phase() == Phase.VOTED || !roster.others().isEmpty()) {
             return !hasVoted;
         }
-        // A backup knows no stores. One without an ID cannot be from a cluster that has always had one.
+        // This is a backup, which knows no stores. Having no ID, it cannot be from a cluster that was founded with one.
         return theirs == null || theirs.origin() != Origin.FOUNDED;
     }
 
@@ -89,7 +93,7 @@ public final class Lineage {
         return false;
     }
 
-    /** Makes a blank store one of this cluster. */
+    /** Makes a blank store part of the given cluster. */
     public void choose(final ClusterHistory settled, final List<StoreRecord> stores) {
         roster.forgetOthers();
         roster.learn(stores);

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 /**
  * What one store remembers of its cluster's history, as durably as its data.
  *
- * <p><b>How stores agree on an ID.</b> Each proposes its own UUID, and moves to any lower proposal that it hears. A store settles when all other
- * members have answered with its proposal. Proposals only fall, so two stores cannot settle on different ones: each would have had the other's
- * before its own.
+ * <p><b>How stores agree on an ID.</b> Each proposes its own UUID, and moves to any lower proposal that it hears. A
+ * store settles when all other members have answered with its proposal. Proposals only fall, so two stores cannot
+ * settle on different ones: each would have had to propose the other's ID first, so each ID would be below the other.
  *
  * <p><b>Threads.</b> Thread-safe. Methods that change something wait for the disk.
  */
@@ -31,14 +31,14 @@ public final class StoreHistory {
     private final StoreFacts facts;
     private final Consumer<ClusterHistory> publisher;
     private ClusterHistory history;
-    /** The latest accepted loss that the store's data has lived through. */
+    /** The cluster's latest accepted loss when this store last voted. */
     private long lossAtVoteMs;
 
     /**
-     * Reads what the store remembers, and notes this start.
+     * Reads what the store remembers, and records this start.
      *
-     * @param purgeLimit the highest timestamp that this node can have forgotten by now
-     * @param publisher takes the history now and after each change; called with this object locked
+     * @param purgeLimit the highest timestamp that this node can have purged by now
+     * @param publisher gets the history now and after each change; called with this object locked
      */
     public StoreHistory(
             final StorageEngine engine,
@@ -52,7 +52,7 @@ public final class StoreHistory {
         if (text == null) {
             final UUID own = new UUID(engine.incarnationHigh(), engine.incarnationLow());
             this.history = ClusterHistory.UNKNOWN.withId(own, Origin.PROPOSED);
-            // Nothing says which losses an older release's backup has lived through, or whether it is of this cluster.
+            // The backup of an older release may be older than any accepted loss, so it gets a time before all of them.
             this.lossAtVoteMs = phase == Phase.NEW && engine.entryCount() > 0 ? -1 : 0;
             ranOnOlderRelease = phase != Phase.NEW;
         } else {
@@ -61,7 +61,7 @@ public final class StoreHistory {
             this.lossAtVoteMs = Long.parseLong(words[LOSS_AT_VOTE]);
             ranOnOlderRelease = Long.parseLong(words[BOOT]) < facts.bootCount() - 1;
         }
-        // An older release forgets tombstones without a note.
+        // An older release purges tombstones without recording it, so assume that it has purged all that it could.
         write(ranOnOlderRelease ? history.withPurge(purgeLimit) : history, lossAtVoteMs);
     }
 
@@ -76,12 +76,17 @@ public final class StoreHistory {
                 Long.parseLong(words[LOSS]));
     }
 
-    /** Whether the store has been started since the fact was written, as by an older release, which forgets tombstones without a note. */
+    /**
+     * Whether the store has been started without updating the fact. Only an older release does that, and it may have
+     * purged tombstones without recording it.
+     */
     public static boolean isStale(final String text, final long bootCount) {
         return Long.parseLong(text.split(SEPARATOR, -1)[BOOT]) < bootCount;
     }
 
-    /** The fact for a backup. That counts its starts from 0, so a stale fact gets a start before that. */
+    /**
+     * The fact to put into a backup. A backup counts its starts from 0, so a stale fact gets start -1 to stay stale.
+     */
     public static String ofBackup(final String text, final long bootCount) {
         if (!isStale(text, bootCount)) {
             return text;
@@ -99,7 +104,10 @@ public final class StoreHistory {
         return get().isSettled();
     }
 
-    /** Takes over what another store or the ring's source knows: the past if both have one history, the lower proposal if neither has any. */
+    /**
+     * Merges what a peer or the ring's source knows: the facts if both have the same ID, and also the lower proposal if
+     * neither has settled.
+     */
     public synchronized void merge(final ClusterHistory theirs) {
         if (history.isSettled() != theirs.isSettled() || history.contradicts(theirs)) {
             return;
@@ -108,7 +116,9 @@ public final class StoreHistory {
         change((isLower ? history.withId(theirs.id(), theirs.origin()) : history).withFactsOf(theirs), lossAtVoteMs);
     }
 
-    /** Makes the proposal the ID, unless it has fallen meanwhile. Returns whether it is the ID now. */
+    /**
+     * Makes the proposal the ID, unless a lower one has replaced it meanwhile. Returns whether the history is settled.
+     */
     public synchronized boolean settle(final UUID agreed, final Origin origin) {
         if (!history.isSettled() && history.id().equals(agreed)) {
             change(history.withId(agreed, origin), lossAtVoteMs);
@@ -116,7 +126,7 @@ public final class StoreHistory {
         return history.isSettled();
     }
 
-    /** This store turns out to belong to a settled history. What it knew of another one does not count. */
+    /** Takes over the settled history that this store turns out to belong to. Facts of another history are dropped. */
     public synchronized void adopt(final ClusterHistory settled) {
         final ClusterHistory own =
                 history.contradicts(settled) ? ClusterHistory.UNKNOWN.withWriteQuorum(history.writeQuorum()) : history;
@@ -127,7 +137,7 @@ public final class StoreHistory {
         change(history.withWriteQuorum(writeQuorum), lossAtVoteMs);
     }
 
-    /** These tombstones may be forgotten from now on. */
+    /** Records that these tombstones may be purged. Call it before any of them is. */
     public synchronized void notePurge(final List<PeerEntry> tombstones) {
         ClusterHistory next = history;
         for (final PeerEntry tombstone : tombstones) {
@@ -136,22 +146,25 @@ public final class StoreHistory {
         change(next, lossAtVoteMs);
     }
 
-    /** This store goes on without all its data. */
+    /** Records that this store goes on without all its data. */
     public synchronized void noteLoss(final long nowMs) {
         change(history.withLoss(Math.max(nowMs, history.lossAcceptedMs() + 1)), lossAtVoteMs);
     }
 
-    /** The store votes, so its data is as good as the cluster's. */
+    /** Records that the store votes. From now on, the losses so far explain no difference between it and its peers. */
     public synchronized void noteVote() {
         change(history, history.lossAcceptedMs());
     }
 
-    /** Whether the cluster may have given up data since this store voted. Then a key that the others lack may be lost, instead of deleted. */
+    /**
+     * Whether the cluster has accepted a loss since this store voted. A key that the peers lack may then be lost
+     * instead of deleted.
+     */
     public synchronized boolean predatesALoss() {
         return lossAtVoteMs < history.lossAcceptedMs();
     }
 
-    /** Changes all of it, or nothing if the disk fails. */
+    /** Changes both values, or neither if the disk fails. */
     private void change(final ClusterHistory next, final long nextLossAtVoteMs) {
         if (!next.equals(history) || nextLossAtVoteMs != lossAtVoteMs) {
             write(next, nextLossAtVoteMs);

@@ -26,11 +26,11 @@ public final class StoreRoster {
 
     /** How much of its data a store has. */
     public enum Phase {
-        /** It has never voted, and has taken nothing. */
+        /** It has never voted, and has accepted no write. */
         NEW,
         /** It lacks data. */
         JOINING,
-        /** It has voted, and has all that it had then. */
+        /** It has voted, and has lost nothing since, as far as it knows. */
         VOTED
     }
 
@@ -51,7 +51,10 @@ public final class StoreRoster {
     /** Random number of this start. */
     private final long start;
 
-    /** The store as it was when it last voted; only with its next vote does it become a later one. */
+    /**
+     * The store as of its last vote. Only the next vote raises its start, so a rolled-back store stays detectable
+     * however often it restarts.
+     */
     private StoreRecord self;
 
     private Phase phase = Phase.NEW;
@@ -65,8 +68,8 @@ public final class StoreRoster {
     /**
      * Reads what the store remembers.
      *
-     * @param publisher takes what the node serves, and tells others, after each change; called with this object locked, so that no change
-     *     overtakes another
+     * @param publisher gets the roster after each change; called with this object locked, so that no change overtakes
+     *     another
      */
     public StoreRoster(
             final StorageEngine engine, final String member, final Env env, final Consumer<Roster> publisher) {
@@ -109,12 +112,12 @@ public final class StoreRoster {
         completeEpoch = completeEpochOf(words);
     }
 
-    /** Absent if an earlier version wrote the fact. */
+    /** 0 if an older release wrote the fact. */
     private static long completeEpochOf(final String[] words) {
         return (words.length - 2) % RECORD_FIELDS == 0 ? 0 : Long.parseLong(words[words.length - 1]);
     }
 
-    /** Reads facts without changing them; null if no {@link StoreSync} has ever looked after the store. */
+    /** Reads facts without changing them; null if no {@link StoreSync} has ever run on the store. */
     public static @Nullable Summary summaryOf(final StoreFacts facts) {
         final String known = facts.recall(FACT);
         final String[] words = known == null ? null : known.split(SEPARATOR, -1);
@@ -150,24 +153,24 @@ public final class StoreRoster {
         return phase;
     }
 
-    /** What is remembered of the stores of other members. */
+    /** The known stores of other members. */
     public synchronized List<StoreRecord> others() {
         return List.copyOf(others.values());
     }
 
-    /** What is remembered of a member's store, or null. */
+    /** The known store of a member, or null. */
     public synchronized @Nullable StoreRecord of(final String member) {
         return others.get(member);
     }
 
-    /** Changes what the node serves. */
+    /** Changes which requests the node serves. */
     public synchronized void setStanding(final Standing newStanding, final String newProgress) {
         standing = newStanding;
         progress = newProgress;
         publish();
     }
 
-    /** Changes what the node tells of its progress, and nothing else. */
+    /** Changes only the progress that the node reports. */
     public synchronized void setProgress(final String newProgress) {
         progress = newProgress;
         publish();
@@ -199,7 +202,7 @@ public final class StoreRoster {
         }
     }
 
-    /** Forgets the stores of other members, because they were those of another cluster. */
+    /** Forgets the stores of other members, because they belong to another cluster. */
     synchronized void forgetOthers() {
         if (!others.isEmpty()) {
             remember(new TreeMap<>(), number);
@@ -208,8 +211,8 @@ public final class StoreRoster {
     }
 
     /**
-     * Remembers a store that replaces what its member had, and changes the number that requests must carry, in one step. Does nothing if this store
-     * does not vote, or if another one has replaced that member's since.
+     * Remembers a member's new store and changes the roster number, in one durable step. Does nothing if this store
+     * does not vote, or knows the same or a later generation of that member.
      */
     public synchronized void fence(final StoreRecord store) {
         final StoreRecord known = others.get(store.member());
@@ -225,7 +228,7 @@ public final class StoreRoster {
         publish();
     }
 
-    /** Changes all of it, or nothing if the disk fails. */
+    /** Changes both values, or neither if the disk fails. */
     private void remember(final Map<String, StoreRecord> newOthers, final int newNumber) {
         final Map<String, StoreRecord> othersBefore = others;
         final int numberBefore = number;
@@ -248,7 +251,7 @@ public final class StoreRoster {
         return completeEpoch >= ringEpoch;
     }
 
-    /** The store has all data of a ring. */
+    /** Records that the store has all data of a ring. */
     public synchronized void complete(final long ringEpoch) {
         if (ringEpoch > completeEpoch) {
             change(phase, self, number, ringEpoch);
@@ -257,8 +260,8 @@ public final class StoreRoster {
     }
 
     /**
-     * This store lacks data. Its generation tells it from every one that its member had before. Its number starts anew, because a store that went
-     * back in time would repeat those that it had since.
+     * Records that this store lacks data. Its generation distinguishes it from all earlier stores of its member. It
+     * draws a new roster number, because a rolled-back store would otherwise repeat numbers that it has used.
      */
     public synchronized void join(final int generation) {
         change(
@@ -272,7 +275,7 @@ public final class StoreRoster {
         change(Phase.VOTED, asOf(self.generation(), facts.bootCount(), start), number, completeEpoch);
     }
 
-    /** Changes all of it, or nothing if the disk fails. */
+    /** Changes all values, or none if the disk fails. */
     private void change(
             final Phase newPhase, final StoreRecord newSelf, final int newNumber, final long newCompleteEpoch) {
         final Phase phaseBefore = phase;

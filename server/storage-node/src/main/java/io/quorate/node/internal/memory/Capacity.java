@@ -5,7 +5,7 @@ import io.quorate.node.NodeReply;
 import io.quorate.transport.ReplicaListener;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Tracks the size of a {@link MemoryEngine} and enforces its limits. Only stores that change the size use it. */
+/** Tracks the size of a {@link MemoryEngine} and enforces its limits. Only writes that change the size use it. */
 public final class Capacity {
     private final long maxEntriesCount;
     private final long maxBytes;

@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyTable {
     /*
-     * A slot never becomes empty again: a removed entry leaves a mark. So a reader which walks an array from an entry's place to the first
-     * empty slot meets every entry that was added before it loaded that array. A slot is written with release and read with acquire, which
-     * publishes the entry's final fields and first value. Resizing copies into a new array and publishes that with release. A reader that
-     * still walks the old one can only miss keys that are being added at the same time as it reads, or find a forgotten one, which is absent.
+     * A slot never becomes empty again: a removed entry leaves a mark. So a reader which walks an array from an entry's
+     * place to the first empty slot meets every entry that was added before it loaded that array. A slot is written
+     * with release and read with acquire, which publishes the entry's final fields and first value. Resizing copies
+     * into a new array and publishes that with release. A reader that still walks the old one can only miss keys that
+     * are being added at the same time as it reads, or find a forgotten one, which is absent.
      */
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(MemoryEntry[].class);
     private static final int INITIAL_SLOTS = 16;

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * One key of a {@link MemoryEngine} with its highest version.
  *
- * <p><b>Threads.</b> {@link #read} is lock-free on any thread; {@link #store} holds the entry's monitor, which excludes other stores of this
- * key.
+ * <p><b>Threads.</b> {@link #read} is lock-free on any thread; {@link #store} holds the entry's monitor, which excludes
+ * other writes of this key.
  */
 public final class MemoryEntry {
     /*
-     * A sequence lock. A store makes the sequence odd, writes, and makes it even again; a read copies and accepts its copy if the
-     * sequence was even before and is the same after. The fence after the odd sequence keeps the writes behind it, the release of
-     * the even one keeps them before it; the acquire and the fence of the reader mirror both. A copy that meets a store is
-     * harmless garbage: the length is bounded by the array that was loaded with it, and the copy is thrown away. A reader that
-     * meets stores again and again takes the monitor instead, so that it ends.
+     * A sequence lock. A writer makes the sequence odd, writes, and makes it even again. A reader copies, and accepts
+     * its copy if the sequence was even before and is the same after. The fence after the odd sequence keeps the writes
+     * after it, and the release of the even one keeps them before it. The reader's acquire and fence mirror both. A
+     * copy that overlaps a write is harmless: its length is bounded by the array that was loaded with it, and it is
+     * thrown away. A reader that keeps overlapping writes takes the monitor, so that it cannot starve.
      */
     private static final VarHandle SEQUENCE;
     private static final VarHandle VALUE;
@@ -45,7 +45,7 @@ public final class MemoryEntry {
     private static final int TOMBSTONE_LENGTH = -1;
     /** The key is absent, because its version was purged. */
     private static final int ABSENT_LENGTH = -2;
-    /** The key is absent, and this entry is leaving its table: it takes no more stores. */
+    /** The key is absent, and this entry is leaving its table: it accepts no more writes. */
     private static final int FORGOTTEN_LENGTH = -3;
 
     /** The bytes that a remembered purged version takes. */
@@ -53,7 +53,7 @@ public final class MemoryEntry {
 
     private static final byte[] NO_VALUE = new byte[0];
 
-    /** A shorter value releases unused space if that is more than this and more than three quarters of the whole. */
+    /** A shorter value gets a new array if the unused space exceeds both this and three quarters of the old array. */
     private static final int KEEP_ROOM_BYTES = 256;
 
     private final byte[] place;
@@ -105,7 +105,7 @@ public final class MemoryEntry {
         return hash == otherHash && Arrays.equals(place, Long.BYTES, place.length, otherKey, 0, length);
     }
 
-    /** The bytes that it takes; for a new entry, or under the monitor. */
+    /** The space that the entry takes. Call it on a new entry, or under the monitor. */
     public long usedBytes() {
         long bytes = (long) MemoryEngine.ENTRY_OVERHEAD_BYTES + place.length - Long.BYTES + value.length;
         for (Purged at = purged; at != null; at = at.earlier()) {
@@ -131,7 +131,10 @@ public final class MemoryEntry {
         }
     }
 
-    /** Stores a version if it is newer, and sets the outcome in the reply. Returns false, with nothing changed, if it must not, or if there is no space. */
+    /**
+     * Stores a version if it is newer, and sets the outcome in the reply. Returns false and changes nothing if the
+     * entry is forgotten, the value is late, or there is no space.
+     */
     public synchronized boolean store(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
         if (valueLength == FORGOTTEN_LENGTH) {
             return false;
@@ -183,7 +186,10 @@ public final class MemoryEntry {
         return true;
     }
 
-    /** Ends this entry if it holds the request's version, and sets the outcome in the reply. Returns whether the caller has to remove it. */
+    /**
+     * Marks this entry as forgotten if it holds the request's version, and sets the outcome in the reply. Returns
+     * whether the caller has to remove it.
+     */
     public synchronized boolean forget(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
         final boolean isHeld = stateOf(valueLength) != ReplicaReply.ABSENT
                 && request.timestamp() == timestamp

@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Greets the other members, files their answers, and greets them again, ever less often, for as long as the store waits for news.
+ * Greets the peers and keeps their answers in {@link PeerAnswers}. Repeats the greeting with backoff for as long as the
+ * store waits for news.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -23,21 +24,21 @@ public final class Greetings {
     private static final Logger LOG = LoggerFactory.getLogger(Greetings.class);
     private static final long FIRST_PAUSE_NS = 50_000_000;
     private static final long MAX_PAUSE_NS = 1_000_000_000;
-    /** For a node that votes and only wants to be known. */
+    /** A store that votes waits for nobody. It greets only so that its peers know it. */
     private static final long MAX_PAUSE_WHILE_VOTING_NS = 10_000_000_000L;
 
-    /** Who waits for the answers. */
+    /** The state machine that waits for the answers. */
     public interface Listener {
         /** Whether the store votes. */
         boolean votes();
 
-        /** Whether a member that has answered is to be greeted again. */
+        /** Whether a peer that has answered must be greeted again. */
         boolean awaitsNewsOf(String member);
 
-        /** A member has answered. */
+        /** A peer has answered. */
         void onAnswer();
 
-        /** A member does not answer, or a stranger answers in its place. */
+        /** A peer does not answer, or a store of another cluster answers in its place. */
         void onLost(String member);
     }
 
@@ -49,7 +50,7 @@ public final class Greetings {
     private final PeerAnswers answers;
     private final Listener listener;
     private final Map<String, Long> pauses = new LinkedHashMap<>();
-    /** Members with a timer to be greeted again: one each, however many calls fail. */
+    /** Peers with a pending greeting. Each has one timer, however many calls fail. */
     private final Set<String> scheduled = new LinkedHashSet<>();
 
     private boolean isClosed;
@@ -71,13 +72,14 @@ public final class Greetings {
         this.listener = listener;
     }
 
-    /** Asks all members what they know, and makes this store known to them. */
+    /** Asks all peers what they know, and makes this store known to them. */
     public void greetAll() {
         ring.others().forEach(this::greet);
     }
 
     private void greet(final String member) {
-        // Without an ID, the other store cannot tell whether this one is of its cluster. A vote shows that.
+        // Without a history ID, the peer cannot tell whether this store belongs to its cluster. So such a store
+        // announces itself only once it votes.
         final boolean announcesItself = roster.phase() == Phase.VOTED && (history.isSettled() || listener.votes());
         peers.callAnyone(
                 member, new PeerRequest.Greeting(announcesItself), this::onAnswer, problem -> fail(member, problem));
@@ -95,7 +97,7 @@ public final class Greetings {
                 listener.onLost(member);
                 return;
             }
-            // First: this store may be the one from which others have to hear of them.
+            // Durable before the answer counts: this store may be the only witness of these stores later.
             roster.learn(answer.votes() ? PeerAnswers.storesOf(answer) : answer.stores());
         } catch (final RuntimeException e) {
             LOG.warn(
@@ -113,7 +115,7 @@ public final class Greetings {
         }
     }
 
-    /** A call to a member has failed, or it is not what it was. What it has said does not count any more. */
+    /** A call to a peer has failed, or the peer can no longer serve as a source. Its last answer no longer counts. */
     public void fail(final String member, final String problem) {
         if (isWanted(member)) {
             answers.putProblem(member, problem);
@@ -122,7 +124,7 @@ public final class Greetings {
         }
     }
 
-    /** Whether anybody waits for a member's answer: not if it has left the ring meanwhile. */
+    /** Whether a peer's answer is still needed. It is not after the peer has left the ring. */
     private boolean isWanted(final String member) {
         return !isClosed && ring.others().contains(member);
     }
@@ -142,12 +144,12 @@ public final class Greetings {
         });
     }
 
-    /** The members have changed, so the pauses start anew. */
+    /** Resets the backoff, because the members have changed. */
     public void follow() {
         pauses.clear();
     }
 
-    /** Answers that are still to come are for nobody. */
+    /** Ignores all answers from now on. */
     public void close() {
         isClosed = true;
     }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest answers of the other members, and what they prove about this member's store, together with the record in the ring's source.
+ * The latest answer of each peer, and what these answers and the record in the ring's source prove about this store.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -32,9 +32,9 @@ public final class PeerAnswers {
     private final StoreHistory history;
     private final CurrentRing ring;
     private final @Nullable HistorySource source;
-    /** Of members of this cluster. */
+    /** The answers of peers in this cluster. */
     private final Map<String, PeerAnswer> latest = new TreeMap<>();
-    /** Of stores that answer under a member's name, but belong to another cluster. They prove nothing. */
+    /** The answers of stores that use a member's name, but belong to another cluster. They prove nothing. */
     private final Map<String, PeerAnswer> strangers = new TreeMap<>();
     /** Why members have not answered. */
     private final Map<String, String> problems = new TreeMap<>();
@@ -76,7 +76,7 @@ public final class PeerAnswers {
         problems.remove(member);
     }
 
-    /** Forgets all answers, because the store has chosen its cluster since. */
+    /** Forgets all answers, because the store has changed its cluster. */
     public void clear() {
         latest.clear();
         strangers.clear();
@@ -95,7 +95,7 @@ public final class PeerAnswers {
         return latest.get(member);
     }
 
-    /** Names the members that have not answered, or cannot help. */
+    /** Names the peers that have not answered, or cannot be sources. */
     public String describeMissing() {
         final Set<String> sources = sources();
         final List<String> missing = new ArrayList<>();
@@ -128,7 +128,7 @@ public final class PeerAnswers {
 
     // ---- which cluster
 
-    /** A member that votes in this very ring with a store of another history, or null. */
+    /** A peer that votes in the same ring with a store of another history, or null. */
     @Nullable
     public PeerAnswer rival() {
         return strangers.values().stream()
@@ -137,7 +137,7 @@ public final class PeerAnswers {
                 .orElse(null);
     }
 
-    /** The cluster that a blank store should join instead of the one that it has chosen so far; null if there is no better one. */
+    /** The answer of a cluster that a blank store should join instead of its current choice; null if there is none. */
     @Nullable
     public PeerAnswer betterCluster() {
         if (history.isSettled() && latest.values().stream().anyMatch(PeerAnswer::votes)) {
@@ -162,12 +162,12 @@ public final class PeerAnswers {
                 || latest.values().stream().anyMatch(answer -> !answer.isNew() || answer.remembered() != null);
     }
 
-    /** Whether all who have answered can have a history. Until all can, the cluster gets no ID. */
+    /** Whether all peers that have answered run a release with histories. Until then, the cluster gets no ID. */
     public boolean allHaveAHistory() {
         return latest.values().stream().allMatch(answer -> answer.history() != null);
     }
 
-    /** Whether all who have answered with a history propose this ID. */
+    /** Whether all peers that have answered with a history propose this ID. */
     public boolean allPropose(final UUID id) {
         return latest.values().stream()
                 .map(PeerAnswer::history)
@@ -177,7 +177,9 @@ public final class PeerAnswers {
 
     // ---- which ring
 
-    /** A member that serves a later ring than this node, or null. What it has moved or acknowledged by that ring, this node would miss. */
+    /**
+     * A peer that serves a later ring, or null. This node would miss what that peer has moved or acknowledged there.
+     */
     @Nullable
     public PeerAnswer laterRing() {
         return latest.values().stream()
@@ -186,11 +188,12 @@ public final class PeerAnswers {
                 .orElse(null);
     }
 
-    /** The members that can be pulled from: they vote, and their keys are where this node's ring says. */
+    /** The peers that can be pulled from: they vote, and place keys as this node does. */
     public Set<String> sources() {
         final Set<String> sources = new LinkedHashSet<>();
         for (final PeerAnswer answer : latest.values()) {
-            // Without a source of the ring, the operator changes it by restarting one node after the other.
+            // Without a ring source, the operator changes the ring by a rolling restart. So a peer may still serve the
+            // old one.
             final boolean awaitsRestart = source == null && answer.ringEpoch() < ring.epoch();
             if (answer.votes() && (ring.isSameAs(answer) || awaitsRestart)) {
                 sources.add(answer.member());
@@ -201,7 +204,7 @@ public final class PeerAnswers {
 
     // ---- which store
 
-    /** What the others, and the ring's source, remember of this member's store. */
+    /** The stores that the peers and the ring's source remember for this member. */
     private Stream<StoreRecord> remembered() {
         final HistoryRecord record = source == null ? HistoryRecord.EMPTY : source.latest();
         final Stream<StoreRecord> recorded =
@@ -213,7 +216,9 @@ public final class PeerAnswers {
                 latest.values().stream().map(PeerAnswer::remembered).filter(Objects::nonNull), recorded);
     }
 
-    /** A later store of this member that somebody knows, or a later start of this one; null if nobody does. */
+    /**
+     * A later store of this member, or a later start of this store, that a peer or the source knows; null if none does.
+     */
     @Nullable
     public StoreRecord laterStore() {
         return remembered()
@@ -222,7 +227,10 @@ public final class PeerAnswers {
                 .orElse(null);
     }
 
-    /** Whether this store is one of those that have founded the cluster: somebody knows it as such, or the history has its ID. */
+    /**
+     * Whether this store is a founder: a peer or the source knows it in the first generation, or the history has its
+     * UUID.
+     */
     public boolean isFounder() {
         final StoreRecord self = roster.self();
         if (ring.others().isEmpty()
@@ -230,12 +238,15 @@ public final class PeerAnswers {
                 && history.get().id().equals(new UUID(self.high(), self.low()))) {
             return true;
         }
-        // A member that founds while it answers has this store in its list, but did not remember it before the call.
+        // A peer that founds the cluster while it answers lists this store, but did not remember it before the call.
         return Stream.concat(remembered(), latest.values().stream().flatMap(answer -> answer.stores().stream()))
                 .anyMatch(known -> known.generation() == StoreRecord.FIRST_GENERATION && known.isSameStore(self));
     }
 
-    /** Whether the operator has just added this member by a higher epoch, without a change of members. It has lost nothing then. */
+    /**
+     * Whether the operator has just added this member by raising the epoch, without a change of members. Its store is
+     * empty, but has lost nothing.
+     */
     public boolean isFirstStoreOfMember() {
         return source == null
                 && areComplete()
@@ -244,9 +255,11 @@ public final class PeerAnswers {
     }
 
     /**
-     * Whether one of those who have answered would name a later store of this member if there were one. A later store has made itself known to enough
-     * replicas of each key before it took anything: those that have not answered, or cannot know, must be too few for that. If all have answered,
-     * and no more have lost their stores than the cluster can rebuild, nobody has anything later.
+     * Whether a peer that has answered would know of a later store of this member, if there were one.
+     *
+     * <p>A later store fenced enough replicas of each key before it accepted a write. So the peers that are silent, or
+     * are no witnesses, must be too few to have been those replicas. It is also enough if all peers have answered, and
+     * no more of them have lost their stores than the cluster can rebuild.
      */
     public boolean hasEnoughWitnesses() {
         final Set<String> silent = new TreeSet<>(ring.others());
@@ -261,8 +274,9 @@ public final class PeerAnswers {
     }
 
     /**
-     * Whether a member's store knows all that it should: it has voted, or is the first one of its member, which was never asked to remember any. The
-     * first stores of members that came with a later ring are unknown to this one, so that it cannot tell them from those that follow.
+     * Whether a peer's store remembers all that its member was told. It does if it has voted, or if it is the member's
+     * first store, which had nothing to forget. Of a member that came with a later ring, this store cannot tell which
+     * store was the first, so only a vote counts there.
      */
     private boolean isWitness(final PeerAnswer answer) {
         final StoreRecord known = roster.of(answer.member());
@@ -271,12 +285,12 @@ public final class PeerAnswers {
                 : (answer.hasVoted() || answer.isNew()) && !isOutdated(answer.self(), known);
     }
 
-    /** Whether a member has data, but has not got its vote back yet. */
+    /** Whether a peer has data, but has not got its vote back yet. */
     public boolean willAnyVote() {
         return latest.values().stream().anyMatch(answer -> answer.hasVoted() && !answer.votes());
     }
 
-    /** A generation above all that this member has had, as far as anybody knows. */
+    /** A generation above every known generation of this member. */
     public int nextGeneration() {
         return 1
                 + remembered()
@@ -284,7 +298,7 @@ public final class PeerAnswers {
                         .reduce(roster.self().generation(), Math::max);
     }
 
-    /** Whether a store was replaced by one that somebody knows, or went back in time since. */
+    /** Whether a store has been replaced by the known one, or has been rolled back from it. */
     public static boolean isOutdated(final StoreRecord store, final StoreRecord known) {
         return known.isSameStore(store)
                 ? known.startCount() > store.startCount()

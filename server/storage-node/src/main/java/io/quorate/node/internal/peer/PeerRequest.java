@@ -9,13 +9,13 @@ import io.quorate.ring.StoreRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one node asks another. A {@link PeerCall} is the flat form of it that networks carry. */
+/** A request from one node to a peer. {@link PeerCall} is the flat form that networks carry. */
 public sealed interface PeerRequest {
 
-    /** The flat form, sent by a store. */
+    /** The flat form of this request from a store. */
     PeerCall toCall(StoreRecord from, ClusterHistory history);
 
-    /** Tells from the flat form which request it is. */
+    /** The request that a flat form stands for. */
     static PeerRequest of(final PeerCall call) {
         final Range range = new Range(call.start(), call.end());
         final RangeDigests digests = call.digests();
@@ -35,9 +35,9 @@ public sealed interface PeerRequest {
     }
 
     /**
-     * Asks who the other node is, and what it knows of stores.
+     * Asks who the peer is, and which stores it knows.
      *
-     * @param votes whether the asking store has all its data, so that the other node is to remember it
+     * @param votes whether the caller's store has all its data, so that the peer must remember it
      */
     record Greeting(boolean votes) implements PeerRequest {
         @Override
@@ -46,7 +46,7 @@ public sealed interface PeerRequest {
         }
     }
 
-    /** Asks the other node to remember the asking store as the new one of its member, and to change its roster number. */
+    /** Asks the peer to remember the caller's store as the new one of its member, and to change its roster number. */
     record Fence() implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {

@@ -24,13 +24,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers what other members ask of a node.
+ * Answers the requests of a node's peers.
  *
  * <p><b>Threads.</b> Thread-safe; may wait for the disk.
  */
 public final class PeerRequestHandler {
 
-    /** What a request has yielded. */
+    /** The outcome of a request. */
     private record Result(boolean isServed, PageReader.Page page, long equalParts) {
         static final Result REFUSED = new Result(false, PageReader.Page.NONE, 0);
         static final Result DONE = new Result(true, PageReader.Page.NONE, 0);
@@ -66,14 +66,14 @@ public final class PeerRequestHandler {
         if (!isStranger) {
             learnFrom(request, call, remembered);
         }
-        // After that: a fence takes effect before its answer, and so before the first page is read.
+        // Read only now: a fence must take effect before its answer, and so before the first page is read.
         final ServedRing served = nodeRing.served();
         final Standing standing = served.hasLeft ? Standing.ASKING : served.standing;
         final StoreRecord known = roster.of(from.member());
         final boolean knowsAsker = !isStranger && known != null && known.isSameStore(from);
         final boolean isTrusted =
                 call.salvages() ? maySalvage(call.history()) : standing == Standing.VOTES && knowsAsker;
-        // In an older ring, this node may still acknowledge writes that the asking one would miss.
+        // In an older ring, this node may still acknowledge writes that the caller would miss.
         final boolean isSameEpoch = call.ringEpoch() == 0 || call.ringEpoch() == served.epoch;
         final Result result = isTrusted && isSameEpoch ? serve(request) : Result.REFUSED;
         if (result.page().isDamaged() && call.history() == null) {
@@ -81,7 +81,7 @@ public final class PeerRequestHandler {
                     "a record is damaged, and the release of " + from.member() + " cannot skip it");
         }
         final boolean isAboutStores = request instanceof PeerRequest.Greeting || request instanceof PeerRequest.Fence;
-        // Before the stores: who hears of a settled history has to hear of its founders too.
+        // Read before the stores: a peer that learns of a settled history must get its founders too.
         final ClusterHistory own = history.get();
         return new PeerAnswer(
                 roster.self(),
@@ -103,11 +103,11 @@ public final class PeerRequestHandler {
                 own);
     }
 
-    /** Remembers the asking store, and what it knows of the cluster. */
+    /** Remembers the caller's store, and what it knows of the cluster. */
     private void learnFrom(final PeerRequest request, final PeerCall call, final @Nullable StoreRecord remembered) {
         final ClusterHistory theirs = call.history();
-        // A node that was started without its peers must not take over their proposal, and found a cluster with their
-        // ID.
+        // A node that was started without its peers must not take over their proposal: it would found a second cluster
+        // with their ID.
         if (theirs != null
                 && (theirs.isSettled()
                         || nodeRing.served().hasMember(call.from().member()))) {
@@ -119,7 +119,8 @@ public final class PeerRequestHandler {
             }
             history.merge(theirs);
         }
-        // A store without an ID finds out by its own greeting whether one with an ID is of its cluster.
+        // This store has no ID and the caller has one. Only this store's own greeting can prove that they are of one
+        // cluster.
         final boolean isUnproven = theirs != null && theirs.isSettled() && !history.isSettled();
         if (request instanceof PeerRequest.Fence) {
             roster.fence(call.from());
@@ -128,7 +129,7 @@ public final class PeerRequestHandler {
         }
     }
 
-    /** Records without an ID cannot be from a cluster that has always had one. */
+    /** A store without an ID gives no records to a cluster that was founded with one: they cannot be that cluster's. */
     private boolean maySalvage(final @Nullable ClusterHistory theirs) {
         final ClusterHistory own = history.get();
         return theirs != null && (own.isSettled() ? own.id().equals(theirs.id()) : theirs.origin() != Origin.FOUNDED);
@@ -150,7 +151,10 @@ public final class PeerRequestHandler {
         return Result.DONE;
     }
 
-    /** A page on its way here may hold a deleted value. It must arrive before this store confirms or forgets the tombstone. */
+    /**
+     * A page in flight to this node may hold a deleted value. If the tombstone were purged before the page is stored,
+     * the value would come back. So a node that pulls neither confirms nor purges tombstones.
+     */
     private boolean isPulling() {
         return store.pulls().isPulling();
     }
@@ -176,7 +180,7 @@ public final class PeerRequestHandler {
                 .filter(key -> store.grace().isOverFor(key.timestamp()))
                 .toList();
         history.notePurge(old);
-        // Whether they are gone shows when they are looked for again.
+        // No need to wait: the next purge finds those that are left.
         store.forgetAll(old, gone -> {});
         return Result.DONE;
     }

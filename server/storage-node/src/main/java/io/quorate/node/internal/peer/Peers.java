@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other members, as this store calls them. Every call says which store asks and of which history, and no answer of a stranger gets through.
+ * Calls a node's peers. Every call names this store and its history, and answers from another cluster count as
+ * failures.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -32,7 +33,7 @@ public final class Peers {
         this.env = env;
     }
 
-    /** Calls a member, and takes over what it knows of the cluster's past. One of the two consumers follows; the second takes the problem. */
+    /** Calls a peer, and merges its history. Exactly one of the two consumers follows. */
     public void call(
             final String member,
             final PeerRequest request,
@@ -67,7 +68,7 @@ public final class Peers {
         }
     }
 
-    /** Like {@link #call}, but leaves it to the caller to find out whose cluster answers. */
+    /** Like {@link #call}, but the caller must check which cluster has answered. */
     void callAnyone(
             final String member,
             final PeerRequest request,

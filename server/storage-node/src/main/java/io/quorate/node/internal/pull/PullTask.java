@@ -16,7 +16,10 @@ import java.util.stream.Stream;
  */
 record PullTask(Range range, Step step) {
 
-    /** From coarse to fine: {@code TREE, LEAF, READ} between stores with a {@link HashTree}, otherwise {@code MANY, FEW, READ}. */
+    /**
+     * From coarse to fine: {@code TREE, LEAF, READ} between stores with a {@link HashTree}, otherwise {@code MANY, FEW,
+     * READ}.
+     */
     public enum Step {
         TREE(0),
         LEAF(4),
@@ -32,7 +35,10 @@ record PullTask(Range range, Step step) {
         }
     }
 
-    /** The tasks for a range of whole tokens that has a tree: its edges cut through leaves, so they are scanned. */
+    /**
+     * The tasks that compare a range by hash trees. The edges of the range cut through leaves, so their keys are
+     * scanned.
+     */
     static List<PullTask> byTree(final Range range) {
         if (TreeLeaves.leafCount(range) == 0) {
             return List.of(new PullTask(range, Step.MANY));

@@ -2,7 +2,7 @@ package io.quorate.node.internal.pull;
 
 import io.quorate.node.PeerAnswer;
 
-/** Who wants a {@link StorePull}, and hears of its end. */
+/** The owner of a {@link StorePull}: it says which sources are acceptable, and is told how the pull goes. */
 public interface Puller {
 
     /** The epoch that members must serve to be pulled from, or 0 for any. */
@@ -21,16 +21,19 @@ public interface Puller {
         return false;
     }
 
-    /** A member does not answer, or is not what it was. */
+    /** A source does not answer, has lost its vote or its store, or its records cannot be stored. */
     void onFailure(String member, String problem);
 
-    /** All that a member can read has been pulled from it. */
+    /** Everything that a source can read has been pulled from it. */
     void onPulled(String member);
 
-    /** The pull has come further. */
+    /** The pull has made progress. */
     void onProgress();
 
-    /** Some keys cannot be stored, because their records are damaged. Returns whether the pull may go on without them. */
+    /**
+     * Some keys cannot be stored, because this node's records of them are damaged. Returns whether to go on without
+     * them.
+     */
     default boolean skipsDamaged(final int keyCount) {
         return false;
     }

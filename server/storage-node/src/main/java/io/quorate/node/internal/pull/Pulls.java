@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a store has pulled by one plan, and from whom: from one member at a time.
+ * The pulls of one plan, one for each source. Only one runs at a time.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -41,7 +41,7 @@ public final class Pulls {
         current = null;
     }
 
-    /** A member's store can be pulled from. What has been pulled from this very store so far still counts. */
+    /** Adds a source. If it still has the same store, what has been pulled from it so far counts. */
     public void add(final StoreRecord source, final List<Range> ranges) {
         final String member = source.member();
         final StorePull before = byMember.get(member);
@@ -51,7 +51,9 @@ public final class Pulls {
         }
     }
 
-    /** Begins, or goes on, to pull from one of these members, unless a pull is under way or nothing is left. */
+    /**
+     * Starts or resumes a pull from one of these members, unless one is running. Returns whether one is running now.
+     */
     public boolean next(final Set<String> members) {
         for (final String member : members) {
             final StorePull next = byMember.get(member);
@@ -88,7 +90,7 @@ public final class Pulls {
         return ended;
     }
 
-    /** What the members from which everything has been pulled could not read. */
+    /** The ranges that finished sources could not read, by member. */
     public Map<String, List<Range>> gaps() {
         final Map<String, List<Range>> gaps = new TreeMap<>();
         byMember.forEach((member, pull) -> {
@@ -99,7 +101,7 @@ public final class Pulls {
         return gaps;
     }
 
-    /** Names the damage that sources have met; null if there is none. */
+    /** Describes the damage at the sources; null if there is none. */
     @Nullable
     public String damage() {
         final List<String> parts = new ArrayList<>();
@@ -109,14 +111,14 @@ public final class Pulls {
         return parts.isEmpty() ? null : String.join(", ", parts);
     }
 
-    /** What has been pulled from a member has to be pulled again. */
+    /** Drops the pull from a member, so that its ranges have to be pulled again. */
     public void forget(final String member) {
         pause(member);
         ended.remove(member);
         byMember.remove(member);
     }
 
-    /** How far the pull under way is; null if there is none. */
+    /** How far the running pull is; null if there is none. */
     @Nullable
     public String progress() {
         return current == null ? null : current.progress();

@@ -18,17 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One question of a {@link StorePull}: in which parts of a range does the other store hold the same?
+ * One comparison of a {@link StorePull}: which parts of a range are equal in both stores?
  *
  * @param task what is compared
  * @param parts the first parts of its range, perhaps all
- * @param digests what this store holds in them
+ * @param digests this store's digests of those parts
  */
 record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
     private static final Logger LOG = LoggerFactory.getLogger(RangeComparison.class);
-    /** The source takes about as long, and a client's request may wait for that processor meanwhile. */
+    /** The source scans for about as long, and a client's request may have to wait for that processor. */
     private static final long MAX_SCAN_NS = 1_000_000;
-    /** If more than one leaf in so many differs, a scan of all takes fewer questions. */
+    /** If more than one in this many leaves differs, a scan of all of them takes fewer calls. */
     private static final int SPARSE = 8;
 
     static RangeComparison ofTree(final HashTree tree, final PullTask task) {
@@ -44,12 +44,12 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
                         true));
     }
 
-    /** Scans the first parts of a range. Null if this store holds nothing in it, or cannot tell. */
+    /** Scans the first parts of a range. Returns null if this store has no key there, or cannot read them. */
     static @Nullable RangeComparison ofKeys(final LocalStore store, final LongSupplier clock, final PullTask task) {
         final byte[] end = task.range().end();
         final List<Range> parts = new ArrayList<>();
         final List<KeyDigest> digests = new ArrayList<>();
-        // All parts of a close look together have no more keys than one part of the first look.
+        // Only the coarse step has a time limit. A finer one scans no more keys than one coarse part has.
         final long beganNs = clock.getAsLong();
         byte[] from = task.range().start();
         do {
@@ -77,7 +77,7 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
         return new RangeComparison(task, parts, new RangeDigests(bounds, values, false));
     }
 
-    /** The first place of the next part: between two tokens, and behind where this one starts. */
+    /** The start of the next part: the first place of a token, and after the start of this part. */
     private static byte[] boundAfter(final byte[] start, final byte[] next) {
         final long token = RingPlace.tokenOf(next);
         return Long.compareUnsigned(token, RingPlace.tokenOf(start)) > 0
@@ -94,7 +94,7 @@ record RangeComparison(PullTask task, List<Range> parts, RangeDigests digests) {
         return (long) Long.BYTES * (digests.bounds().length + digests.digests().length);
     }
 
-    /** Whether a close look has found differences nearly everywhere. */
+    /** Whether a fine comparison has found differences in most parts. */
     boolean mostlyDiffers(final PeerAnswer answer) {
         return task.step() == Step.FEW && 2 * Long.bitCount(answer.equalParts()) < parts.size();
     }

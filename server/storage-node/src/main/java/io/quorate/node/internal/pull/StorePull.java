@@ -22,26 +22,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the keys that a store shares with one other member, page by page, from up to {@value #LANES} ranges at a time. The higher version wins, as with
- * any store.
+ * Copies the keys that a store shares with one peer, page by page, from up to {@value #LANES} ranges at a time. The
+ * higher version wins, as with any write.
  *
- * <p>Ever finer digests find the parts in which both hold the same, which are left out. So hardly anything is sent if little differs.
+ * <p>It first compares digests, from coarse to fine, and skips the parts that are equal. So little is sent if little
+ * differs.
  *
- * <p><b>Why equal digests are enough.</b> The versions of a key only rise. What this store held when it made a digest, it still holds, or something
- * newer, when the other one finds that its own keys give the same.
+ * <p><b>Why equal digests are enough.</b> The versions of a key only rise. So when the source finds a digest equal to
+ * its own, this store still holds those versions, or newer ones.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 public final class StorePull {
-    /** Ranges under way at a time, so that both disks and the network work side by side. */
+    /** Ranges in flight at a time, so that both disks and the network work in parallel. */
     public static final int LANES = 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(StorePull.class);
-    /** Requests of clients wait while a node encodes or commits a page. */
+    /** Small, because clients wait while a node encodes or commits a page. */
     private static final int PAGE_KEYS = 250;
 
     private static final int BYTES_PER_KEY = 32;
-    /** Comparing takes one part in so many of the time, so that it keeps neither disk nor processor busy. */
+    /** A comparison is throttled to this multiple of its duration, so that it keeps neither disk nor processor busy. */
     private static final int COMPARE_SHARE = 6;
 
     private static final long MIN_COMPARE_NS = 2_000_000;
@@ -58,11 +59,14 @@ public final class StorePull {
     private final @Nullable HashTree tree;
     private final long bytesPerSecond;
     private final Deque<PullTask> tasks = new ArrayDeque<>();
-    /** After a broken connection, a question may be under way twice. Only answers to these count. */
+    /** The steps in flight. After a broken connection a request may be in flight twice; only answers to these count. */
     private final List<Lane> lanes = new ArrayList<>();
-    /** When the throttle has caught up with what all lanes have done. */
+    /** When the throttle has been paid for the work of all lanes so far. */
     private long throttledUntilNs;
-    /** Whether the last closer look found differences nearly everywhere. Then it is faster to read the parts beside it as well. */
+    /**
+     * Whether the last fine comparison found differences in most parts. Then it is faster to read the next ones at
+     * once.
+     */
     private boolean mostlyDiffers;
 
     private final double tokens;
@@ -80,7 +84,7 @@ public final class StorePull {
     /**
      * Prepares a pull.
      *
-     * @param tree this store's tree, to compare by it; null to compare the keys themselves
+     * @param tree this store's tree, to compare by; null to compare digests of scans
      */
     public StorePull(
             final Puller puller,
@@ -121,7 +125,7 @@ public final class StorePull {
         return source.member().equals(member);
     }
 
-    /** Whether what was pulled so far is from this store, so that the pull may go on. */
+    /** Whether the source still has this store, so that the pull may be resumed. */
     boolean isOf(final StoreRecord other) {
         return source.isSameStore(other);
     }
@@ -131,7 +135,7 @@ public final class StorePull {
         return gaps;
     }
 
-    /** Estimated by the part of the ring that is done, since nobody has counted the keys. */
+    /** An estimate from the share of tokens that is done, because nobody has counted the keys. */
     String progress() {
         final String done = "has pulled " + percent() + "% of what it needs from " + source.member() + ", " + keyCount
                 + (keyCount == 1 ? " key" : " keys");
@@ -146,7 +150,7 @@ public final class StorePull {
         return (int) (PERCENT * (1 - tokensLeft / Math.max(1, tokens)));
     }
 
-    /** These come first, so that few tasks wait at any time. */
+    /** Adds tasks at the front. Working depth first keeps the queue short. */
     private void push(final List<PullTask> more) {
         for (int i = more.size() - 1; i >= 0; i--) {
             tasks.push(more.get(i));
@@ -154,7 +158,7 @@ public final class StorePull {
         }
     }
 
-    /** Begins, or goes on after a failure: asks again for all that was under way. */
+    /** Starts the pull, or resumes it after a failure by repeating all steps that were in flight. */
     public void resume() {
         lanes.stream().filter(lane -> !lane.isDone).forEach(lane -> tasks.push(lane.task));
         lanes.clear();
@@ -192,7 +196,7 @@ public final class StorePull {
         return bytes;
     }
 
-    /** One step of one task: a question, its answer, and the pause that the throttle asks for. */
+    /** One step of one task: a request, its answer, and the pause for the throttle. */
     private final class Lane {
         private final PullTask task;
         private final long beganNs = peers.nowNs();
@@ -232,10 +236,10 @@ public final class StorePull {
             if (!puller.accepts(answer)) {
                 fail("serves another ring");
             } else if (puller.epochOfSources() != 0 && answer.ringEpoch() != puller.epochOfSources()) {
-                // Until then, it may acknowledge writes to clients that do not know the new ring.
+                // Until the source serves the new ring, it may acknowledge writes that this pull would miss.
                 retry();
             } else if (!isOf(answer.self()) || !(puller.salvages() || (answer.votes() && answer.knowsAsker()))) {
-                // It has lost its store itself, and with it the fence.
+                // The source has lost its own store, and with it the fence.
                 fail("has no vote");
             } else {
                 callback.accept(answer);
@@ -333,7 +337,10 @@ public final class StorePull {
             end(List.of(task), RETRY_NS / LANES);
         }
 
-        /** Replaces the task by what is left of it. The lane is free when its cost, and that of those before it, has passed. */
+        /**
+         * Replaces the task by what is left of it. The lane is free once the throttle is paid for this step and earlier
+         * ones.
+         */
         private void end(final List<PullTask> left, final long costNs) {
             isDone = true;
             tokensLeft -= task.range().tokenCount();

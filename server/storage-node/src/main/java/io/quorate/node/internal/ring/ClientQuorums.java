@@ -3,7 +3,7 @@ package io.quorate.node.internal.ring;
 import io.quorate.node.SyncOptions;
 
 /**
- * What a node assumes of its clients, and how many of a key's n replicas a store that lacks the key must therefore read.
+ * The quorums that a node assumes its clients use. They decide how many replicas of a key a rebuild must read.
  *
  * @param read the highest R, as this node was told; 0 for a majority
  * @param write the lowest W, as the cluster remembers it; 0 if none was declared
@@ -11,20 +11,21 @@ import io.quorate.node.SyncOptions;
 public record ClientQuorums(int read, int write) {
 
     /**
-     * So many replicas include one of any W, and one that has what a get has shown. Half of the replicas at least, so that any two joins of stores
-     * that share a key have a source in common, or one is a source of the other: that is how what nodes remember of stores outlives them.
+     * How many replicas a rebuild must read. They must overlap every write quorum, and every quorum that has confirmed
+     * a get. They are also at least half of the replicas: then any two joins that share a key have a source in common,
+     * or one is a source of the other. That is how knowledge of stores outlives the stores that had it.
      */
     int sources(final int replicas) {
         final int forReads = Math.max(read == 0 ? replicas / 2 + 1 : read, (replicas + 1) / 2);
         return write == 0 ? forReads : Math.max(forReads, replicas - write + 1);
     }
 
-    /** The fewest sources that another store of this member can have had, even if its node was started without this one's options. */
+    /** The fewest sources that another store of this member can have had, even if its node ran with default options. */
     int fewestSources(final int replicas) {
         return Math.min(sources(replicas), new ClientQuorums(0, write).sources(replicas));
     }
 
-    /** Whether one replica alone may hold an acknowledged write, so that nobody can make up for its loss. */
+    /** Whether an acknowledged write may exist on one replica alone, so that no rebuild can bring it back. */
     boolean allowSingleCopies(final int replicas) {
         return replicas == 1 || write == 1;
     }

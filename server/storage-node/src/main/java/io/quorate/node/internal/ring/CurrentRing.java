@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
- * The ring that a node serves, as its {@link StoreSync} has taken it over.
+ * The ring that the sync works in. It lags behind {@link NodeRing} until {@link #follow} is called.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -44,7 +44,7 @@ public final class CurrentRing {
         findOthers();
     }
 
-    /** Takes over the ring that the node serves now. Returns whether it is another one. */
+    /** Takes over the ring that the node serves. Returns whether that is a later one. */
     public boolean follow() {
         if (!isBehind()) {
             return false;
@@ -65,7 +65,7 @@ public final class CurrentRing {
         }
     }
 
-    /** The other members, also those from before a change that is under way. */
+    /** The peers, including those that are leaving in a change. */
     public List<String> others() {
         return others;
     }
@@ -74,7 +74,7 @@ public final class CurrentRing {
         return snapshot;
     }
 
-    /** Whether a member has keys from before the change that is under way, if any. */
+    /** Whether the ring expects a member to have its keys already. It does not of a member that is being added. */
     public boolean reliesOn(final String member) {
         return RingSuccession.reliesOn(state, member);
     }
@@ -83,7 +83,7 @@ public final class CurrentRing {
         return snapshot.epoch();
     }
 
-    /** Whether a member places keys as this node does. Older releases tell only their epoch. */
+    /** Whether a peer places keys as this node does. Older releases report only their epoch. */
     public boolean isSameAs(final PeerAnswer answer) {
         return answer.fingerprint() == null
                 ? answer.ringEpoch() == epoch()
@@ -115,7 +115,7 @@ public final class CurrentRing {
         return PullPlan.forAllKeys(snapshot, config.selfName(), quorums());
     }
 
-    /** What the store lacks if it has all data of the ring before. */
+    /** What the store lacks if it has all data of the previous ring. */
     public PullPlan planForNewKeys() {
         return PullPlan.forNewKeys(snapshot, config.selfName(), quorums());
     }

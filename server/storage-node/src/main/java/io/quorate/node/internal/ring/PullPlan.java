@@ -13,8 +13,8 @@ import java.util.function.IntPredicate;
 /**
  * Which keys a store lacks, and from which replicas it can get them.
  *
- * <p>While members change, only the replicas from before the change are sure to have all data of a key. So these are asked, by a store that has lost
- * its data and by one that gets new keys.
+ * <p>While members change, only the replicas from before the change are sure to have all data of a key. So only they
+ * count as sources, both for a rebuild and for a store that gets new keys.
  */
 public final class PullPlan {
 
@@ -46,7 +46,8 @@ public final class PullPlan {
 
     /** The plan of a store that lacks only what a change of members gives it. */
     static PullPlan forNewKeys(final RingSnapshot ring, final String selfName, final ClientQuorums quorums) {
-        // With fewer replicas than before, those that leave may hold copies that acknowledged writes cannot do without.
+        // If the number of replicas falls, acknowledged writes may depend on the copies of those that leave. So all
+        // keys are pulled.
         return new PullPlan(ring, selfName, quorums, true, ring.replicaCount() < ring.formerReplicaCount());
     }
 
@@ -56,14 +57,16 @@ public final class PullPlan {
     }
 
     /**
-     * The epoch that a source must serve, or 0 for any. While members change, a node that has not heard of it may still acknowledge writes that count
-     * without this store, after it has given its keys.
+     * The epoch that a source must serve, or 0 for any. While members change, a source in the old ring could hand out
+     * its keys, and then acknowledge a write whose quorum does not include this store.
      */
     public long epochOfSources() {
         return ring.formerReplicas(0) == 0 ? 0 : ring.epoch();
     }
 
-    /** Whether these members, together with what the store has kept, include enough replicas of each key that it lacks. */
+    /**
+     * Whether these members, together with what the store has kept, include enough replicas of each key that it lacks.
+     */
     public boolean isCoveredBy(final Set<String> members) {
         return coverage(members, Collections.emptyMap()).isWhole();
     }
@@ -82,19 +85,23 @@ public final class PullPlan {
         return quorums.allowSingleCopies(replicaCount) && hasKeysFromBefore();
     }
 
-    /** How many replicas of a key can lose their stores at one time and get them back; one at least. */
+    /** How many replicas of a key can lose their stores at once and still be rebuilt; at least one. */
     public int maxLostStores() {
         return Math.max(1, replicaCount - quorums.fewestSources(replicaCount));
     }
 
-    /** Whether another store of this member may have joined although none of those knows of it who are not among these members. */
+    /**
+     * Whether a later store of this member could have joined with only these members as its sources. Then no other peer
+     * need know of it.
+     */
     public boolean couldHideLaterStore(final Set<String> silent) {
         if (replicaCount == 1) {
-            // A store joins without any help: whoever answers may have heard of it.
+            // With one replica, a store joins without sources. Any peer that answers may know of it, so one answer is
+            // enough.
             return silent.size() >= ring.nodeCount() - 1;
         }
-        // If it joined before members began to change, it needed help only for the keys that it had then. A member that
-        // is new has not had a store before.
+        // A store that joined before the change needed sources only for the keys that its member had then. A new member
+        // had no store before the change.
         final IntPredicate slots = hasKeysFromBefore() ? this::hadBefore : this::lacks;
         return new Coverage(silent, Collections.emptyMap(), quorums.fewestSources(replicaCount)).includesAll(slots);
     }
@@ -110,7 +117,7 @@ public final class PullPlan {
 
     /** The keys for which some members are enough sources. */
     public final class Coverage {
-        /** For each node, the slots that it can give. */
+        /** For each node, the slots that can be read from it. */
         private final BitSet[] readable = new BitSet[ring.nodeCount()];
 
         private final int needed;
@@ -197,7 +204,7 @@ public final class PullPlan {
         final int last = ring.tokenCount() - 1;
         long from = 0;
         boolean open = false;
-        // The first slot also holds what lies behind the last token.
+        // The ring wraps around: the first slot also holds the tokens after the last one.
         for (int i = 0; i <= last + 1; i++) {
             final int slot = i > last ? 0 : i;
             final long start = i == 0 ? 0 : ring.token(i - 1) + 1;
@@ -223,7 +230,10 @@ public final class PullPlan {
         return rank >= 0 && (lacksAll || !isFormer(slot, rank));
     }
 
-    /** New replicas are never enough, but if too many old ones are lost for good, they may have the only copies that are left. */
+    /**
+     * A store without data also reads new replicas. They never count as sources, but if too many old replicas are lost
+     * for good, they may have the last copies.
+     */
     private boolean canSupply(final int slot, final int node) {
         return hasKeptData ? hadBefore(slot, node) : ring.rankOf(slot, node) >= 0;
     }

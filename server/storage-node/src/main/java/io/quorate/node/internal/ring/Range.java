@@ -34,7 +34,7 @@ public record Range(byte[] start, byte[] end) {
         return HexFormat.of().toHexDigits(firstToken()) + "-" + HexFormat.of().toHexDigits(lastToken());
     }
 
-    /** About how many tokens it has. */
+    /** Its approximate number of tokens. */
     public double tokenCount() {
         return 2.0 * ((lastToken() - firstToken()) >>> 1);
     }

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Tells whether a store may vote in a ring after the one that it has served. Keys move only while a joint ring is in force, and no change ends
- * without every member that stays. So a member cannot have missed a change of its own keys: a ring that says otherwise was made by hand, or by a
- * source that has lost its past.
+ * Decides whether a store may vote in a ring that follows the one it has served.
+ *
+ * <p>Keys move only while a joint ring is in force, and a change waits for every member that stays. So such a member
+ * cannot have missed a change. A ring that says otherwise was made by hand, or by a source that has lost its state.
  */
 public final class RingSuccession {
 
@@ -29,16 +30,17 @@ public final class RingSuccession {
         if (isAmong(base, self)) {
             return isComplete && placeAlike(served, served.nodes(), next, base);
         }
-        // Nobody waits for a member that comes or goes, so it may have missed any number of changes.
+        // A change need not wait for a member that joins or leaves, so that member may have missed any number of
+        // changes.
         return !isAmong(served.nodes(), self) || !isAmong(baseOf(served), self);
     }
 
-    /** Whether a ring counts on this member to have its keys already. */
+    /** Whether a ring expects a member to have its keys already. */
     static boolean reliesOn(final RingState ring, final String self) {
         return isAmong(baseOf(ring), self);
     }
 
-    /** The members that have all keys: those from before a change that is under way. */
+    /** The members that have all their keys: during a change, those from before it. */
     static List<NodeDescriptor> baseOf(final RingState ring) {
         return ring.former().isEmpty() ? ring.nodes() : ring.former();
     }

@@ -19,18 +19,24 @@ public final class ServedRing {
 
     public final RingState state;
     public final long epoch;
-    /** The state as every client can read it. */
+    /** The state without the cluster's facts, which older clients cannot read. */
     public final ByteBuffer encoded;
 
     public final ByteBuffer encodedWithCluster;
-    /** The epoch of a ring that the node has refused, or {@link #NONE_REFUSED}. By that ring, keys are not where this node has them. */
+    /**
+     * The epoch of a ring that the node has refused, or {@link #NONE_REFUSED}. That ring expects keys that the node
+     * lacks.
+     */
     final long refusedEpoch;
 
     final int rosterNumber;
     public final Standing standing;
     /** Whether the change that is under way makes this node a member. */
     final boolean isNewMember;
-    /** Whether its vote is from an earlier time as a member. What it holds may have been deleted since, and the tombstones be gone. */
+    /**
+     * Whether the store's vote dates from an earlier membership. Its values may have been deleted since, and their
+     * tombstones purged.
+     */
     public final boolean hasLeft;
 
     ServedRing(final RingState state, final long refusedEpoch) {
@@ -65,7 +71,7 @@ public final class ServedRing {
         return standing == Standing.VOTES && !hasLeft;
     }
 
-    /** Refuses what a store without its data cannot serve, and senders that may count on a lost store. */
+    /** Refuses requests that a store without its data cannot serve, and senders that may rely on a lost store. */
     public boolean admits(final ReplicaRequest request, final RefusalSink reply, final boolean isStore) {
         if (request.roster() != rosterNumber && request.ringEpoch() != 0) {
             reply.fail(

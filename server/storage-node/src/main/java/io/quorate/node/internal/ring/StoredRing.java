@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes and reads the last ring that a store has served. {@link ServedEpoch} checks a start against it. */
 public final class StoredRing {
 
-    /** The same ring in full. An older release does not keep it up to date. */
+    /** The ring of {@link ServedEpoch#FACT} with all its members. An older release does not keep it up to date. */
     public static final String MEMBERS_FACT = "members";
 
     private StoredRing() {}

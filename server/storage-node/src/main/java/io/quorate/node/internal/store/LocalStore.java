@@ -112,7 +112,7 @@ public final class LocalStore {
         });
     }
 
-    /** Reads the versions of some keys, without those that are absent. */
+    /** Adds the versions that this store holds of some keys. Absent keys are left out. */
     public void lookUp(final List<PeerEntry> keys, final List<PeerEntry> entries) {
         for (final PeerEntry asked : keys) {
             page(placeOf(asked.key()), placeAfter(asked.key()), 1, false, entries);
@@ -123,7 +123,7 @@ public final class LocalStore {
         return RingPlace.of(config.placement().hash().hash(key, 0, key.length), key, key.length);
     }
 
-    /** No other place lies between that of a key and the same with a 0 behind it. */
+    /** The place right after that of a key: the same bytes with a 0 appended. */
     byte[] placeAfter(final byte[] key) {
         final byte[] place = placeOf(key);
         return Arrays.copyOf(place, place.length + 1);

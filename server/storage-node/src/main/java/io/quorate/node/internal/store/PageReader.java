@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads pages of a store around its damaged records, so that one bad block does not hide all that lies behind it.
+ * Reads pages of a store and skips damaged records, so that one bad block does not hide the rest of the range.
  *
  * <p><b>Threads.</b> Thread-safe; waits for the disk.
  */
@@ -55,7 +55,9 @@ public final class PageReader {
         }
     }
 
-    /** Steps over the damage in growing strides, then narrows the last stride down. Null if the damage reaches to the end of the range. */
+    /**
+     * Finds the end of the damage by an exponential and then a binary search. Null if it reaches the end of the range.
+     */
     private byte @Nullable [] firstReadable(final Range range) {
         final long last = range.lastToken();
         long bad = range.firstToken();

@@ -3,7 +3,7 @@ package io.quorate.node.internal.store;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What all pulls of a node do and have done. Threads: any. */
+/** Counts the running pulls of a node, and what all its pulls have transferred. Thread-safe. */
 public final class PullCounts {
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicLong writeCount = new AtomicLong();
@@ -18,7 +18,7 @@ public final class PullCounts {
         underWay.decrementAndGet();
     }
 
-    /** Whether old versions may be on their way into this store. */
+    /** Whether old versions may be in flight to this store. */
     public boolean isPulling() {
         return underWay.get() > 0;
     }
@@ -28,7 +28,7 @@ public final class PullCounts {
         byteCount.addAndGet(bytes);
     }
 
-    /** How many versions were newer than here. */
+    /** How many pulled versions were newer than those held. */
     public long writeCount() {
         return writeCount.get();
     }

@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Hands a page of entries to the engine, and tells how they have fared once all have ended. Threads: any. */
+/** Writes a page of entries, and counts the outcomes. The callback runs on any thread, once all writes have ended. */
 public final class StoreTally implements ReplySink {
     private final AtomicInteger left;
     private final AtomicInteger changed = new AtomicInteger();
@@ -28,7 +28,7 @@ public final class StoreTally implements ReplySink {
             final List<PeerEntry> entries,
             final BiConsumer<PeerEntry, ReplySink> store,
             final Consumer<StoreTally> callback) {
-        // One more, so that an empty page ends too.
+        // One extra count, so that an empty page ends too.
         final StoreTally tally = new StoreTally(entries.size() + 1, callback);
         entries.forEach(entry -> store.accept(entry, tally));
         tally.ended();
@@ -42,7 +42,7 @@ public final class StoreTally implements ReplySink {
         return refused.get();
     }
 
-    /** How many of the refused ones will never be taken. */
+    /** How many writes were refused for good, because the held record is damaged. */
     public int damagedCount() {
         return damaged.get();
     }

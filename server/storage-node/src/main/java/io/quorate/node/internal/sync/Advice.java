@@ -13,7 +13,7 @@ import io.quorate.node.internal.store.LocalStore;
 import io.quorate.ring.RingState;
 import org.jspecify.annotations.Nullable;
 
-/** What a node tells its operator when it cannot get a vote without help. Following any of it destroys no record. */
+/** What a node tells its operator when it cannot get a vote without help. */
 final class Advice {
 
     private static final String EMPTY_FOLDER =

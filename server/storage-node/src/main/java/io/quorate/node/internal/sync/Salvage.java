@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Collects what is left of some ranges after an operator has accepted a loss. It reads every store of the cluster that answers, also backups and
- * other stores without a vote, and also those that are no replicas of the range.
+ * Collects what is left of some ranges after an operator has accepted a loss. It reads every store of the cluster that
+ * answers, including backups, stores without a vote, and stores that are no replicas of the range.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -24,13 +24,13 @@ final class Salvage extends JoinPuller {
         super(store, peers, bytesPerSecond, listener);
     }
 
-    /** Pulls from the next member, unless a pull is under way or all have been read. Returns whether one is under way now. */
+    /** Pulls from the next peer, unless a pull is running or all have been read. Returns whether one is running now. */
     boolean pullNext(final List<PeerAnswer> answers, final Supplier<List<Range>> ranges) {
         if (!pulls.isIdle()) {
             return true;
         }
         for (final PeerAnswer answer : answers) {
-            // Older releases give keys only while they vote, and then they are sources of the join.
+            // An older release serves pages only while it votes, and then the join has read it already.
             if (answer.history() != null && members.add(answer.member())) {
                 pulls.add(answer.self(), ranges.get());
             }
@@ -38,7 +38,7 @@ final class Salvage extends JoinPuller {
         return pulls.next(members);
     }
 
-    /** Whether a member is among those that are read. */
+    /** Whether a member is one of the sources of this salvage. */
     boolean reads(final String member) {
         return members.contains(member);
     }

@@ -18,25 +18,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes from a rebuilt store the values that were deleted while it was out of date, and whose tombstones are gone. No pull can bring such a delete.
+ * Removes from a rebuilt store the values that were deleted while it was out of date, and whose tombstones have been
+ * purged. A pull cannot bring such a delete.
  *
- * <p><b>Why nothing is lost.</b> It runs when the pull is complete. The sources together hold every acknowledged write, so a key of which none of
- * them has a value has none. Only values as old as a forgotten tombstone are looked at, and the store accepts no writes meanwhile.
+ * <p><b>Why nothing is lost.</b> It runs when the pull is complete. The sources together hold every acknowledged write,
+ * so a key that has no value at any source has none at all. Only values as old as a purged tombstone are candidates,
+ * and the store accepts no writes meanwhile.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 public final class StaleRecords implements KeySweep.Rules {
 
-    /** How the search stands. */
+    /** The state of the search. */
     enum Outcome {
         RUNNING,
         /** No stale record is left. */
         DONE,
-        /** A source has got a newer version since the pull. The old one here may be stale, and only another pull can replace it. */
+        /**
+         * A source has got a newer version of a candidate since the pull. Only another pull can replace the old one.
+         */
         OVERTAKEN,
-        /** A source cannot tell any more. */
+        /** A source has failed, or the disk has refused to discard a record. */
         FAILED,
-        /** There are such records, and they were left alone. */
+        /** There are stale records, and they were only counted. */
         FOUND
     }
 
@@ -99,7 +103,8 @@ public final class StaleRecords implements KeySweep.Rules {
     @Override
     public @Nullable List<String> membersToAsk(final int slot) {
         if (!plan.lacks(slot)) {
-            // Copies of keys that others own: nothing counts on them, unless data is missing.
+            // This store is no replica of these keys, so they can go unasked. If data is missing, they may be the last
+            // copies.
             return isComplete ? List.of() : null;
         }
         final List<String> sources = coverage.sourcesOf(slot);
@@ -123,7 +128,7 @@ public final class StaleRecords implements KeySweep.Rules {
         }
         final int order = Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId());
         isOvertaken |= order > 0;
-        // An older tombstone may have come late, after the one that deleted this value was forgotten.
+        // An older tombstone does not protect the value. It may have arrived late, after the newer one was purged.
         return order < 0 && held.tombstone();
     }
 
@@ -142,7 +147,7 @@ public final class StaleRecords implements KeySweep.Rules {
         return SyncOptions.NEVER;
     }
 
-    /** In a later ring, a member may have given keys away. */
+    /** In a later ring, a source may have reclaimed keys, so their absence proves nothing. */
     @Override
     public boolean trusts(final PeerAnswer answer) {
         if (answer.ringEpoch() > plan.epoch()) {
@@ -170,7 +175,7 @@ public final class StaleRecords implements KeySweep.Rules {
             return;
         }
         if (discards && forgottenCount < foundCount) {
-            // The disk has refused some, and may need a while.
+            // The disk has refused some deletes. Give it time to recover.
             peers.after(KeySweep.RETRY_NS, () -> {
                 outcome = Outcome.FAILED;
                 listener.onStep();

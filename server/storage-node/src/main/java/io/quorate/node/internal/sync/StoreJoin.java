@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds a store from its peers: asks them to remember it as the new store of its member, and then pulls from them. What the store holds already
- * stays, and spares the pull most of its work.
+ * Rebuilds a store from its peers: fences them, so that they know it as the new store of its member, and then pulls
+ * from them. Records that the store has already stay, and are not pulled again.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -33,9 +33,9 @@ final class StoreJoin extends JoinPuller {
     private final boolean acceptsLoss;
     /** Members that are being asked to fence. */
     private final Set<String> fencing = new LinkedHashSet<>();
-    /** Members that refuse requests from before this store. */
+    /** Members that have fenced: they refuse requests that may rely on the previous store. */
     private final Set<String> fenced = new LinkedHashSet<>();
-    /** Counts the joins, so that late answers to an earlier one do nothing. */
+    /** Counts the joins, so that late answers to an earlier one are ignored. */
     private int round;
 
     StoreJoin(
@@ -54,7 +54,7 @@ final class StoreJoin extends JoinPuller {
         this.acceptsLoss = options.acceptsLoss();
     }
 
-    /** Gives up. What has been pulled stays in the store. */
+    /** Stops the join. What has been pulled stays in the store. */
     void stop() {
         round++;
         fencing.clear();
@@ -65,8 +65,8 @@ final class StoreJoin extends JoinPuller {
     // ---- fence
 
     /**
-     * Whether the members that vote are enough to rebuild the store. Until then it fences nobody: a store that cannot get a vote must not displace
-     * the one that its member really has.
+     * Whether the peers that vote are enough to rebuild the store. Until then it fences nobody: a store that cannot get
+     * a vote must not displace its member's real store.
      */
     boolean hasEnoughSources() {
         return isEnough(ring.planForAllKeys().isCoveredBy(answers.sources()));
@@ -112,7 +112,7 @@ final class StoreJoin extends JoinPuller {
 
     private void onFenceAnswer(final PeerAnswer answer) {
         try {
-            // This store may be the one from which others have to hear of them.
+            // Durable before the fence counts: this store may be the only witness of these stores later.
             roster.learn(answer.stores());
         } catch (final UncheckedIOException e) {
             onFailure(answer.member(), "its answer cannot be written down here: " + e.getMessage());
@@ -121,7 +121,7 @@ final class StoreJoin extends JoinPuller {
         answers.put(answer);
         final StoreRecord known = answer.remembered();
         if (known != null && PeerAnswers.isOutdated(roster.self(), known)) {
-            // Somebody else has been this member since, or this store at a later start.
+            // The peer knows a later store of this member, or a later start of this store. The machine starts again.
             listener.onStep();
         } else if (answer.knowsAsker() && answers.sources().contains(answer.member()) && accepts(answer)) {
             fenced.add(answer.member());
@@ -144,7 +144,7 @@ final class StoreJoin extends JoinPuller {
         return fenced.contains(member);
     }
 
-    /** A member has to fence again before it is pulled from. Returns whether it had fenced. */
+    /** Requires a new fence from a member before the next pull from it. Returns whether it had fenced. */
     boolean dropSource(final String member) {
         pulls.pause(member);
         fencing.remove(member);
@@ -153,7 +153,10 @@ final class StoreJoin extends JoinPuller {
 
     // ---- pull
 
-    /** Pulls from the next source, unless a pull is under way or enough have been read. Returns whether one is under way now. */
+    /**
+     * Pulls from the next source, unless a pull is running or enough have been read. Returns whether one is running
+     * now.
+     */
     boolean pullNext() {
         return !pulls.isIdle() || (!isComplete() && pulls.next(fenced));
     }
@@ -179,7 +182,7 @@ final class StoreJoin extends JoinPuller {
         return new LinkedHashSet<>(pulls.ended());
     }
 
-    /** What has been pulled from a member does not count any more. */
+    /** Stops counting what has been pulled from a member, and pulls from it again if it is still a source. */
     void pullAgain(final String member) {
         pulls.forget(member);
         final PeerAnswer source = answers.of(member);
@@ -188,7 +191,7 @@ final class StoreJoin extends JoinPuller {
         }
     }
 
-    /** Names the damage that sources have met; null if there is none. */
+    /** Describes the damage at the sources; null if there is none. */
     @Nullable
     String damage() {
         return pulls.damage();
@@ -204,7 +207,10 @@ final class StoreJoin extends JoinPuller {
         return answer.ringEpoch() <= ring.epoch();
     }
 
-    /** Such keys stay errors on this node. The rest of its old folder may be all that is left. */
+    /**
+     * After an accepted loss, the rest of the old folder may be all that is left. Reads of the skipped keys keep
+     * failing here.
+     */
     @Override
     public boolean skipsDamaged(final int keyCount) {
         return acceptsLoss;

@@ -147,7 +147,9 @@ final class StoreMembership {
                 && history.settle(proposal, ClusterHistory.Origin.UPGRADED);
     }
 
-    /** Records this store in the ring's source, so that an older one gets no vote even if no peer remembers this one. */
+    /**
+     * Records this store in the ring's source, so that an older one gets no vote even if no peer remembers this one.
+     */
     void recordSelf() {
         final HistoryRecord own = new HistoryRecord(history.get(), List.of(roster.self()));
         if (source != null && own.history().isSettled() && !own.equals(recorded)) {

@@ -345,7 +345,9 @@ public final class SyncMachine {
         return mayVoteAsItIs() ? toVote("it has its data") : stay();
     }
 
-    /** The store is empty. It may vote only in a new cluster, or as a founder that has not heard of the founding yet. */
+    /**
+     * The store is empty. It may vote only in a new cluster, or as a founder that has not heard of the founding yet.
+     */
     private Step stepNew() {
         if (answers.isFounder() && answers.laterStore() == null) {
             return mayVoteAsItIs() ? toVote("it has founded the cluster with the others") : stay();

@@ -11,12 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says what a store without a vote waits for: in its log, to clients, and to the operator if only the operator can help.
+ * Reports what a store without a vote waits for: in its log, to clients, and to the operator if only the operator can
+ * help.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 final class WaitReport {
-    /** Nodes that start together need a moment to find each other. Advice that is still true after this is worth a line. */
+    /**
+     * Nodes that start together need a moment to find each other. Advice is given only if it still holds after this
+     * time.
+     */
     private static final long ADVICE_AFTER_NS = 3_000_000_000L;
 
     private static final Pattern NOT_ASCII = Pattern.compile("[^ -~]");
@@ -42,7 +46,7 @@ final class WaitReport {
         onAdvice = listener;
     }
 
-    /** The store is busy, and logs its own progress. */
+    /** The store is pulling. The pull logs its own progress. */
     void working(final String progress) {
         setAdvice(null);
         publish(progress);
@@ -85,7 +89,7 @@ final class WaitReport {
     private void publish(final String progress) {
         if (!progress.equals(reported)) {
             reported = progress;
-            // A ring state carries only ASCII, and the name of a file may have more.
+            // A ring state carries only ASCII, but the text may include any file name.
             roster.setProgress(NOT_ASCII.matcher(progress).replaceAll("?"));
         }
     }

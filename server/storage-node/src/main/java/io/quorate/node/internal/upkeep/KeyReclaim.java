@@ -19,12 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forgets the keys that a change of members has given to others, to free their space. Operators have some time before that to change their minds.
+ * Forgets the keys that a change of members has given to others, to free their space. It waits first, so that operators
+ * have time to undo the change.
  *
- * <p><b>Why it is safe.</b> A version is forgotten only after every replica of its key has confirmed that it holds this version or a newer one. So no
- * operation by the present ring needs this copy, and the node refuses those by older rings. If members change again and the node becomes a replica
- * of the key, it pulls the key from these very replicas before the change can end, and until then no operation counts on it alone. For that, nothing
- * may be forgotten any more once the pull has begun, see {@link #stop}.
+ * <p><b>Why it is safe.</b> A version is forgotten only after every replica of its key has confirmed that it holds this
+ * version or a newer one. So no operation in the current ring needs this copy, and the node refuses operations of older
+ * rings. If members change again and the node becomes a replica of the key, it pulls the key from those replicas before
+ * the change can end, and until then no operation counts on it alone. That holds only if nothing is forgotten once the
+ * pull has begun, see {@link #stop}.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -39,7 +41,7 @@ final class KeyReclaim implements KeySweep.Rules {
     private final Peers peers;
     private final long afterNs;
     private @Nullable KeySweep sweep;
-    /** How often it was stopped: what was to begin before that does not. */
+    /** Counts the stops, so that a begin that still waits for the last sweep is dropped after another stop. */
     private int stops;
 
     KeyReclaim(
@@ -57,7 +59,7 @@ final class KeyReclaim implements KeySweep.Rules {
         this.afterNs = afterNs;
     }
 
-    /** Begins to wait, because the store has all keys of the present ring. Does nothing while members change. */
+    /** Schedules a sweep, now that the store has all keys of the current ring. Does nothing while members change. */
     void begin() {
         final int expectedStops = stops + 1;
         stop(() -> {
@@ -75,7 +77,7 @@ final class KeyReclaim implements KeySweep.Rules {
         peers.after(inNs, next::run);
     }
 
-    /** Gives up, and then runs the callback: at once, or when what is being forgotten is gone. */
+    /** Stops, and runs the callback as soon as no forget is in flight. */
     void stop(final Runnable callback) {
         stops++;
         final KeySweep last = sweep;
@@ -109,7 +111,7 @@ final class KeyReclaim implements KeySweep.Rules {
     @Override
     public boolean confirms(final PeerEntry own, final @Nullable PeerEntry held, final String member, final int slot) {
         if (held == null) {
-            // The replicas have forgotten it already.
+            // The replicas have purged this tombstone already.
             return own.tombstone() && store.grace().isOverFor(own.timestamp());
         }
         return Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
@@ -129,7 +131,7 @@ final class KeyReclaim implements KeySweep.Rules {
                     forgottenCount);
         }
         if (hadCandidates) {
-            // Replicas may have lacked some keys, and late writes may have come.
+            // Sweep again: a replica may have lacked some keys, or late writes may have arrived.
             schedule(Math.max(afterNs, MIN_RETRY_NS));
         }
     }

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Walks over the keys of a store, asks other members what they hold of them, and forgets those that may go.
+ * Walks over the keys of a store, asks peers which versions they hold, and forgets the keys that all of them confirm.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -36,45 +36,47 @@ public final class KeySweep {
     public static final long RETRY_NS = 10_000_000_000L;
     private static final byte[] NO_END = new byte[0];
 
-    /** Says which keys may go. */
+    /** Decides which keys may be forgotten. */
     public interface Rules {
-        /** The members that have to agree before a key of a slot goes, or null to keep all its keys. */
+        /** The peers that must confirm a key of this slot, or null to keep all its keys. */
         @Nullable
         List<String> membersToAsk(int slot);
 
         /** The epoch that members must serve to be asked, or 0 for any. */
         long epochOfMembers();
 
-        /** Whether a key may go at all. */
+        /** Whether a record may be forgotten if the peers confirm it. */
         boolean isCandidate(PeerEntry own);
 
-        /** These keys are about to be shown to the members. */
+        /** Called before the peers are asked about these candidates. */
         default void onCandidates(final List<PeerEntry> keys) {
-            // Only for rules that have to write something down first.
+            // Only for rules that have to record something first.
         }
 
-        /** Whether a member does not mind that a key goes. {@code held} is what it holds, or null for nothing. */
+        /**
+         * Whether a peer's version allows this record to be forgotten. {@code held} is null if the peer lacks the key.
+         */
         boolean confirms(PeerEntry own, @Nullable PeerEntry held, String member, int slot);
 
-        /** Whether the word of a member counts at all. If not, the sweep ends. */
+        /** Whether a peer's answer counts at all. If not, the sweep ends. */
         default boolean trusts(final PeerAnswer answer) {
             return true;
         }
 
-        /** No member minds that these keys go. Returns whether to forget them. */
+        /** All peers have confirmed these keys. Returns whether to forget them. */
         default boolean onConfirmed(final List<PeerEntry> keys, final int slot) {
             return true;
         }
 
         /**
-         * A member could not tell.
+         * A peer has not served the look-up.
          *
          * @param answer its refusal, or null if it has not answered
          * @return in how many nanoseconds to ask again, or {@link SyncOptions#NEVER} to end
          */
         long retryAfterNs(String member, @Nullable PeerAnswer answer);
 
-        /** It ends. {@code hadCandidates} tells whether there was any key that might go. */
+        /** The sweep has ended, unless it was stopped. {@code hadCandidates} tells whether it found any candidate. */
         void onEnd(boolean hadCandidates, long forgottenCount);
     }
 
@@ -82,7 +84,9 @@ public final class KeySweep {
     private final Peers peers;
     private final RingSnapshot ring;
     private final Rules rules;
-    /** The slot that it is at. Behind the last one follows the rest of the first, which also holds what lies behind the last token. */
+    /**
+     * The current slot. The ring wraps around, so one more position after the last slot covers the rest of the first.
+     */
     private int position;
 
     private byte @Nullable [] from;
@@ -99,7 +103,7 @@ public final class KeySweep {
         this.rules = rules;
     }
 
-    /** Gives up, and then runs the callback: at once, or when what is being forgotten is gone. */
+    /** Stops, and runs the callback as soon as no forget is in flight. */
     public void stop(final Runnable callback) {
         isStopped = true;
         if (isForgetting) {
@@ -113,7 +117,7 @@ public final class KeySweep {
         }
     }
 
-    /** Begins, or goes on. */
+    /** Starts or resumes the sweep. */
     public void run() {
         if (isStopped) {
             return;
@@ -165,7 +169,7 @@ public final class KeySweep {
         return true;
     }
 
-    /** Asks one member after the other, and keeps those keys in the list that none of them minds. */
+    /** Asks one peer after the other, and removes from the list the keys that a peer does not confirm. */
     private void ask(final List<PeerEntry> keys, final byte @Nullable [] next, final Iterator<String> members) {
         if (!members.hasNext() || keys.isEmpty()) {
             forget(keys, next);
@@ -228,7 +232,7 @@ public final class KeySweep {
         }
     }
 
-    /** Goes on with a place in the same slot, or with the next slot. */
+    /** Moves to a place in the same slot, or to the next slot for null. */
     private void moveTo(final byte @Nullable [] next) {
         from = next;
         position += next == null ? 1 : 0;

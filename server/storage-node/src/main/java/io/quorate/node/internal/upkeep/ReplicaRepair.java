@@ -25,10 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a store the writes that it has missed, also of keys that nobody reads: soon after its start, and then now and again, it pulls what differs
- * from one replica after the other.
+ * Anti-entropy: gets a store the writes that it has missed, even of keys that nobody reads. Soon after the start, and
+ * then periodically, it pulls what differs from one replica after the other.
  *
- * <p><b>Why it is safe.</b> It does what read repair does: it brings a version that one replica holds to another one, which keeps the higher
+ * <p><b>Why it is safe.</b> Like read repair, it copies a version from one replica to another, which keeps the higher
  * version.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
@@ -36,7 +36,9 @@ import org.slf4j.LoggerFactory;
 final class ReplicaRepair implements Puller {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
     private static final long FIRST_AFTER_NS = 60_000_000_000L;
-    /** Of the time until the next repair, so much may go by with waiting for members that are busy or down: an hour a day. */
+    /**
+     * The purge waits for busy or unreachable peers for at most this fraction of the repair interval: an hour a day.
+     */
     private static final int PURGE_SHARE = 24;
 
     private final LocalStore store;
@@ -46,10 +48,10 @@ final class ReplicaRepair implements Puller {
     private final Peers peers;
     private final SyncOptions options;
     private final TombstonePurge purge;
-    /** Those whose turn is still to come. */
+    /** The peers that this repair has yet to compare with. */
     private final Deque<String> members = new ArrayDeque<>();
 
-    /** Those that could not be compared with. */
+    /** The peers that it could not compare with. */
     private final List<String> skipped = new ArrayList<>();
 
     private @Nullable StorePull pull;
@@ -59,7 +61,7 @@ final class ReplicaRepair implements Puller {
     private long damagedCount;
     /** When the next repair of the whole ring is due. */
     private long dueNs;
-    /** Timers of earlier plans do nothing. */
+    /** Counts the stops, so that timers from before a stop do nothing. */
     private int scheduleCount;
 
     private volatile RepairState state = new RepairState(0, false, scope, 0, 0, 0, List.of());
@@ -86,7 +88,7 @@ final class ReplicaRepair implements Puller {
         return state;
     }
 
-    /** Repairs now, unless it is doing so. */
+    /** Starts a repair, unless one is running or members are changing. */
     void beginNow(final RepairScope wanted) {
         if (!state.isRunning() && !ring.isChanging()) {
             stop();
@@ -94,7 +96,7 @@ final class ReplicaRepair implements Puller {
         }
     }
 
-    /** Begins to repair at the usual times. Does nothing while members change, because they pull from each other then. */
+    /** Schedules the periodic repairs. Does nothing while members change, because they pull from each other then. */
     void begin() {
         stop();
         if (!ring.isChanging()) {
@@ -109,7 +111,7 @@ final class ReplicaRepair implements Puller {
         setRunning(false);
     }
 
-    /** Counts as long as there is a pull, because a page of it may be under way. */
+    /** The node counts as pulling for as long as there is a pull, because a page of it may be in flight. */
     private void setPull(final @Nullable StorePull next) {
         if (next != null && pull == null) {
             store.pulls().begin();
@@ -176,13 +178,13 @@ final class ReplicaRepair implements Puller {
                 damagedCount,
                 skipped);
         if (!scopeRange().isWholeRing()) {
-            // Not at once, so that whoever asked for this one sees how it ended.
+            // Delay the next full repair, so that the operator who asked for this one can still read its result.
             schedule(Math.max(Math.min(options.repairEveryNs(), FIRST_AFTER_NS), dueNs - peers.nowNs()));
             return;
         }
-        // Due until the tombstones are done too.
+        // A full repair stays due until the purge has ended too.
         dueNs = peers.nowNs();
-        // Not at the same time, because what is pulled may be older than a tombstone that goes.
+        // Purge only after the pulls: a pulled version may be older than a tombstone that is purged.
         final int scheduledAs = scheduleCount;
         purge.run(options.repairEveryNs() / PURGE_SHARE, () -> {
             if (scheduledAs == scheduleCount) {
@@ -222,7 +224,7 @@ final class ReplicaRepair implements Puller {
         return answer.ringEpoch() == epochOfSources();
     }
 
-    /** Its turn comes again next time. */
+    /** Skips the peer until the next repair. */
     @Override
     public void onFailure(final String member, final String problem) {
         LOG.warn("the repair skips {}: {}", member, problem);
@@ -240,7 +242,7 @@ final class ReplicaRepair implements Puller {
 
     @Override
     public void onProgress() {
-        // The node has all that it needs to vote.
+        // Nobody waits for a repair, so its progress is not reported.
     }
 
     @Override

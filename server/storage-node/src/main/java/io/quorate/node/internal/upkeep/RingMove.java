@@ -20,11 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a store the keys that a change of members gives it, from the replicas that had them before. The store votes meanwhile: as long as the change
- * is under way, no operation counts on it alone.
+ * Gets a store the keys that a change of members gives it, from the replicas that had them before. The store votes
+ * meanwhile: as long as the change is under way, no operation counts on it alone.
  *
- * <p>The store is complete when it has read as many of these replicas as the cluster's write quorum needs, which is enough to go on without a dead
- * member. It reads the others too, and reports progress until then. So a change of running members loses no write, whatever its W was.
+ * <p>The store is complete when it has read as many of these replicas as the cluster's write quorum needs, which is
+ * enough to go on without a dead member. It reads the others too, and reports progress until then. So a change loses no
+ * write if all members run, whatever its W was.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -45,11 +46,11 @@ final class RingMove implements Puller {
     private @Nullable PullPlan plan;
 
     private final Pulls pulls;
-    /** Members that have had some of the new keys, and have yet to be read. */
+    /** The peers that were replicas of some of the new keys, and have yet to be read. */
     private final Set<String> unread = new LinkedHashSet<>();
-    /** Those of them that know this store, so that they give it keys. */
+    /** The peers that know this store, and so serve it pages. */
     private final Set<String> ready = new LinkedHashSet<>();
-    /** Since when it waits for members: the beginning, or when it last lost one. */
+    /** When the move began, or last lost a source. The wait before an accepted loss counts from here. */
     private long waitsSinceNs;
 
     RingMove(
@@ -71,7 +72,7 @@ final class RingMove implements Puller {
     }
 
     /**
-     * Gets what the store lacks in the present ring.
+     * Gets what the store lacks in the current ring.
      *
      * @param read the members that a join has just read in this ring
      */
@@ -97,7 +98,7 @@ final class RingMove implements Puller {
         return ring.isChanging() ? WAITS : "";
     }
 
-    /** Gives up, because the ring has changed again, or the store has to get all its data. */
+    /** Stops the move, because the ring has changed again, or the store has to be rebuilt. */
     void stop() {
         plan = null;
         pulls.clear();
@@ -105,7 +106,7 @@ final class RingMove implements Puller {
         ready.clear();
     }
 
-    /** The members get to know this store by that. */
+    /** A peer serves pages only to a store that it knows, so a greeting comes first. */
     private void greet(final String member) {
         final PullPlan current = plan;
         peers.call(
@@ -198,7 +199,7 @@ final class RingMove implements Puller {
                 "{} may lack some of its new keys, and its operator accepts that: {}",
                 roster.self().member(),
                 Objects.requireNonNullElse(pulls.damage(), unread + " could not be read"));
-        // The greeting carries the history.
+        // Spread the news of the loss: every greeting carries the history.
         ring.others()
                 .forEach(member -> peers.call(member, new PeerRequest.Greeting(true), answer -> {}, problem -> {}));
     }

@@ -20,20 +20,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forgets tombstones that are older than the grace, so that deleted keys do not take space for ever.
+ * Purges tombstones that are older than the grace, so that deleted keys do not take space for ever.
  *
- * <p><b>Why no deleted value comes back.</b> Every replica has confirmed that it holds the tombstone or something newer, and every other member that
- * it holds nothing older. So nobody can give an older version to anybody. What could still bring one:
+ * <p><b>Why no deleted value comes back.</b> Every replica has confirmed that it holds the tombstone or something
+ * newer, and every other member that it holds nothing older. So no node can spread an older version. Three things could
+ * still bring one:
  *
  * <ul>
- *   <li>A late message of a client. Nodes refuse versions that are older than half of the grace for keys that have no value
- *       ({@link StorageNode#handle}). An older tombstone is no better than none: it may have come late itself.
- *   <li>A page that a node has pulled before. A node that pulls confirms and forgets nothing ({@link PullCounts#isPulling}).
- *   <li>A store that went back in time, or that was a member before. It learns from the cluster's history that tombstones have gone, and
- *       discards the old values that its sources lack ({@code StaleRecords}).
+ *   <li>A late write of a client. Nodes refuse versions that are older than half of the grace for keys that have no
+ *       value ({@link StorageEngine#refusesLateValue}). An older tombstone is no better than none: it may have come
+ *       late itself.
+ *   <li>A pulled page that is still in flight. A node that pulls confirms and purges nothing
+ *       ({@link PullCounts#isPulling}).
+ *   <li>A store that was rolled back, or whose member had left. It learns from the cluster's history that tombstones
+ *       have been purged, and discards the old values that its sources lack ({@code StaleRecords}).
  * </ul>
  *
- * <p>If a replica does not hear that the tombstone may go, it gives it back to the others with the next repair, and all try again later.
+ * <p>If a replica misses the request to purge, the next repair copies its tombstone back to the others, and a later
+ * purge removes it.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -62,7 +66,9 @@ final class TombstonePurge implements KeySweep.Rules {
         this.peers = peers;
     }
 
-    /** Looks at all tombstones once, and then runs the callback. Waits for members that cannot tell now, but not longer than it may. */
+    /**
+     * Sweeps all tombstones once, then runs the callback. Waits at most {@code maxWaitNs} for peers that cannot answer.
+     */
     void run(final long maxWaitNs, final Runnable callback) {
         if (!store.grace().isFinite()) {
             callback.run();
@@ -101,7 +107,7 @@ final class TombstonePurge implements KeySweep.Rules {
         return own.tombstone() && store.grace().isOverFor(own.timestamp());
     }
 
-    /** The question that follows carries the history. So every member knows of the purge before any forgets a tombstone. */
+    /** The look-up that follows carries the history. So every member records the purge before any tombstone is gone. */
     @Override
     public void onCandidates(final List<PeerEntry> keys) {
         history.notePurge(keys);
@@ -114,7 +120,7 @@ final class TombstonePurge implements KeySweep.Rules {
                 : Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
     }
 
-    /** A member with a longer grace takes late writes. */
+    /** A peer with a longer grace would accept late writes that this purge assumes are refused. */
     @Override
     public boolean trusts(final PeerAnswer answer) {
         final boolean isSame = answer.tombstoneGraceMs() == store.config().tombstoneGraceMs();
@@ -131,7 +137,7 @@ final class TombstonePurge implements KeySweep.Rules {
         final PeerRequest forget = new PeerRequest.Forget(ring.epoch(), List.copyOf(keys));
         for (final String member : ring.others()) {
             if (isReplica(member, slot)) {
-                // If it does not forget them, they come back, and go later.
+                // A failure is harmless: the next repair brings the tombstones back, and a later purge removes them.
                 peers.call(
                         member,
                         forget,
