@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One node of an {@link EmbeddedCluster}: pause, crash and restart it, or inject faults.
  *
- * <p><b>Threads.</b> Thread-safe. A method returns when its effect is complete, including the callbacks of broken connections. <b>Guarantee.</b>
- * A crashed node loses its data, unless {@link EmbeddedClusterBuilder#data} keeps it. After a restart it has the same address. If it has lost its data,
- * it has a new incarnation, and what the other running nodes have of its keys.
+ * <p><b>Threads.</b> Thread-safe. A method returns when its effect is complete, including the callbacks of broken
+ * connections. <b>Guarantee.</b> A crashed node loses its data, unless {@link EmbeddedClusterBuilder#data} keeps it.
+ * After a restart it has the same address. If it has lost its data, it has a new incarnation, and what the other
+ * running nodes have of its keys.
  */
 public final class EmbeddedNode {
     private final EmbeddedCluster cluster;
@@ -60,7 +61,8 @@ public final class EmbeddedNode {
     }
 
     /**
-     * Stops the node from answering until {@link #resume()}. Up to 16,384 requests or 64 MiB wait at the node; dials get no answer.
+     * Stops the node from answering until {@link #resume()}. Up to 16,384 requests or 64 MiB wait at the node; dials
+     * get no answer.
      *
      * @throws IllegalStateException if the node is down
      */
@@ -77,7 +79,10 @@ public final class EmbeddedNode {
         port.setPaused(false);
     }
 
-    /** Kills the node like a process crash: its data in memory and waiting requests are lost, connections break, dials are refused. Idempotent. */
+    /**
+     * Kills the node like a process crash: its data in memory and waiting requests are lost, connections break, dials
+     * are refused. Idempotent.
+     */
     public void crash() {
         port.crash();
     }
@@ -88,6 +93,7 @@ public final class EmbeddedNode {
      * <p>If it has lost its data, it joins as a real node does, and that starts a new epoch. While it pulls its keys
      * from the other running nodes, it accepts writes and refuses reads. It votes when this method returns. It does
      * not wait for nodes that are down: what no running node has is lost. Pauses and faults do not hinder the pull.
+     * The join asks every member, so with hundreds of nodes it takes seconds or minutes.
      *
      * @throws IllegalStateException if the node is running, the cluster is closed, the node has left the ring, or it
      *     cannot store what it gets back
