@@ -3,7 +3,6 @@ package io.quorate.node.internal.upkeep;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PeerNetwork;
-import io.quorate.node.StorageNode;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
