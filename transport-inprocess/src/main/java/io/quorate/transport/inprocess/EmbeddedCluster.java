@@ -185,7 +185,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                 // A node whose folder is gone, while others have theirs from an earlier cluster.
                 final StorageNode storage = storages.get(i);
                 if (storage.entryCount() == 0 && anyHasData(storages)) {
-                    final List<StorageNode> others = storages.stream().filter(other -> other != storage).toList();
+                    final List<StorageNode> others =
+                            storages.stream().filter(other -> other != storage).toList();
                     nodes.get(i).startJoining(storage, new Join(storage, storage.config(), others, false, env));
                 } else {
                     nodes.get(i).start(storage);
@@ -227,7 +228,8 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
         if (anyHasData(sources)) {
             // No keys move when members change, so they may lie on any node since then.
-            final boolean haveMembersChanged = nodes.size() != config.members().size() || nodes.size() != members.size();
+            final boolean haveMembersChanged =
+                    nodes.size() != config.members().size() || nodes.size() != members.size();
             node.startJoining(storage, new Join(storage, nodeConfig, sources, haveMembersChanged, env));
         } else {
             node.start(storage);
@@ -235,7 +237,11 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     /** A store pulls only from members, so it joins a ring that the node is still leaving. No client sees that ring. */
-    private void pullFromRetired(final StorageNode target, final NodeConfig nodeConfig, final NodeDescriptor retired, final StorageNode source) {
+    private void pullFromRetired(
+            final StorageNode target,
+            final NodeConfig nodeConfig,
+            final NodeDescriptor retired,
+            final StorageNode source) {
         final List<NodeDescriptor> former = new ArrayList<>(members);
         former.add(retired);
         final RingState ring = nodeConfig.ringState(0);

@@ -42,13 +42,19 @@ final class Join {
      * @param sources the other nodes of that ring that run
      * @param readsNonReplicas whether keys may lie on nodes that are not their replicas, because members have changed
      */
-    Join(final StorageNode target, final NodeConfig config, final List<StorageNode> sources, final boolean readsNonReplicas, final Env env) {
+    Join(
+            final StorageNode target,
+            final NodeConfig config,
+            final List<StorageNode> sources,
+            final boolean readsNonReplicas,
+            final Env env) {
         this.engine = new NodeAsEngine(target);
         this.joiner = new StorageNode(config, engine, env);
         this.network = new JoinNetwork(env);
         JoinSource.of(sources, config, network.clock()).forEach(network::add);
         // With W = 2 a store reads all other replicas. With W = 1 even those are too few, so it reads every member.
-        final SyncOptions options = new SyncOptions(0, Long.MAX_VALUE, ACCEPT_LOSS_AFTER_NS, SyncOptions.NEVER, SyncOptions.NEVER)
+        final SyncOptions options = new SyncOptions(
+                        0, Long.MAX_VALUE, ACCEPT_LOSS_AFTER_NS, SyncOptions.NEVER, SyncOptions.NEVER)
                 .withWriteQuorum(readsNonReplicas ? 1 : 2);
         this.sync = new StoreSync(joiner, network, options, network.clock());
         // The advice is for operators who have to accept a loss, which this join does by itself.
@@ -90,6 +96,7 @@ final class Join {
     }
 
     private IllegalStateException failure(final @Nullable String problem) {
-        return new IllegalStateException("node " + joiner.config().selfName() + " cannot store what it gets back from the others: " + problem);
+        return new IllegalStateException(
+                "node " + joiner.config().selfName() + " cannot store what it gets back from the others: " + problem);
     }
 }

@@ -20,7 +20,8 @@ final class JoinNetwork implements PeerNetwork {
     private record Task(long dueNs, long order, Runnable action) {}
 
     private final Map<String, JoinSource> sources = new TreeMap<>();
-    private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::dueNs).thenComparingLong(Task::order));
+    private final PriorityQueue<Task> tasks =
+            new PriorityQueue<>(Comparator.comparingLong(Task::dueNs).thenComparingLong(Task::order));
     private final Env clock;
     private long taskCount;
     private volatile long nowNs;

@@ -52,7 +52,8 @@ final class JoinSource {
     /** The sources for a joiner. They know each other, which shows the joiner that they are one cluster. */
     static List<JoinSource> of(final List<StorageNode> nodes, final NodeConfig joiner, final Env env) {
         final RingState ring = joiner.ringState(0);
-        final List<JoinSource> sources = nodes.stream().map(node -> new JoinSource(node, ring, env)).toList();
+        final List<JoinSource> sources =
+                nodes.stream().map(node -> new JoinSource(node, ring, env)).toList();
         final List<StoreRecord> stores = new ArrayList<>();
         sources.forEach(source -> stores.add(source.roster.self()));
         // Stands for the lost store. Without one, the joiner would take itself for a new member that has lost nothing.

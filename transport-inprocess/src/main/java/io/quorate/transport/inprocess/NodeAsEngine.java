@@ -60,8 +60,10 @@ final class NodeAsEngine implements StorageEngine {
     String awaitOwnWrites() {
         while (!isClosed && !ownWrites.isEmpty()) {
             // Stays in the queue while it is awaited, so that close() can end the wait.
-            final String problem = ownWrites.element()
-                    .completeOnTimeout("no answer within " + MAX_WRITE_WAIT_S + " s", MAX_WRITE_WAIT_S, TimeUnit.SECONDS)
+            final String problem = ownWrites
+                    .element()
+                    .completeOnTimeout(
+                            "no answer within " + MAX_WRITE_WAIT_S + " s", MAX_WRITE_WAIT_S, TimeUnit.SECONDS)
                     .join();
             ownWrites.remove();
             if (problem != null && !isClosed) {
@@ -84,7 +86,8 @@ final class NodeAsEngine implements StorageEngine {
             }
 
             @Override
-            public void onFailure(final NodeReply answer, final int fate, final int code, final @Nullable String detail) {
+            public void onFailure(
+                    final NodeReply answer, final int fate, final int code, final @Nullable String detail) {
                 reply.fail(fate, code, detail);
                 onEnd.accept("failure code " + code + ", " + detail);
             }
@@ -92,7 +95,12 @@ final class NodeAsEngine implements StorageEngine {
     }
 
     @Override
-    public byte @Nullable [] scan(final byte[] start, final byte[] end, final int limitCount, final boolean wantValues, final Visitor visitor) {
+    public byte @Nullable [] scan(
+            final byte[] start,
+            final byte[] end,
+            final int limitCount,
+            final boolean wantValues,
+            final Visitor visitor) {
         return node.scan(start, end, limitCount, wantValues, visitor);
     }
 

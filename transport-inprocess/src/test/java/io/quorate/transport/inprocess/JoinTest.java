@@ -58,8 +58,12 @@ class JoinTest {
                 standings.add(storageOf(node).standing());
                 if (standings.size() == 1) {
                     link.connection.connect();
-                    link.assertFailed(link.send(Link.reading("key-0")), ReplicaListener.OVERLOADED, ReplicaListener.CODE_NO_VOTE);
-                    assertEquals(ReplicaReply.STORED, link.reply(link.send(Link.storing("meanwhile", "v", 1))).result());
+                    link.assertFailed(
+                            link.send(Link.reading("key-0")), ReplicaListener.OVERLOADED, ReplicaListener.CODE_NO_VOTE);
+                    assertEquals(
+                            ReplicaReply.STORED,
+                            link.reply(link.send(Link.storing("meanwhile", "v", 1)))
+                                    .result());
                 }
                 return true;
             };
@@ -80,7 +84,10 @@ class JoinTest {
     @Test
     void shouldServeAClientWhenItMeetsTheJoiningNode() {
         try (EmbeddedCluster cluster = builder().start();
-                QuorateClient client = QuorateClient.builder().seeds(cluster.addresses()).transport(cluster.transport()).connect()) {
+                QuorateClient client = QuorateClient.builder()
+                        .seeds(cluster.addresses())
+                        .transport(cluster.transport())
+                        .connect()) {
             client.put("before", "one");
             for (int round = 0; round < 2; round++) {
                 final EmbeddedNode node = cluster.node(round);
@@ -88,13 +95,16 @@ class JoinTest {
                 onPulledRecord = () -> {
                     onPulledRecord = () -> true;
                     // On another thread, as a client of a real test would be.
-                    CompletableFuture.runAsync(() -> {
-                        while (!client.nodes().stream().allMatch(NodeStatus::connected)) {
-                            Thread.onSpinWait();
-                        }
-                        client.put(key, "two");
-                        assertEquals("one", client.get("before").text());
-                    }, task -> new Thread(task).start()).join();
+                    CompletableFuture.runAsync(
+                                    () -> {
+                                        while (!client.nodes().stream().allMatch(NodeStatus::connected)) {
+                                            Thread.onSpinWait();
+                                        }
+                                        client.put(key, "two");
+                                        assertEquals("one", client.get("before").text());
+                                    },
+                                    task -> new Thread(task).start())
+                            .join();
                     return true;
                 };
                 node.crash();
@@ -123,7 +133,11 @@ class JoinTest {
     @Test
     void shouldGetItsKeysAndNoOthersWhenItSharesThemWithManyPeers() {
         try (EmbeddedCluster cluster = builder().nodes(20).start();
-                QuorateClient client = QuorateClient.builder().seeds(cluster.addresses()).transport(cluster.transport()).writeQuorum(3).connect()) {
+                QuorateClient client = QuorateClient.builder()
+                        .seeds(cluster.addresses())
+                        .transport(cluster.transport())
+                        .writeQuorum(3)
+                        .connect()) {
             for (int i = 0; i < KEYS; i++) {
                 client.put("key-" + i, "value");
             }
@@ -136,8 +150,10 @@ class JoinTest {
 
     @Test
     void shouldGetItsKeysWhenOnlyANodeThatIsNoReplicaHasThem() {
-        final RingConfig twoReplicas = new RingConfig(RingConfig.DEFAULT.hash(), RingConfig.DEFAULT.vnodesPerWeight(), 2);
-        try (EmbeddedCluster cluster = builder().nodes(2).placement(twoReplicas, false).start()) {
+        final RingConfig twoReplicas =
+                new RingConfig(RingConfig.DEFAULT.hash(), RingConfig.DEFAULT.vnodesPerWeight(), 2);
+        try (EmbeddedCluster cluster =
+                builder().nodes(2).placement(twoReplicas, false).start()) {
             fill(cluster.node(1));
             cluster.addNode(NodeDescriptor.of("new:1"));
             final RingSnapshot ring = RingSnapshot.build(cluster.members(), twoReplicas, cluster.epoch());
@@ -152,12 +168,15 @@ class JoinTest {
     }
 
     @Test
-    void shouldGetItsKeysWhenOnlyARetiredNodeHasThem() {
+    void shouldGetAllKeysWhenARetiredNodeHasSomeAndAMemberTheRest() {
         try (EmbeddedCluster cluster = builder().nodes(4).start()) {
             fill(cluster.node(3));
             cluster.retireNode(cluster.node(3));
+            final Link link =
+                    Link.connected(cluster.transport(), cluster.node(2).descriptor(), System::nanoTime);
+            link.reply(link.send(Link.storing("later", "v", 1)));
 
-            assertEquals(KEYS, rebuild(cluster.node(0)));
+            assertEquals(KEYS + 1, rebuild(cluster.node(0)));
         }
     }
 
@@ -169,9 +188,12 @@ class JoinTest {
             maxEntriesCount = 10;
             node.crash();
 
-            final String message = assertThrows(IllegalStateException.class, node::restart).getMessage();
+            final String message =
+                    assertThrows(IllegalStateException.class, node::restart).getMessage();
 
-            assertTrue(message.contains("cannot store what it gets back") && message.contains("the store is full"), message);
+            assertTrue(
+                    message.contains("cannot store what it gets back") && message.contains("the store is full"),
+                    message);
             assertFalse(node.isRunning());
             maxEntriesCount = KEYS;
             assertEquals(KEYS, rebuild(node));
@@ -232,7 +254,8 @@ class JoinTest {
             public void onReply(final NodeReply reply) {}
 
             @Override
-            public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {}
+            public void onFailure(
+                    final NodeReply reply, final int fate, final int code, final @Nullable String detail) {}
         };
         for (int i = 0; i < KEYS; i++) {
             storageOf(node).handle(Link.storing("key-" + i, "value", 1), new NodeReply(), ignored);
@@ -242,9 +265,12 @@ class JoinTest {
 
     private EmbeddedClusterBuilder builder() {
         return EmbeddedCluster.builder().engines((config, env) -> {
-            final StorageEngine engine = new MemoryEngine(env, config.placement().hash(), maxEntriesCount, Long.MAX_VALUE);
+            final StorageEngine engine =
+                    new MemoryEngine(env, config.placement().hash(), maxEntriesCount, Long.MAX_VALUE);
             return (StorageEngine) Proxy.newProxyInstance(
-                    StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class}, (proxy, method, args) -> {
+                    StorageEngine.class.getClassLoader(),
+                    new Class<?>[] {StorageEngine.class},
+                    (proxy, method, args) -> {
                         // Unlike a client's repair, a pulled record has no epoch.
                         final boolean isPulled = method.getName().equals("store")
                                 && args[0] instanceof ReplicaRequest request
