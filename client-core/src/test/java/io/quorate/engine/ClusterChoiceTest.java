@@ -49,6 +49,23 @@ class ClusterChoiceTest {
         assertTrue(String.valueOf(rig.engine().ringHealth().problem()).contains("is a cluster of its own"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"7, false", "1, true"})
+    void shouldFollowItsOnlyMemberIntoAnotherHistoryOnlyWhenTheEpochDoesNotFall(
+            final long epoch, final boolean follows) {
+        final RingState own = state(epoch, OURS, Standing.VOTES, "a:1");
+        tellAll(own);
+        rig.quorums(1, 1);
+        start();
+        assertEquals(List.of("a:1"), used());
+
+        restart("a:1", state(1, OTHER, Standing.VOTES, "a:1"));
+        assertEquals(follows ? List.of("a:1") : List.of(), used());
+
+        restart("a:1", own);
+        assertEquals(List.of("a:1"), used());
+    }
+
     @Test
     void shouldChangeItsHistoryOnlyWhenAllMembersVoteInAnotherOne() {
         tellAll(state(5, OURS, Standing.VOTES, ALL));

@@ -120,12 +120,14 @@ final class ClusterChoice {
 
     /** Whether a node is a cluster of its own, as a member is that was started without its peers. */
     private boolean isStray(final RingState state, final RingSnapshot ring) {
-        return state.nodes().size() == 1
-                && state.former().isEmpty()
-                && ring.nodeCount() > 1
-                && state.epoch() <= ring.epoch()
-                && state.roster() != null
-                && !isOfSameHistory(state);
+        if (state.nodes().size() != 1 || !state.former().isEmpty() || state.roster() == null) {
+            return false;
+        }
+        if (ring.nodeCount() > 1) {
+            return state.epoch() <= ring.epoch() && !isOfSameHistory(state);
+        }
+        // The only known member. At the same epoch it looks like a single node in memory that has restarted.
+        return isConfirmed && state.epoch() < ring.epoch() && isOfOtherHistory(state);
     }
 
     private static int countVoters(final Topology current, final @Nullable UUID of) {
@@ -142,7 +144,8 @@ final class ClusterChoice {
         if (isStray(state, current.ring())) {
             return "node " + node.name()
                     + " is a cluster of its own: start it on its own data folder, with the --ring or"
-                    + " --peers of the other members";
+                    + " --peers of the other members"
+                    + (current.ring().nodeCount() == 1 ? "; if the cluster is new, restart this client" : "");
         }
         if (isOfOtherHistory(state)) {
             return "node " + node.name() + " belongs to another cluster: its history is " + historyOf(state) + ", not "

@@ -5,6 +5,7 @@ import io.quorate.engine.EngineConfig;
 import io.quorate.engine.OperationView;
 import io.quorate.engine.Protocol;
 import io.quorate.engine.QuorumEngine;
+import io.quorate.engine.RingHealth;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
@@ -127,6 +128,12 @@ final class SimulatedClient {
 
     boolean hasStarted() {
         return engine != null;
+    }
+
+    /** Whether its ring has the first epoch and one member, as that of a node without its ring's source has. */
+    boolean knowsOnlyALoneFounder() {
+        final RingHealth ring = engine().ringHealth();
+        return ring.members() == 1 && ring.epoch() == 1;
     }
 
     /** Starts an engine, retrying until that succeeds, and then starts all lanes. */

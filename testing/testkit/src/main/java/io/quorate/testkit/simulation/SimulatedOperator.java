@@ -51,7 +51,7 @@ final class SimulatedOperator {
     private final SimulatedHistory history;
     private final List<String> keys;
     private final PlantedBug bug;
-    private final BooleanSupplier haveClientsStarted;
+    private final List<SimulatedClient> clients;
     private final Map<String, SimulatedStorage.Folder> backups = new TreeMap<>();
     private @Nullable Snapshot snapshot;
 
@@ -62,19 +62,19 @@ final class SimulatedOperator {
             final SimulatedHistory history,
             final List<String> keys,
             final PlantedBug bug,
-            final BooleanSupplier haveClientsStarted) {
+            final List<SimulatedClient> clients) {
         this.world = world;
         this.nodes = nodes;
         this.ring = ring;
         this.history = history;
         this.keys = keys;
         this.bug = bug;
-        this.haveClientsStarted = haveClientsStarted;
+        this.clients = clients;
     }
 
     /** No slips while a client starts: a client that reaches only a stray node cannot know of the cluster. */
     boolean mayBegin() {
-        return haveClientsStarted.getAsBoolean();
+        return clients.stream().allMatch(SimulatedClient::hasStarted);
     }
 
     /** Backs up the voting members that have no backup yet, and occasionally all of them. */
@@ -180,10 +180,13 @@ final class SimulatedOperator {
                 + folder.facts().recall("stores");
     }
 
-    /** Skipped with a single member, which would be indistinguishable from the founder of a new cluster. */
+    /**
+     * Skipped with a single member, which would be indistinguishable from the founder of a new cluster. The same holds
+     * for a client that knows only the first ring, with a single member, however the cluster has grown since.
+     */
     private @Nullable Runnable forgetRing(
             final SimulatedNode node, final Restarts restarts, final SeededRandom random) {
-        if (ring.fewestMembers() == 1) {
+        if (ring.fewestMembers() == 1 || clients.stream().anyMatch(SimulatedClient::knowsOnlyALoneFounder)) {
             return null;
         }
         final boolean isEmpty = random.below(ONE_OF_THREE) != 0;

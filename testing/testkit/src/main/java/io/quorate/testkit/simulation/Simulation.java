@@ -130,8 +130,7 @@ public final class Simulation {
             clients.add(newClient(i, config, process, clock));
         }
         final SimulatedOperator operator =
-                new SimulatedOperator(world, nodes, ring, history, workload.keys(), bug, () -> clients.stream()
-                        .allMatch(SimulatedClient::hasStarted));
+                new SimulatedOperator(world, nodes, ring, history, workload.keys(), bug, clients);
         this.nemesis = new Nemesis(
                 world, faults, network, nodes, processes, clocks, peerNetwork, ring, this::maxLostStores, operator);
     }

@@ -109,6 +109,16 @@ class SimulationTest {
         assertTrue(report.passed(), report::describe);
     }
 
+    /** In this seed, a client had missed all rings after one with a single member, which then started without its ring. */
+    @Test
+    void shouldReadNothingFromAStrayNodeWhenItIsTheOnlyMemberThatAClientKnows() {
+        final SimulationReport report = run(SimulationOptions.builder(5171)
+                .consistency(Consistency.LINEARIZABLE)
+                .build());
+
+        assertEquals(List.of(), report.violations());
+    }
+
     /** In this seed, all members that a client knew had left, and were down. */
     @Test
     void shouldFindTheClusterAgainWhenAllKnownMembersAreGone() {
