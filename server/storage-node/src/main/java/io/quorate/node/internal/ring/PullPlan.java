@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which keys a store lacks, and from which replicas it can get them.
@@ -117,29 +118,38 @@ public final class PullPlan {
 
     /** The keys for which some members are enough sources. */
     public final class Coverage {
-        /** For each node, the slots that can be read from it. */
-        private final BitSet[] readable = new BitSet[ring.nodeCount()];
+        private final BitSet memberNodes = new BitSet();
+
+        /** For each node, the slots that it could not read, or null. Large rings have too many for a set per node. */
+        private final @Nullable BitSet[] unreadable = new BitSet[ring.nodeCount()];
 
         private final int needed;
 
         private Coverage(final Set<String> members, final Map<String, List<Range>> gaps, final int needed) {
             this.needed = needed;
-            for (int node = 0; node < readable.length; node++) {
+            for (int node = 0; node < unreadable.length; node++) {
                 final String name = ring.node(node).name();
-                readable[node] = new BitSet();
-                readable[node].set(0, ring.tokenCount(), members.contains(name));
-                for (final Range gap : gaps.getOrDefault(name, List.of())) {
-                    leaveOut(gap, readable[node]);
+                memberNodes.set(node, members.contains(name));
+                final List<Range> ranges = gaps.get(name);
+                if (ranges != null) {
+                    final BitSet slots = new BitSet();
+                    ranges.forEach(gap -> markSlots(gap, slots));
+                    unreadable[node] = slots;
                 }
             }
         }
 
-        private void leaveOut(final Range gap, final BitSet slots) {
-            slots.clear(ring.slotOf(gap.lastToken()));
+        private boolean canRead(final int node, final int slot) {
+            final BitSet slots = unreadable[node];
+            return memberNodes.get(node) && (slots == null || !slots.get(slot));
+        }
+
+        private void markSlots(final Range gap, final BitSet slots) {
+            slots.set(ring.slotOf(gap.lastToken()));
             for (int slot = 0; slot < ring.tokenCount(); slot++) {
                 if (Long.compareUnsigned(ring.token(slot) - gap.firstToken(), gap.lastToken() - gap.firstToken())
                         <= 0) {
-                    slots.clear(slot);
+                    slots.set(slot);
                 }
             }
         }
@@ -164,7 +174,7 @@ public final class PullPlan {
                 final int node = ring.replica(slot, i);
                 if ((node != self || hasKeptData) && isFormer(slot, i)) {
                     sources++;
-                    count += node == self || readable[node].get(slot) ? 1 : 0;
+                    count += node == self || canRead(node, slot) ? 1 : 0;
                 }
             }
             return count >= Math.min(needed, sources);
@@ -175,7 +185,7 @@ public final class PullPlan {
             final List<String> sources = new ArrayList<>();
             for (int i = 0; i < ring.replicaCount(slot); i++) {
                 final int node = ring.replica(slot, i);
-                if (readable[node].get(slot)) {
+                if (canRead(node, slot)) {
                     sources.add(ring.node(node).name());
                 }
             }
