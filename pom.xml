@@ -654,6 +654,9 @@
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <detectLinks>false</detectLinks>
+            <!-- Otherwise it starts another Maven for each module that has no Javadoc yet. -->
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <excludePackageNames>io.quorate.engine.internal.*,io.quorate.node.internal.*,io.quorate.transport.grpc.internal.*</excludePackageNames>
             <detectJavaApiLink>false</detectJavaApiLink>
             <sourcepath>${project.basedir}/src/main/java</sourcepath>
           </configuration>

@@ -8,7 +8,7 @@ package io.quorate.transport.grpc;
  */
 public enum LegacyServers {
     /**
-     * Probes each server when it connects: writes the reserved key {@value LegacyProbe#KEY} with a known timestamp and reads it back. If the
+     * Probes each server when it connects: writes the reserved key {@code quorate.probe/keeps-timestamp} with a known timestamp and reads it back. If the
      * probe gets no answer, the server counts as {@link #STAMPING} until the next connect.
      */
     PROBE,
