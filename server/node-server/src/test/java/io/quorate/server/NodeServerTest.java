@@ -140,7 +140,7 @@ class NodeServerTest {
     @Test
     void shouldReleaseItsFolderWhenItsPortIsTaken() throws Exception {
         final NodeServerBuilder builder;
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             builder = NodeServer.builder()
                     .listen("127.0.0.1:" + taken.getLocalPort())
                     .placement(ONE_COPY)
