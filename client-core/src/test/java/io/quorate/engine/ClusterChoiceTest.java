@@ -59,6 +59,11 @@ class ClusterChoiceTest {
         start();
         assertEquals(List.of("a:1"), used());
 
+        // It listens before it has founded its cluster.
+        restart("a:1", state(1, null, Standing.ASKING, "a:1"));
+        assertEquals(
+                !follows, String.valueOf(rig.engine().ringHealth().problem()).contains("restart this client"));
+
         restart("a:1", state(1, OTHER, Standing.VOTES, "a:1"));
         assertEquals(follows ? List.of("a:1") : List.of(), used());
 

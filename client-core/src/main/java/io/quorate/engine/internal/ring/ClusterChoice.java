@@ -127,7 +127,7 @@ final class ClusterChoice {
             return state.epoch() <= ring.epoch() && !isOfSameHistory(state);
         }
         // The only known member. At the same epoch it looks like a single node in memory that has restarted.
-        return isConfirmed && state.epoch() < ring.epoch() && isOfOtherHistory(state);
+        return isConfirmed && history != null && state.epoch() < ring.epoch() && !isOfSameHistory(state);
     }
 
     private static int countVoters(final Topology current, final @Nullable UUID of) {
