@@ -165,7 +165,7 @@
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
                     <argument>--target_class=io.quorate.transport.grpc.internal.access.CredentialFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.**</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/CredentialFuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
@@ -188,7 +188,7 @@
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
                     <argument>--target_class=io.quorate.transport.grpc.internal.access.GuardedNodeFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.**</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/GuardedNodeFuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
@@ -211,7 +211,7 @@
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
                     <argument>--target_class=io.quorate.transport.grpc.internal.access.Pkcs12Fuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.**</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/Pkcs12Fuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
