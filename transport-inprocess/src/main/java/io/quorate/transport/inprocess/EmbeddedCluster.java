@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,23 +34,34 @@ public final class EmbeddedCluster implements AutoCloseable {
     private final EmbeddedClusterConfig config;
     private final Env env;
     private final Scheduler scheduler;
+
+    /**
+     * Guards changes of the cluster, and is held during a join. A client's callback may run on the thread that the join
+     * waits for, so the getters and the transports do without it.
+     */
     private final Object lock = new Object();
 
     /** All nodes ever started, by number; they and their ports stay until the cluster is closed. */
-    private final List<EmbeddedNode> nodes = new ArrayList<>();
+    private final List<EmbeddedNode> nodes = new CopyOnWriteArrayList<>();
 
     private final Map<String, NodePort> ports = new ConcurrentHashMap<>();
+
+    /** Guarded by itself. */
     private final Set<InProcessTransport> transports = new LinkedHashSet<>();
-    private List<NodeDescriptor> members;
-    private long epoch;
-    private boolean closed;
+
+    private volatile List<NodeDescriptor> members;
+    private final AtomicLong epoch;
+    private volatile boolean closed;
+
+    /** No keys move when members change, so after a change a key may lie on any node. */
+    private boolean mayHaveMisplacedKeys;
 
     EmbeddedCluster(final EmbeddedClusterConfig config, final Env env) {
         this.config = config;
         this.env = env;
         this.scheduler = new Scheduler(env);
         this.members = config.members();
-        this.epoch = config.epoch();
+        this.epoch = new AtomicLong(config.epoch());
     }
 
     /**
@@ -78,7 +91,7 @@ public final class EmbeddedCluster implements AutoCloseable {
      */
     public InProcessTransport transport() {
         final InProcessTransport transport = new InProcessTransport(this, scheduler);
-        synchronized (lock) {
+        synchronized (transports) {
             checkOpen();
             transports.add(transport);
         }
@@ -92,23 +105,17 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** {@return the members of the ring, by node number} */
     public List<NodeDescriptor> members() {
-        synchronized (lock) {
-            return members;
-        }
+        return members;
     }
 
     /** {@return the ring's epoch, 1 or higher} */
     public long epoch() {
-        synchronized (lock) {
-            return epoch;
-        }
+        return epoch.get();
     }
 
     /** {@return all nodes by number, including those that have left the ring} */
     public List<EmbeddedNode> nodes() {
-        synchronized (lock) {
-            return List.copyOf(nodes);
-        }
+        return List.copyOf(nodes);
     }
 
     /**
@@ -118,13 +125,10 @@ public final class EmbeddedCluster implements AutoCloseable {
      * @return the node
      */
     public EmbeddedNode node(final int number) {
-        synchronized (lock) {
-            if (number < 0 || number >= nodes.size()) {
-                throw new IllegalArgumentException(
-                        "number=" + number + " of a node must be 0 to " + (nodes.size() - 1));
-            }
-            return nodes.get(number);
+        if (number < 0 || number >= nodes.size()) {
+            throw new IllegalArgumentException("number=" + number + " of a node must be 0 to " + (nodes.size() - 1));
         }
+        return nodes.get(number);
     }
 
     /**
@@ -168,6 +172,8 @@ public final class EmbeddedCluster implements AutoCloseable {
         final List<InProcessTransport> open;
         synchronized (lock) {
             closed = true;
+        }
+        synchronized (transports) {
             open = new ArrayList<>(transports);
         }
         open.forEach(InProcessTransport::close);
@@ -181,13 +187,17 @@ public final class EmbeddedCluster implements AutoCloseable {
             members.forEach(this::newNode);
             final List<StorageNode> storages =
                     members.stream().map(this::newStorage).toList();
+            // The cluster that wrote these folders may have changed its members.
+            mayHaveMisplacedKeys = anyHasData(storages);
             for (int i = 0; i < storages.size(); i++) {
                 // A node whose folder is gone, while others have theirs from an earlier cluster.
                 final StorageNode storage = storages.get(i);
                 if (storage.entryCount() == 0 && anyHasData(storages)) {
                     final List<StorageNode> others =
                             storages.stream().filter(other -> other != storage).toList();
-                    nodes.get(i).startJoining(storage, new Join(storage, storage.config(), others, false, env));
+                    nodes.get(i)
+                            .startJoining(
+                                    storage, new Join(storage, storage.config(), others, readsNonReplicas(), env));
                 } else {
                     nodes.get(i).start(storage);
                 }
@@ -227,10 +237,7 @@ public final class EmbeddedCluster implements AutoCloseable {
             }
         }
         if (anyHasData(sources)) {
-            // No keys move when members change, so they may lie on any node since then.
-            final boolean haveMembersChanged =
-                    nodes.size() != config.members().size() || nodes.size() != members.size();
-            node.startJoining(storage, new Join(storage, nodeConfig, sources, haveMembersChanged, env));
+            node.startJoining(storage, new Join(storage, nodeConfig, sources, readsNonReplicas(), env));
         } else {
             node.start(storage);
         }
@@ -245,8 +252,12 @@ public final class EmbeddedCluster implements AutoCloseable {
         final List<NodeDescriptor> former = new ArrayList<>(members);
         former.add(retired);
         final RingState ring = nodeConfig.ringState(0);
-        final RingState leaving = new RingState(false, epoch, null, ring.members(), former, null, 0, null);
+        final RingState leaving = new RingState(false, epoch(), null, ring.members(), former, null, 0, null);
         new Join(target, nodeConfig.withRing(leaving), List.of(source), true, env).run(() -> {});
+    }
+
+    private boolean readsNonReplicas() {
+        return mayHaveMisplacedKeys && members.size() > config.placement().replicationFactor();
     }
 
     private static boolean anyHasData(final List<StorageNode> storages) {
@@ -254,7 +265,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     void forget(final InProcessTransport transport) {
-        synchronized (lock) {
+        synchronized (transports) {
             transports.remove(transport);
         }
     }
@@ -297,14 +308,15 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     private NodeConfig nodeConfig(final NodeDescriptor self) {
         return NodeConfig.of(self.name(), members)
-                .withEpoch(epoch)
+                .withEpoch(epoch())
                 .withPlacement(config.placement(), config.linearizablePuts())
                 .withLimits(config.maxKeyBytes(), config.maxValueBytes());
     }
 
     private void changeMembers(final List<NodeDescriptor> changed) {
+        mayHaveMisplacedKeys |= !changed.equals(members);
         members = List.copyOf(changed);
-        epoch++;
+        epoch.incrementAndGet();
         for (final EmbeddedNode node : nodes) {
             final StorageNode storage = node.storage();
             if (storage != null) {
@@ -316,7 +328,8 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** The ring as a node tells it, which may have left it. */
     private RingState ringStateOf(final NodeDescriptor self) {
         final RingState state = nodeConfig(members.get(0)).ringState(Math.max(0, env.wallMs()));
-        return new RingState(false, epoch, self.name(), state.members(), state.fingerprintText(), state.updatedAtMs());
+        return new RingState(
+                false, epoch(), self.name(), state.members(), state.fingerprintText(), state.updatedAtMs());
     }
 
     private void checkOpen() {

@@ -93,7 +93,8 @@ public final class EmbeddedNode {
      * <p>If it has lost its data, it joins as a real node does, and that starts a new epoch. While it pulls its keys
      * from the other running nodes, it accepts writes and refuses reads. It votes when this method returns. It does
      * not wait for nodes that are down: what no running node has is lost. Pauses and faults do not hinder the pull.
-     * The join asks every member, so with hundreds of nodes it takes seconds or minutes.
+     * Where keys may lie on nodes that are no longer their replicas, it reads those too, and logs that it may have lost
+     * writes, although it has not. The join asks every member, so with hundreds of nodes it takes seconds or minutes.
      *
      * @throws IllegalStateException if the node is running, the cluster is closed, the node has left the ring, or it
      *     cannot store what it gets back

@@ -100,6 +100,11 @@ class JoinTest {
                                         while (!client.nodes().stream().allMatch(NodeStatus::connected)) {
                                             Thread.onSpinWait();
                                         }
+                                        // None of these may wait for the join.
+                                        cluster.transport().close();
+                                        assertEquals(3, cluster.addresses().size());
+                                        assertTrue(cluster.epoch() > 1
+                                                && cluster.nodes().contains(cluster.node(0)));
                                         client.put(key, "two");
                                         assertEquals("one", client.get("before").text());
                                     },

@@ -23,8 +23,16 @@ class EmbeddedDataTest {
     private Path temp;
 
     private EmbeddedCluster start() {
+        return start(3, 1);
+    }
+
+    private EmbeddedCluster start(final int nodeCount, final long epoch) {
         final DiskOptions options = new DiskOptions(SyncMode.ALWAYS, DiskOptions.LEAST_MEMORY_BYTES, problem -> {});
-        return EmbeddedCluster.builder().data(temp, options).start();
+        return EmbeddedCluster.builder()
+                .nodes(nodeCount)
+                .epoch(epoch)
+                .data(temp, options)
+                .start();
     }
 
     private static QuorateClient connect(final EmbeddedCluster cluster) {
@@ -68,6 +76,19 @@ class EmbeddedDataTest {
         try (EmbeddedCluster next = start()) {
             next.node(2).crash();
             assertHasAll(next);
+        }
+    }
+
+    @Test
+    void shouldGiveANodeItsKeysWhenTheyLieOnFormerReplicas() {
+        try (EmbeddedCluster cluster = start();
+                QuorateClient client = connect(cluster)) {
+            for (int i = 0; i < 100; i++) {
+                client.put("key-" + i, "value-" + i);
+            }
+        }
+        try (EmbeddedCluster grown = start(6, 2)) {
+            assertHasAll(grown);
         }
     }
 
