@@ -7,6 +7,8 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,9 +28,20 @@ public final class MemoryPlugin {
     private MemoryPlugin() {}
 
     public static Path jar(final Path folder) throws IOException {
+        final Path root = root();
+        if (Files.isDirectory(root)) {
+            return jar(folder, root);
+        }
+        // The tests of other modules have these classes in a jar.
+        try (FileSystem classes = FileSystems.newFileSystem(root)) {
+            return jar(folder, classes.getPath("/"));
+        }
+    }
+
+    private static Path jar(final Path folder, final Path root) throws IOException {
         final String packageName = MemoryProvider.class.getPackageName().replace('.', '/');
         final List<Path> classes = new ArrayList<>();
-        try (Stream<Path> files = Files.list(root().resolve(packageName))) {
+        try (Stream<Path> files = Files.list(root.resolve(packageName))) {
             files.forEach(classes::add);
         }
         final Path jar = Files.createDirectories(folder).resolve("quorate-target-memory.jar");

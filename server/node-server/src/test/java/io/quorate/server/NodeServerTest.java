@@ -5,6 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 import io.quorate.QuorateClient;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.node.NodeConfig;
@@ -24,6 +31,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -121,20 +129,36 @@ class NodeServerTest {
     }
 
     @Test
-    void shouldTellProbesWhenItIsReadyAndWhenItStops() throws Exception {
-        final NodeServer node = start(NodeServer.builder().placement(ONE_COPY).metricsListen("127.0.0.1:0"));
+    void shouldNotBeReadyWhenTheNodeIsStopping() throws Exception {
+        final NodeServer node = start(NodeServer.builder()
+                .placement(ONE_COPY)
+                .metricsListen("127.0.0.1:0")
+                .grpc(server -> server.stopTimeout(LONG)));
         node.awaitReady(LONG);
+        assertEquals("200 ok\n", probe(node));
+        final ManagedChannel channel = Grpc.newChannelBuilder(node.address(), InsecureChannelCredentials.create())
+                .build();
+        try {
+            // An open call keeps the node stopping.
+            final Iterator<HealthCheckResponse> health =
+                    HealthGrpc.newBlockingStub(channel).watch(HealthCheckRequest.getDefaultInstance());
+            assertEquals(ServingStatus.SERVING, health.next().getStatus());
 
-        final HttpResponse<String> ready = HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(URI.create("http://" + node.metricsAddress() + "/readyz"))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
-        assertEquals("200 ok\n", ready.statusCode() + " " + ready.body());
+            new Thread(node::close).start();
 
-        node.close();
-        assertEquals("the node is stopping", node.notReady());
-        assertThrows(TimeoutException.class, () -> node.awaitReady(Duration.ofDays(1)));
+            assertEquals(ServingStatus.NOT_SERVING, health.next().getStatus());
+            assertEquals("503 the node is stopping\n", probe(node));
+            assertThrows(TimeoutException.class, () -> node.awaitReady(Duration.ofDays(1)));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static String probe(final NodeServer node) throws Exception {
+        final URI uri = URI.create("http://" + node.metricsAddress() + "/readyz");
+        final HttpResponse<String> response = HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body();
     }
 
     @Test
