@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
@@ -55,6 +56,10 @@ record NodeSettings(
     NodeSettings checked() {
         if (data == null && !sync.equals(SyncMode.ALWAYS)) {
             throw new IllegalArgumentException("sync() is only for nodes with data(): name a folder, or leave it out");
+        }
+        if (dataMemoryBytes < DiskOptions.LEAST_MEMORY_BYTES) {
+            throw new IllegalArgumentException("dataMemoryBytes(" + dataMemoryBytes + ") must be "
+                    + DiskOptions.LEAST_MEMORY_BYTES + " or more, which is 8 MiB");
         }
         if (linearizablePuts && !allowDataLoss && !sync.equals(SyncMode.ALWAYS)) {
             throw new IllegalArgumentException("sync(" + syncText() + ") can lose acknowledged writes, and"

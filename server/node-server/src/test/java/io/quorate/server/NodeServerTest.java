@@ -197,6 +197,7 @@ class NodeServerTest {
 
     @Test
     void shouldRefuseOptionsWhenTheyCouldLoseOrExposeData() {
+        assertRefused("dataMemoryBytes(256) must be", NodeServer.builder().dataMemoryBytes(256));
         assertRefused("data() needs listen()", NodeServer.builder().data(temp));
         assertRefused(
                 "sync(interval:50ms) can lose acknowledged writes",

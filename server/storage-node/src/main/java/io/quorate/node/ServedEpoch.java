@@ -36,8 +36,8 @@ public final class ServedEpoch {
         if (next.epoch() == epoch && !fingerprint.equals(next.fingerprintText())) {
             throw new IllegalArgumentException("epoch=" + epoch + " of this store was another ring, " + fingerprint
                     + ", not " + next.fingerprintText()
-                    + ": raise the epoch if the cluster has changed; otherwise the store belongs to another cluster,"
-                    + " or the node lacks that cluster's --ring or --peers");
+                    + ": start the node with its cluster's --ring or --peers, and on its own folder. Raise the epoch"
+                    + " only if the members have changed on all nodes");
         }
     }
 }
