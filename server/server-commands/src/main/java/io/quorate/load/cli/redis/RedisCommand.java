@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
         name = "redis",
         description = {
             "Turns Redis or Valkey servers into cluster replicas, and rebuilds those that have lost data.",
-            "Every command that connects to a cluster can use such servers: add --transport=redis."
+            "Loads and single operations can use such servers: add --transport=redis."
         },
         subcommands = {InitCommand.class, RebuildCommand.class, ConfigureCommand.class},
         synopsisSubcommandLabel = "COMMAND")
