@@ -49,7 +49,6 @@ public final class StorageNode implements AutoCloseable {
     private final LocalStore store;
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable StoreSync sync;
-    ;
     /**
      * Creates a node that is ready to serve.
      *
