@@ -1,5 +1,7 @@
 package io.quorate.target.redis;
 
+import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
+
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.MaintNotificationsConfig;
@@ -15,7 +17,11 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.DefaultEventLoopGroupProvider;
 import io.lettuce.core.resource.Delay;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisTls;
 import io.quorate.target.Capabilities;
@@ -41,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Each operation goes to all servers, and ends when most of them have answered, as in applications that keep their own copies.
  *
  * <p>Lettuce makes lost connections again, but its defaults to keep commands for a later connection and to send lost ones again are off.
+ *
+ * <p>It is tuned for speed as far as a target can be: each command keeps its timer, because every operation must end by its deadline.
  */
 final class LettuceTarget implements Target {
     private static final Duration REDIAL = Duration.ofMillis(100);
@@ -58,15 +66,16 @@ final class LettuceTarget implements Target {
     private final List<List<StatefulRedisConnection<byte[], byte[]>>> opened = new ArrayList<>();
 
     private final AtomicInteger calls = new AtomicInteger();
-    private final ClientResources resources =
-            ClientResources.builder().reconnectDelay(Delay.constant(REDIAL)).build();
-    private final RedisClient client = RedisClient.create(resources);
+    private final ClientResources resources;
+    private final RedisClient client;
     private boolean greets = true;
 
     LettuceTarget(final TargetConfig config, final List<RedisServer> servers, final int connections) {
         this.config = config;
         this.servers = servers;
         this.connections = connections;
+        this.resources = resources(connections);
+        this.client = RedisClient.create(resources);
         client.setOptions(ClientOptions.builder()
                 .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
                 .replayFilter(command -> true)
@@ -76,6 +85,23 @@ final class LettuceTarget implements Target {
                         .build())
                 .sslOptions(sslOptions(servers.get(0).tls()))
                 .build());
+    }
+
+    private static ClientResources resources(final int connections) {
+        // With one connection to each server, a second event loop would only wake the first.
+        final int eventLoops = Math.min(connections, Runtime.getRuntime().availableProcessors());
+        return ClientResources.builder()
+                .reconnectDelay(Delay.constant(REDIAL))
+                .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(eventLoops))
+                .nettyCustomizer(new NettyCustomizer() {
+                    @Override
+                    public void afterChannelInitialized(final Channel channel) {
+                        // By default Lettuce flushes each command by itself, which costs it most of its throughput.
+                        channel.pipeline()
+                                .addFirst(new FlushConsolidationHandler(DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+                    }
+                })
+                .build();
     }
 
     private static SslOptions sslOptions(final @Nullable RedisTls tls) {
@@ -198,6 +224,11 @@ final class LettuceTarget implements Target {
     public void close() {
         opened.forEach(own -> own.forEach(StatefulRedisConnection::close));
         client.shutdown(0, CLOSE_S, TimeUnit.SECONDS);
+        // Resources do not stop event loops that they were given.
+        resources
+                .eventLoopGroupProvider()
+                .shutdown(0, CLOSE_S, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_S, TimeUnit.SECONDS);
         resources.shutdown(0, CLOSE_S, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_S, TimeUnit.SECONDS);
     }
 }
