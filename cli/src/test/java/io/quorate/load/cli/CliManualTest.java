@@ -29,6 +29,7 @@ class CliManualTest {
             | `>=` | a lower bound, because operations did not finish |
             | start lateness | how late the load generator sent operations that `--max-in-flight` did not hold back. The generator itself causes this delay, and response times include it |
             | in-flight cap full for | for how long `--max-in-flight` held back operations that were due |
+            | still warming up | during the measurement, JIT compilers used more than 10% of a processor, or the last third was more than 1.3 times as fast as the first. It changes neither verdict nor exit code |
             | `queue` (progress) | due operations that are waiting for a free slot |
             | `*` (progress) | `--max-in-flight` is reached |
 

@@ -15,6 +15,7 @@ final class OptionsInForce {
     private static final String MIX = "mix";
     private static final String KEY_DIST = "key-dist";
     private static final String CHECK = "check";
+    private static final String WARMUP = "warmup";
     private static final String WORKLOAD = "workload";
 
     /** What a release that did not record its mix used without --mix and --workload. */
@@ -40,6 +41,9 @@ final class OptionsInForce {
         }
         if (text(config, "loaded", "").equals("true")) {
             config.remove("no-preload");
+        }
+        if (config.has(WARMUP)) {
+            config.addProperty(WARMUP, LaterOptions.plannedWarmup(text(config, WARMUP, "")));
         }
         spellOutWorkload(config);
         if (!config.has(CHECK) && run.get(CHECK) instanceof JsonObject check && check.has("mode")) {

@@ -15,6 +15,9 @@ public final class LaterOptions {
     /** Member of a run's configuration that identifies the keys in its trace file. It is no option, and some releases did not record it. */
     public static final String TRACE_DIGEST = "trace-sha256";
 
+    /** The value of {@code --warmup} that lets a load of unknown length come before the planned one. */
+    public static final String AUTO_WARMUP = "auto";
+
     private static final Set<String> ZIPF_WORKLOADS = Set.of("ycsb-a", "ycsb-b", "ycsb-c", "ycsb-f");
 
     /** A new option of run or load that has a default belongs here. ReleasedCommandsTest fails without it. */
@@ -32,6 +35,17 @@ public final class LaterOptions {
      */
     public static boolean isImplied(final String name, final String value) {
         return value.equals(IMPLIED.get(name));
+    }
+
+    /**
+     * The unrecorded start of the planned load. With {@code auto} it is the default of the releases without that value,
+     * so a seed gives the same measured operations in all of them.
+     *
+     * @param warmup a value of {@code --warmup}
+     * @return a duration, as text
+     */
+    public static String plannedWarmup(final String warmup) {
+        return warmup.equals(AUTO_WARMUP) ? "5s" : warmup;
     }
 
     /**

@@ -14,7 +14,8 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a load against a target: pacers send operations, and the target's threads record them.
+ * Runs a load against a target: pacers send operations, and the target's threads record them. In a closed
+ * loop, those threads also send.
  *
  * <p><b>Threads.</b> {@link #run} blocks until the load has ended, and calls its observer on the calling thread once a second;
  * {@link #stop} may be called by any thread.
@@ -80,6 +81,11 @@ public final class LoadEngine {
     /** {@return the instant at which it started, on its own clock, in nanoseconds} */
     public long startNs() {
         return startNs;
+    }
+
+    /** {@return an index that is above those of all operations sent; ask after {@link #run}} */
+    public long nextIndex() {
+        return lanes.stream().mapToLong(lane -> lane.sender.nextIndex()).max().orElse(0);
     }
 
     /**
@@ -259,7 +265,9 @@ public final class LoadEngine {
                     if (overNs >= (plan.closed() ? 0 : plan.drainNs())) {
                         return;
                     }
-                    pool.awaitEnd(pool.capacity(), BLOCKED_PARK_NS);
+                    // A closed loop goes on without this thread, which would only take a processor from it.
+                    pool.awaitEnd(
+                            pool.capacity(), plan.closed() ? Math.min(LONGEST_PARK_NS, -overNs) : BLOCKED_PARK_NS);
                 } else if (overNs >= Math.max(plan.drainNs(), Sender.GRACE_NS)) {
                     // Too slow for the rate. The last arrivals get their moment even if there is no drain.
                     return;

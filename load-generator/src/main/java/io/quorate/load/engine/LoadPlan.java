@@ -47,6 +47,32 @@ public final class LoadPlan {
         shards = builder.shards;
     }
 
+    private LoadPlan(final LoadPlan other, final Workload workload) {
+        this.workload = workload;
+        schedule = other.schedule;
+        warmupNs = other.warmupNs;
+        isCutShort = other.isCutShort;
+        durationNs = other.durationNs;
+        drainNs = other.drainNs;
+        maxInFlight = other.maxInFlight;
+        closed = other.closed;
+        operations = other.operations;
+        overload = other.overload;
+        pacers = other.pacers;
+        waiting = other.waiting;
+        shard = other.shard;
+        shards = other.shards;
+    }
+
+    /**
+     * {@return the same load, to follow operations that the same check has seen}
+     *
+     * @param writeIds how many write ids those have used
+     */
+    public LoadPlan after(final long writeIds) {
+        return new LoadPlan(this, workload.after(writeIds));
+    }
+
     /** The time from the warm-up to the first arrival beyond the limit; {@link Long#MAX_VALUE} if the duration ends before the limit is reached. */
     private static long neededNs(final Builder builder) {
         final Arrivals arrivals = builder.schedule.arrivals();

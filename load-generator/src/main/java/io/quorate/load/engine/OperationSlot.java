@@ -12,13 +12,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Room for one operation in flight, used again and again.
  *
- * <p><b>Threads.</b> The pacer owns it until {@link #begin}; then whoever moves the state out of {@code UNDER_WAY} does: the thread that
+ * <p><b>Threads.</b> Who sends owns it until {@link #begin}; then whoever moves the state out of {@code UNDER_WAY} does: the thread that
  * completes the operation, or the one that gives up waiting for it. That happens once, so every operation is recorded once.
  */
 final class OperationSlot implements Target.Completion {
 
     private static final VarHandle STATE = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "state", VarHandle.class, OperationSlot.class, int.class);
+    private static final VarHandle USERS = ConstantBootstraps.fieldVarHandle(
+            MethodHandles.lookup(), "users", VarHandle.class, OperationSlot.class, int.class);
+
     private static final int IDLE = 0;
     private static final int UNDER_WAY = 1;
 
@@ -37,6 +40,10 @@ final class OperationSlot implements Target.Completion {
 
     @SuppressWarnings("unused") // through STATE
     private volatile int state;
+
+    /** The operation until it has ended, and each call that has not returned: that may still read key and value. */
+    @SuppressWarnings("unused") // through USERS
+    private volatile int users;
 
     OperationSlot(final SlotPool pool, final int number, final PlannedOperation plan, final Target target) {
         this.pool = pool;
@@ -70,15 +77,12 @@ final class OperationSlot implements Target.Completion {
         return endNs;
     }
 
-    void endNs(final long newEndNs) {
-        endNs = newEndNs;
-    }
-
     /** Sends what is planned. */
     void begin(final long newIntendedNs, final long newSentNs, final boolean newMeasured) {
         intendedNs = newIntendedNs;
         sentNs = newSentNs;
         measured = newMeasured;
+        USERS.set(this, 2);
         STATE.setRelease(this, UNDER_WAY);
         request(newSentNs);
     }
@@ -95,6 +99,15 @@ final class OperationSlot implements Target.Completion {
         } catch (final RuntimeException fault) {
             onDone(Outcome.FAULT, fault.toString());
         }
+        if (leave()) {
+            // Not from here: with a target that answers within the call, that would recurse without end.
+            pool.giveBack(this);
+        }
+    }
+
+    /** Returns whether the slot is free for another operation. */
+    private boolean leave() {
+        return (int) USERS.getAndAdd(this, -1) == 1;
     }
 
     @Override
@@ -119,11 +132,16 @@ final class OperationSlot implements Target.Completion {
         final long nowNs = pool.nanoTime();
         pool.check().onEnd(plan, token, outcome, nowNs);
         if (outcome.isSuccess() && plan.nextStep()) {
+            final int unused = (int) USERS.getAndAdd(this, 1);
             STATE.setRelease(this, UNDER_WAY);
             request(nowNs);
         } else {
             STATE.setRelease(this, IDLE);
-            pool.ended(this, outcome, message, nowNs);
+            endNs = nowNs;
+            pool.record(this, outcome, message);
+            if (leave()) {
+                pool.continueOrGiveBack(this);
+            }
         }
     }
 

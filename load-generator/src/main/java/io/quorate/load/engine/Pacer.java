@@ -165,6 +165,11 @@ final class Pacer extends Sender {
     }
 
     @Override
+    long nextIndex() {
+        return cursor.index() + 1;
+    }
+
+    @Override
     long offered() {
         return offered;
     }

@@ -1,6 +1,7 @@
 package io.quorate.load.engine;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -24,8 +25,7 @@ abstract class Sender {
     /** How long after the last instant of the load an operation may be sent and still count as sent in time. */
     static final long GRACE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private long ownSent;
-    private volatile long sent;
+    private final AtomicLong sent = new AtomicLong();
 
     /**
      * Sends the next operation if it is due; one only, so that a caller that cannot keep up stays in control. Returns when the next one is due,
@@ -35,6 +35,9 @@ abstract class Sender {
 
     /** Records what was due by the given instant and will never be sent. */
     abstract void giveUp(long byNs);
+
+    /** An index that is above those of all operations that it has sent. */
+    abstract long nextIndex();
 
     /** How many operations of the measured load were due. */
     abstract long offered();
@@ -53,12 +56,10 @@ abstract class Sender {
 
     /** How many operations have been sent, warm-up included. */
     final long sent() {
-        return sent;
+        return sent.get();
     }
 
-    /** Only one thread counts. */
     final void countSent() {
-        ownSent++;
-        sent = ownSent;
+        sent.incrementAndGet();
     }
 }

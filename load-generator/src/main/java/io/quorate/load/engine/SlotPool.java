@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ final class SlotPool {
     private final AtomicIntegerArray below;
     private final AtomicInteger head = new AtomicInteger(EMPTY);
     private final AtomicInteger inFlight = new AtomicInteger();
+    private Predicate<OperationSlot> next = slot -> false;
     private volatile @Nullable Thread waiter;
     private volatile long windowStartNs;
     private volatile long windowEndNs;
@@ -71,6 +73,11 @@ final class SlotPool {
     void window(final long startNs, final long endNs) {
         windowStartNs = startNs;
         windowEndNs = endNs;
+    }
+
+    /** Offers each slot whose operation ends to a sender, which returns whether it has used it; before anything is sent. */
+    void continueWith(final Predicate<OperationSlot> sender) {
+        next = sender;
     }
 
     /** Ends the measurement before its time. */
@@ -136,18 +143,30 @@ final class SlotPool {
         waiter = null;
     }
 
-    void ended(final OperationSlot slot, final Outcome outcome, final @Nullable String message, final long endNs) {
+    /** Records an operation that has ended. */
+    void record(final OperationSlot slot, final Outcome outcome, final @Nullable String message) {
         final OperationType type = slot.plan().type();
-        final boolean isInWindow = endNs - windowStartNs >= 0 && endNs - windowEndNs <= 0;
+        final long endNs = slot.endNs();
+        // No branch of its own for those that began in the warm-up: its first use would make the JVM discard this
+        // method's optimised code, just as the measurement begins.
+        if (endNs - windowStartNs >= 0 && endNs - windowEndNs <= 0 && outcome.isSuccess()) {
+            recorder.countInWindow(type);
+        }
         if (slot.measured()) {
-            recorder.record(type, outcome, endNs - slot.intendedNs(), endNs - slot.sentNs(), isInWindow);
+            recorder.record(type, outcome, endNs - slot.intendedNs(), endNs - slot.sentNs(), false);
             if (message != null) {
                 recorder.example(type, outcome, message);
             }
-        } else if (isInWindow && outcome.isSuccess()) {
-            recorder.recordCarriedOver(type);
         }
-        slot.endNs(endNs);
+    }
+
+    void continueOrGiveBack(final OperationSlot slot) {
+        if (!next.test(slot)) {
+            giveBack(slot);
+        }
+    }
+
+    void giveBack(final OperationSlot slot) {
         push(slot.number());
         inFlight.decrementAndGet();
         final Thread waiting = waiter;

@@ -12,6 +12,7 @@ import io.quorate.load.report.TimelineLog;
 import io.quorate.load.report.Verdict;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
+import io.quorate.load.warmup.Warmth;
 import io.quorate.load.workload.OperationType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -254,6 +255,7 @@ public final class Merge {
                 operations,
                 status()));
         reasons().forEach(reason -> lines.add("  " + reason));
+        lines.addAll(Warmth.lines(MergedJson.signsOfWarmingUp(shards)));
         lines.addAll(ObjectiveText.lines(judged));
         lines.add("run folder: " + folder + ", exit code " + exitCode());
         return lines;

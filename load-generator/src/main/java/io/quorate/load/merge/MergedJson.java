@@ -14,6 +14,7 @@ import io.quorate.load.report.RunSummary;
 import io.quorate.load.report.TargetText;
 import io.quorate.load.report.Verdict;
 import io.quorate.load.slo.ObjectiveResult;
+import io.quorate.load.warmup.Warmth;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,6 +76,9 @@ final class MergedJson {
                 .filter(told -> !told.isEmpty())
                 .findFirst()
                 .ifPresent(told -> run.put(KEY_SKEW, told));
+        if (shards.stream().anyMatch(shard -> shard.json().has(Warmth.MEMBER))) {
+            run.put(Warmth.MEMBER, Map.of(Warmth.SIGNS, signsOfWarmingUp(shards)));
+        }
         if (!objectives.isEmpty()) {
             run.put(OBJECTIVES, ObjectiveText.members(objectives));
         }
@@ -87,6 +91,19 @@ final class MergedJson {
                 Shard.PROBLEMS,
                 shards.stream().flatMap(shard -> shard.problems().stream()).toList());
         return JsonText.of(run);
+    }
+
+    /** What shows that shards were still warming up, each with its shard. */
+    static List<String> signsOfWarmingUp(final Collection<Shard> shards) {
+        final List<String> signs = new ArrayList<>();
+        for (final Shard shard : shards) {
+            for (final JsonElement sign : Members.array(Members.object(shard.json(), Warmth.MEMBER), Warmth.SIGNS)) {
+                if (sign.isJsonPrimitive()) {
+                    signs.add(shard.name() + ": " + sign.getAsString());
+                }
+            }
+        }
+        return signs;
     }
 
     /** How long load was measured: that of the shard that did so longest. */

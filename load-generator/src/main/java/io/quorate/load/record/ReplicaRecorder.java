@@ -61,6 +61,11 @@ public final class ReplicaRecorder implements Recorded {
      */
     public void startMeasuring(final long lateNs) {
         final long endedNs = clock.nanoTime() - lateNs;
+        // All is recorded from the start, and forgotten here. A flag on the hot path would make the JVM discard its
+        // optimised code now, when the flag changes.
+        replicas.values().forEach(Replica::forget);
+        quorum.discardInterval();
+        straggler.discardInterval();
         startNs = endedNs;
         measuring = true;
         // Last, so that a node which is first seen at this moment is told here or by who sees it.
@@ -77,10 +82,7 @@ public final class ReplicaRecorder implements Recorded {
      * @param serviceNs from the send to its reply
      */
     public void reply(final String node, final ReplicaRequestType request, final long serviceNs) {
-        final TaggedRecorder times = replica(node).service.of(request.ordinal());
-        if (measuring) {
-            times.record(serviceNs);
-        }
+        replica(node).service.of(request.ordinal()).record(serviceNs);
     }
 
     /**
@@ -105,9 +107,7 @@ public final class ReplicaRecorder implements Recorded {
      * @param node member name
      */
     public void lateReply(final String node) {
-        if (measuring) {
-            replica(node).lateReplies.increment();
-        }
+        replica(node).lateReplies.increment();
     }
 
     /**
@@ -116,9 +116,7 @@ public final class ReplicaRecorder implements Recorded {
      * @param node member name of the replica that was behind
      */
     public void repair(final String node) {
-        if (measuring) {
-            replica(node).repairs.increment();
-        }
+        replica(node).repairs.increment();
     }
 
     /**
@@ -138,15 +136,11 @@ public final class ReplicaRecorder implements Recorded {
             final String last,
             final long lastNs,
             final boolean complete) {
-        final TaggedRecorder decided = quorum.of(type.ordinal());
-        final TaggedRecorder gaps = straggler.of(type.ordinal());
-        if (measuring) {
-            decided.record(decidedNs);
-            replica(decider).slowestInQuorum.increment();
-            if (complete) {
-                gaps.record(lastNs - decidedNs);
-                replica(last).last.increment();
-            }
+        quorum.of(type.ordinal()).record(decidedNs);
+        replica(decider).slowestInQuorum.increment();
+        if (complete) {
+            straggler.of(type.ordinal()).record(lastNs - decidedNs);
+            replica(last).last.increment();
         }
     }
 
@@ -186,6 +180,9 @@ public final class ReplicaRecorder implements Recorded {
 
     @Override
     public void endInterval(final IntervalSink sink) {
+        if (!measuring) {
+            return;
+        }
         for (final Replica replica : byName()) {
             replica.service.endInterval(sink);
         }
@@ -281,6 +278,13 @@ public final class ReplicaRecorder implements Recorded {
             this.service = new ReplicaTags(
                     ReplicaRequestType.COUNT,
                     request -> "node." + nameInTags + ".st." + ReplicaRequestType.values()[request].label());
+        }
+
+        void forget() {
+            service.discardInterval();
+            for (final LongAdder count : List.of(lateReplies, repairs, slowestInQuorum, last)) {
+                count.sumThenReset();
+            }
         }
 
         boolean wasAsked() {

@@ -48,6 +48,15 @@ final class ReplicaTags {
         }
     }
 
+    void discardInterval() {
+        for (int i = 0; i < recorders.length(); i++) {
+            final TaggedRecorder known = recorders.get(i);
+            if (known != null) {
+                known.discardInterval();
+            }
+        }
+    }
+
     void forEachTotal(final Consumer<Histogram> visitor) {
         for (int i = 0; i < recorders.length(); i++) {
             final TaggedRecorder known = recorders.get(i);

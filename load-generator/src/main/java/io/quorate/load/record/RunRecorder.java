@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunRecorder implements Recorded {
 
+    private static final String OK_SUFFIX = "." + Outcome.OK.label();
+    private static final double MEDIAN = 50;
+
     private final TagTable response = new TagTable("rt");
     private final TagTable service = new TagTable("st");
     private final TaggedRecorder[] waits = new TaggedRecorder[OperationType.COUNT];
@@ -28,6 +31,8 @@ public final class RunRecorder implements Recorded {
     private final LongAdder[] inWindow = new LongAdder[OperationType.COUNT];
     private final AtomicReferenceArray<@Nullable String> examples =
             new AtomicReferenceArray<>(OperationType.COUNT * Outcome.COUNT);
+    private Pace pace = new Pace(0, 0);
+    private long busiestCount;
 
     /** Creates an empty recorder. */
     public RunRecorder() {
@@ -67,12 +72,12 @@ public final class RunRecorder implements Recorded {
     }
 
     /**
-     * Counts an operation of the warm-up that succeeded within the load. It belongs to the rate, because as many of the load's own end after it;
-     * its times are not recorded.
+     * Counts an operation that succeeded within the load, without its times. Those of the warm-up belong to the rate too,
+     * because as many of the load's own end after it.
      *
      * @param type what it did
      */
-    public void recordCarriedOver(final OperationType type) {
+    public void countInWindow(final OperationType type) {
         inWindow[type.ordinal()].increment();
     }
 
@@ -104,10 +109,30 @@ public final class RunRecorder implements Recorded {
     @Override
     public void endInterval(final IntervalSink sink) {
         response.endInterval(sink);
-        service.endInterval(sink);
+        pace = new Pace(0, 0);
+        busiestCount = 0;
+        service.endInterval(interval -> {
+            notePace(interval);
+            sink.onInterval(interval);
+        });
         for (final TaggedRecorder wait : waits) {
             TagTable.endInterval(wait, sink);
         }
+    }
+
+    private void notePace(final Histogram times) {
+        if (times.getTag().endsWith(OK_SUFFIX)) {
+            final long count = times.getTotalCount();
+            pace = new Pace(
+                    pace.succeeded() + count,
+                    count > busiestCount ? times.getValueAtPercentile(MEDIAN) : pace.medianServiceNs());
+            busiestCount = Math.max(busiestCount, count);
+        }
+    }
+
+    /** {@return how fast the target was in the last interval that has ended} */
+    public Pace pace() {
+        return pace;
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** One kind of time, by operation type and outcome; a recorder comes into being when it is needed first. */
+/** One kind of time, by operation type and outcome; a failure's recorder comes into being when it is needed first. */
 final class TagTable {
 
     private final String prefix;
@@ -16,6 +16,10 @@ final class TagTable {
 
     TagTable(final String prefix) {
         this.prefix = prefix;
+        // Otherwise the first measured operation would wait for that, on a path that the JVM has not compiled.
+        for (final OperationType type : OperationType.values()) {
+            create(index(type, Outcome.OK), type, Outcome.OK);
+        }
     }
 
     TaggedRecorder of(final OperationType type, final Outcome outcome) {
@@ -33,7 +37,7 @@ final class TagTable {
     @Nullable
     Histogram total(final OperationType type, final Outcome outcome) {
         final TaggedRecorder known = recorders.get(index(type, outcome));
-        return known == null ? null : known.total();
+        return known == null || known.total().getTotalCount() == 0 ? null : known.total();
     }
 
     void endInterval(final IntervalSink sink) {
@@ -48,7 +52,7 @@ final class TagTable {
     void forEachTotal(final Consumer<Histogram> visitor) {
         for (int i = 0; i < recorders.length(); i++) {
             final TaggedRecorder known = recorders.get(i);
-            if (known != null) {
+            if (known != null && known.total().getTotalCount() > 0) {
                 visitor.accept(known.total());
             }
         }

@@ -51,6 +51,11 @@ public final class QuorateTarget implements Target, ReplicaView {
             return null;
         }
 
+        /** {@return the ids of the processes that were started here} */
+        default List<Long> processIds() {
+            return List.of();
+        }
+
         /** Stops what was started. Idempotent. */
         @Override
         default void close() {}
@@ -90,6 +95,11 @@ public final class QuorateTarget implements Target, ReplicaView {
         } catch (final QuorateException e) {
             throw new TargetException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** {@return the ids of the processes that were started for it} */
+    public List<Long> processIds() {
+        return cluster.processIds();
     }
 
     private QuorateClient client() {

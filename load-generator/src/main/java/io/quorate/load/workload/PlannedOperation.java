@@ -12,6 +12,7 @@ public final class PlannedOperation {
     private final byte[] value;
     private final ValueStamp stamp = new ValueStamp();
     private long index;
+    private long draw;
     private OperationType type = OperationType.GET;
     private OperationType action = OperationType.GET;
     private int keyIndex;
@@ -22,12 +23,23 @@ public final class PlannedOperation {
         this.value = new byte[valueBytes];
     }
 
-    void set(final long newIndex, final OperationType newType, final int newKeyIndex, final int newValueLength) {
+    void set(
+            final long newIndex,
+            final long newDraw,
+            final OperationType newType,
+            final int newKeyIndex,
+            final int newValueLength) {
         index = newIndex;
+        draw = newDraw;
         type = newType;
         action = newType == OperationType.RMW ? OperationType.GET : newType;
         keyIndex = newKeyIndex;
         valueLength = newValueLength;
+    }
+
+    /** Which of the seed's random numbers are its own. */
+    long draw() {
+        return draw;
     }
 
     /** To stamp the value with. */
@@ -35,7 +47,7 @@ public final class PlannedOperation {
         return stamp;
     }
 
-    /** {@return its index in the load, from 0; negative during the preload} */
+    /** {@return its write id: its index among all operations of the run, from 0; negative during the preload} */
     public long index() {
         return index;
     }

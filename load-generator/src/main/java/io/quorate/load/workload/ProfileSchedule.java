@@ -14,6 +14,21 @@ record ProfileSchedule(ArrivalProcess process, long seed, RateProfile profile) i
     }
 
     @Override
+    public double firstRatePerSecond() {
+        return profile.firstRate();
+    }
+
+    @Override
+    public boolean isConstantFrom(final long fromNs) {
+        return profile.isConstantFrom(fromNs);
+    }
+
+    @Override
+    public Schedule atRate(final double ratePerSecond) {
+        return new ProfileSchedule(process, seed, RateProfile.constant(ratePerSecond));
+    }
+
+    @Override
     public long mostArrivals(final long untilNs) {
         return profile.mostArrivals(untilNs);
     }

@@ -191,9 +191,17 @@ public final class RateProfile {
             return this;
         }
         final List<Step> all = new ArrayList<>();
-        all.add(new Step(0, steps.isEmpty() ? lastRate : steps.get(0).fromRate(), rampNs));
+        all.add(new Step(0, firstRate(), rampNs));
         all.addAll(steps);
         return new RateProfile(all, lastRate);
+    }
+
+    double firstRate() {
+        return steps.isEmpty() ? lastRate : steps.get(0).fromRate();
+    }
+
+    boolean isConstantFrom(final long fromNs) {
+        return fromNs >= startNs[steps.size()];
     }
 
     /** {@return the rate after the last step, in arrivals per second} */

@@ -15,6 +15,23 @@ public interface Schedule {
     /** {@return the requested rate without ramps, in arrivals per second; with several steps, that of the last} */
     double ratePerSecond();
 
+    /** {@return the rate at the start, in arrivals per second; 0 with a ramp} */
+    double firstRatePerSecond();
+
+    /**
+     * {@return whether the rate stays the same from a time on}
+     *
+     * @param fromNs from the start
+     */
+    boolean isConstantFrom(long fromNs);
+
+    /**
+     * {@return arrivals of the same kind at one rate}
+     *
+     * @param ratePerSecond more than 0
+     */
+    Schedule atRate(double ratePerSecond);
+
     /**
      * An upper bound for the number of arrivals, which a random process exceeds hardly ever.
      *

@@ -33,6 +33,7 @@ public final class ValueStamp {
     private static final int WRITE_AT = 5;
     private static final int KEY_AT = 16;
     private static final int CRC_AT = 22;
+    private static final int CHUNK_BYTES = 4096;
     private static final int BITS = 6;
     private static final int MASK = (1 << BITS) - 1;
     private static final byte[] DIGITS =
@@ -41,6 +42,9 @@ public final class ValueStamp {
 
     private final CRC32C crc = new CRC32C();
     private final byte[] head = new byte[BYTES];
+    /** Made at the first read outside the heap: most stamps only write. */
+    private byte[] chunk = {};
+
     private int run;
     private long writeId;
     private int keyIndex;
@@ -102,14 +106,24 @@ public final class ValueStamp {
         if (source.hasArray()) {
             crc.update(source.array(), source.arrayOffset() + offset + BYTES, length - BYTES);
         } else {
-            for (int i = offset + BYTES; i < offset + length; i++) {
-                crc.update(source.get(i));
-            }
+            addToCrc(source, offset + BYTES, offset + length);
         }
         run = (int) storedRun;
         writeId = number(WRITE_AT, KEY_AT);
         keyIndex = (int) storedKey;
         return crc.getValue() == storedCrc;
+    }
+
+    /** Through an array, so that the processor's CRC instruction gets many bytes at a time. */
+    private void addToCrc(final ByteBuffer source, final int from, final int to) {
+        if (chunk.length == 0) {
+            chunk = new byte[CHUNK_BYTES];
+        }
+        for (int at = from; at < to; at += CHUNK_BYTES) {
+            final int length = Math.min(CHUNK_BYTES, to - at);
+            source.get(at, chunk, 0, length);
+            crc.update(chunk, 0, length);
+        }
     }
 
     /** {@return the number of the run that wrote the value last read, below {@link #RUNS}} */

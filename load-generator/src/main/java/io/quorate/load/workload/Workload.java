@@ -27,6 +27,9 @@ public final class Workload {
     private static final int DECIMAL = 10;
     private static final long INSERT_SALT = 0x696E73657274L;
     private static final long LOAD_SALT = 0x6C6F6164L;
+    /** Beyond the index of any operation of a load. */
+    private static final long WARMING_DRAWS = 1L << 48;
+
     private static final long OWNER_SALT = 0x6F776E6572L;
 
     private final long mixedSeed;
@@ -39,6 +42,9 @@ public final class Workload {
     private final ValueSizes valueSizes;
     private final ValueText valueText;
     private final int keySize;
+    private final long firstWriteId;
+    private final long firstDraw;
+    private final boolean isWarming;
 
     /**
      * Creates a workload of uniformly chosen keys and values of one length.
@@ -65,6 +71,43 @@ public final class Workload {
                 builder.valueSizes == null ? ValueSizes.fixed(Builder.DEFAULT_VALUE_BYTES) : builder.valueSizes;
         this.valueText = new ValueText(builder.seed, builder.compressible);
         this.keySize = builder.keySize;
+        this.firstWriteId = 0;
+        this.firstDraw = 0;
+        this.isWarming = false;
+    }
+
+    private Workload(final Workload other, final long firstWriteId, final boolean isWarming) {
+        this.mixedSeed = other.mixedSeed;
+        this.runNumber = other.runNumber;
+        this.mix = other.mix;
+        this.insertPhase = other.insertPhase;
+        this.keyCount = other.keyCount;
+        this.keyChoice = other.keyChoice;
+        this.picker = other.picker;
+        this.valueSizes = other.valueSizes;
+        this.valueText = other.valueText;
+        this.keySize = other.keySize;
+        this.firstWriteId = firstWriteId;
+        this.firstDraw = isWarming ? WARMING_DRAWS : 0;
+        this.isWarming = isWarming;
+    }
+
+    /**
+     * {@return a workload to run before this one, for any time} It has the same distributions and other draws, so it
+     * does not fill caches with just the keys that come next. It neither adds nor removes keys: its inserts and deletes
+     * are puts.
+     */
+    public Workload forWarming() {
+        return new Workload(this, 0, true);
+    }
+
+    /**
+     * {@return the same operations, to follow others that the same check has seen}
+     *
+     * @param writeIds how many write ids those have used; these begin there
+     */
+    public Workload after(final long writeIds) {
+        return new Workload(this, writeIds, false);
     }
 
     /** {@return a builder with defaults for everything} */
@@ -103,19 +146,20 @@ public final class Workload {
      */
     public void outline(final long index, final PlannedOperation into) {
         final long inserted = mix.insertsBefore(index, insertPhase);
-        final int existing = Math.toIntExact(keyCount + inserted);
-        if (mix.insertsBefore(index + 1, insertPhase) > inserted) {
-            outline(index, OperationType.PUT, existing, into);
-        } else {
-            final OperationType type = mix.choose(Draws.bits(mixedSeed, index, Draws.TYPE));
-            final int key = picker.pick(index, Draws.bits(mixedSeed, index, Draws.KEY), existing);
-            outline(index, type, key, into);
-        }
+        final boolean isInsert = mix.insertsBefore(index + 1, insertPhase) > inserted;
+        // The usual path does not look at isWarming, so code that was optimised while warming stays valid.
+        final long draw = firstDraw + index;
+        final int existing = inserted == 0 || isWarming ? keyCount : Math.toIntExact(keyCount + inserted);
+        final OperationType drawn = isInsert ? OperationType.PUT : mix.choose(Draws.bits(mixedSeed, draw, Draws.TYPE));
+        final OperationType type = drawn == OperationType.DELETE && isWarming ? OperationType.PUT : drawn;
+        final int key =
+                isInsert && !isWarming ? existing : picker.pick(draw, Draws.bits(mixedSeed, draw, Draws.KEY), existing);
+        into.set(firstWriteId + index, draw, type, key, valueLength(draw, type));
     }
 
-    private void outline(final long index, final OperationType type, final int key, final PlannedOperation into) {
+    private int valueLength(final long draw, final OperationType type) {
         final boolean writes = type == OperationType.PUT || type == OperationType.RMW;
-        into.set(index, type, key, writes ? valueSizes.of(Draws.bits(mixedSeed, index, Draws.SIZE)) : 0);
+        return writes ? valueSizes.of(Draws.bits(mixedSeed, draw, Draws.SIZE)) : 0;
     }
 
     /**
@@ -127,10 +171,10 @@ public final class Workload {
         writeKey(into.keyIndex(), into.key());
         final int length = into.valueLength();
         if (length >= ValueStamp.BYTES) {
-            valueText.write(into.index(), into.value(), ValueStamp.BYTES, length);
+            valueText.write(into.draw(), into.value(), ValueStamp.BYTES, length);
             into.stamp().write(into.value(), length, runNumber, into.index(), into.keyIndex());
         } else {
-            valueText.write(into.index(), into.value(), 0, length);
+            valueText.write(into.draw(), into.value(), 0, length);
         }
     }
 
@@ -150,7 +194,8 @@ public final class Workload {
      * @param into filled; its index is {@link #preloadWriteId}
      */
     public void planPreload(final int key, final PlannedOperation into) {
-        outline(preloadWriteId(key), OperationType.PUT, key, into);
+        final long id = preloadWriteId(key);
+        into.set(id, id, OperationType.PUT, key, valueLength(id, OperationType.PUT));
         fill(into);
     }
 

@@ -474,6 +474,10 @@
       strip.append(badge(objectiveKind(objective), objective.text + ' ' + word + (objective.measured ? ' (' + objective.measured + ')' : '')));
     }
     strip.append(consistency());
+    const cold = (data.warmup && Array.isArray(data.warmup.stillWarmingUp)) ? data.warmup.stillWarmingUp : [];
+    if (cold.length > 0) {
+      strip.append(badge('warn', 'STILL WARMING UP'));
+    }
     const exitCode = data.verdict && data.verdict.exitCode;
     if (exitCode !== undefined && exitCode !== null) {
       strip.append(badge(exitCode === 0 ? '' : 'bad', 'exit code ' + exitCode));
@@ -494,6 +498,9 @@
     const reasons = (data.verdict && data.verdict.reasons) || [];
     if (reasons.length > 0) {
       section.append(el('ul', 'reasons', ...reasons.map((reason) => el('li', '', reason))));
+    }
+    if (cold.length > 0) {
+      section.append(sentence('The measurement began before everything was warm: ' + cold.join('; ') + '. Use a longer --warmup.'));
     }
     if (data.problems.length > 0) {
       section.append(el('p', 'sentence', 'Some results could not be written:'), el('ul', 'reasons', ...data.problems.map((each) => el('li', '', typeof each === 'string' ? each : JSON.stringify(each)))));

@@ -184,6 +184,52 @@ class LoadModesTest {
     }
 
     @Test
+    void shouldSendTheNextOperationOfAClosedLoopFromTheThreadThatEndedOne() {
+        final LoadPlan plan = plan("get=1", 1, 30_000)
+                .closed(true)
+                .maxInFlight(1)
+                .operations(3)
+                .build();
+        final List<Target.Completion> begun = new ArrayList<>();
+        final SlotPool pool = new SlotPool(
+                plan,
+                TestTarget.of((completion, key) -> begun.add(completion)),
+                OperationCheck.NONE,
+                recorder,
+                () -> 0);
+        final ClosedPacer pacer = new ClosedPacer(plan, 0, pool, () -> 0, 0);
+
+        pacer.run();
+        for (int ended = 0; ended < 3; ended++) {
+            assertEquals(ended + 1, begun.size());
+            assertEquals(1, pool.inFlight());
+            begun.get(ended).onDone(Outcome.OK, null);
+        }
+
+        assertEquals(0, pool.inFlight());
+        assertEquals(Sender.EXHAUSTED, pacer.run());
+        assertEquals(3, pacer.offered());
+    }
+
+    @Test
+    void shouldKeepASlotWhenItsOperationEndsBeforeTheCallHasReturned() {
+        final LoadPlan plan =
+                plan("put=1", 1, 30_000).closed(true).maxInFlight(1).build();
+        final List<Boolean> hadRoom = new ArrayList<>();
+        final SlotPool[] pool = new SlotPool[1];
+        final Target target = TestTarget.of((completion, key) -> {
+            completion.onDone(Outcome.OK, null);
+            hadRoom.add(pool[0].hasRoom());
+        });
+        pool[0] = new SlotPool(plan, target, OperationCheck.NONE, recorder, () -> 0);
+
+        new ClosedPacer(plan, 0, pool[0], () -> 0, 0).run();
+
+        assertEquals(List.of(false), hadRoom, "the call may still read key and value");
+        assertTrue(pool[0].hasRoom());
+    }
+
+    @Test
     void shouldReadAndThenWriteInOneOperation() {
         final List<OperationType> actions = Collections.synchronizedList(new ArrayList<>());
         final List<String> checked = Collections.synchronizedList(new ArrayList<>());

@@ -14,7 +14,7 @@ public final class PlannedOperations {
 
     public static void fill(
             final PlannedOperation operation, final long index, final OperationType type, final int keyIndex) {
-        operation.set(index, type, keyIndex, 0);
+        operation.set(index, index, type, keyIndex, 0);
         final byte[] key = operation.key();
         int rest = keyIndex;
         for (int i = key.length - 1; i > 0; i--) {

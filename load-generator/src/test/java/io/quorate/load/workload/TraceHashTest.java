@@ -112,7 +112,7 @@ class TraceHashTest {
     private static TraceHash hash(
             final long index, final long dueNs, final OperationType type, final int key, final int length) {
         final PlannedOperation operation = new PlannedOperation(15, 10);
-        operation.set(index, type, key, length);
+        operation.set(index, index, type, key, length);
         final TraceHash hash = new TraceHash();
         hash.add(operation, dueNs);
         return hash;

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -99,6 +100,24 @@ class RunCommandTest {
 
         final Map<String, Object> json = Json.object(Files.readString(out.resolve("run.json")));
         assertEquals(3 * Json.number(json, "load/sent"), Json.number(json, "replicas/traffic/sends"));
+    }
+
+    @Test
+    void shouldMeasureTheSameOperationsAfterAnAutomaticWarmUp() throws IOException {
+        final Path out = temp.resolve("auto");
+        final String load = "run --target=inprocess --rate=300 --duration=1s --keys=100 --seed=7 --progress=off"
+                + " --mix=get=50,put=30,insert=10,delete=10";
+        final Cli.Result result = Cli.run((load + " --out=" + out).split(" "));
+
+        assertTrue(RAN.contains(result.exitCode()), result.toString());
+        final Map<String, Object> json = Json.object(Files.readString(out.resolve("run.json")));
+        assertEquals("auto", Json.at(json, "config/warmup"));
+        assertTrue(Json.number(json, "warmup/autoOperations") > 0);
+        assertEquals(0, Json.number(json, "check/violations"));
+        // What --warmup=5s measures, also in the releases.
+        assertEquals(
+                List.of(302L, 158L),
+                List.of(Json.number(json, "load/offered"), Json.number(json, "operations/0/succeeded")));
     }
 
     @Test

@@ -67,6 +67,11 @@ final class MeetOptions {
         place();
     }
 
+    /** {@return how long the generators wait for each other at each step} */
+    Duration patience() {
+        return patience;
+    }
+
     private HostPort place() {
         try {
             return HostPort.parse(Objects.requireNonNull(address));

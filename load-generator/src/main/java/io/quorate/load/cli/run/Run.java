@@ -42,6 +42,10 @@ import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.target.ReplicaView;
+import io.quorate.load.warmup.Warmed;
+import io.quorate.load.warmup.Warming;
+import io.quorate.load.warmup.Warmth;
+import io.quorate.load.warmup.WarmthWatch;
 import io.quorate.load.workload.KeySkew;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Workload;
@@ -51,6 +55,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +86,9 @@ final class Run {
     private boolean isMeasuring;
     private int judgement = ExitCode.OK;
     private @Nullable Preload preload;
+    private @Nullable Warmed warmed;
     private @Nullable Meeting meeting;
+    private Duration meetingPatience = Duration.ZERO;
     private @Nullable Path place;
 
     Run(
@@ -109,8 +116,9 @@ final class Run {
     }
 
     /** Starts when all generators of the load can. */
-    void startWith(final Meeting others) {
+    void startWith(final Meeting others, final Duration patience) {
         meeting = others;
+        meetingPatience = patience;
     }
 
     /** {@return where the results are, once there are any} */
@@ -167,6 +175,7 @@ final class Run {
         boolean isBegun = false;
         try (ViolationLog violations = new ViolationLog(folder)) {
             final RegisterCheck check = check(checkMode, promise, violations);
+            warmed = session.warm(plan, check == null ? OperationCheck.NONE : check, timeToWarm(session));
             awaitStart(session);
             isBegun = true;
             return measure(folder, session, facts, check);
@@ -191,6 +200,18 @@ final class Run {
             return false;
         }
         return plan.closed() ? result.offered() < plan.operations() : plan.isCutShort();
+    }
+
+    /** Others wait at a meeting only so long, and a user's target gets no load before the time that was named. */
+    private Duration timeToWarm(final LoadSession session) {
+        if (meeting != null) {
+            return meetingPatience.dividedBy(2);
+        }
+        final StartAt named = start;
+        if (named == null) {
+            return Warming.LIMIT;
+        }
+        return session.ownsTarget() ? named.left().minusNanos(plan.drainNs()) : Duration.ZERO;
     }
 
     /** Waits for the start time after everything else that takes time, so that all generators start together. */
@@ -221,6 +242,7 @@ final class Run {
             throws IOException {
         final Progress progress =
                 new Progress(System.err, output.style(), plan.workload().mix());
+        final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
         try (GeneratorHealth health = GeneratorHealth.start();
                 RunReport report = RunReport.open(folder, facts, recorder, progress, Instant.now())) {
             events.connect(report.events());
@@ -232,7 +254,7 @@ final class Run {
             report.alsoRecords(feed);
             report.generator(feed::columns);
             final LoadEngine engine = new LoadEngine(
-                    plan,
+                    warmed == null ? plan : plan.after(warmed.writeIds()),
                     session.target(),
                     check == null ? OperationCheck.NONE : check,
                     recorder,
@@ -243,10 +265,10 @@ final class Run {
             }
             session.interruption().onRequest(engine::stop);
             if (plan.warmupNs() == 0) {
-                startMeasuring(replicas, health, 0);
+                startMeasuring(replicas, health, warmth, 0);
             }
-            final LoadResult result = engine.run(now -> second(report, replicas, health, now));
-            return finish(report, replicas, check, result, health.summary());
+            final LoadResult result = engine.run(now -> second(report, replicas, health, warmth, now));
+            return finish(report, replicas, check, result, health.summary(), warmth.end(warmed, result.measuredNs()));
         }
     }
 
@@ -295,20 +317,27 @@ final class Run {
             final RunReport report,
             final @Nullable ReplicaView replicas,
             final GeneratorHealth health,
+            final WarmthWatch warmth,
             final LoadProgress now) {
         if (!isMeasuring && now.elapsedNs() >= plan.warmupNs()) {
-            startMeasuring(replicas, health, now.elapsedNs() - plan.warmupNs());
+            startMeasuring(replicas, health, warmth, now.elapsedNs() - plan.warmupNs());
         }
         report.second(now);
+        warmth.second(now, recorder.pace());
     }
 
     /** Resets the counters at the end of the warm-up. */
-    private void startMeasuring(final @Nullable ReplicaView replicas, final GeneratorHealth health, final long lateNs) {
+    private void startMeasuring(
+            final @Nullable ReplicaView replicas,
+            final GeneratorHealth health,
+            final WarmthWatch warmth,
+            final long lateNs) {
         isMeasuring = true;
         health.reset();
         if (replicas != null) {
             replicas.startMeasuring(lateNs);
         }
+        warmth.startMeasuring();
     }
 
     private int finish(
@@ -316,14 +345,16 @@ final class Run {
             final @Nullable ReplicaView replicas,
             final @Nullable RegisterCheck check,
             final LoadResult result,
-            final HealthSummary health) {
+            final HealthSummary health,
+            final Warmth warmth) {
         final RunSummary summary = RunSummary.of(plan, result, recorder, health);
         report.section("keySkew", KeySkewReport.members(keySkew));
         report.section("generator", HealthText.members(health));
+        report.section(Warmth.MEMBER, warmth.members());
         final List<ObjectiveResult> judged = new ArrayList<>();
         final Observed observed = Observed.of(recorder, summary.seconds());
         objectives.forEach(objective -> judged.add(objective.judge(observed)));
-        final List<String> more = new ArrayList<>();
+        final List<String> more = new ArrayList<>(Warmth.lines(warmth.signs()));
         if (isCutShort(result)) {
             more.add("--duration=" + config.get("duration") + " ended the load before --ops=" + plan.operations()
                     + " were reached: raise it, or leave it out");

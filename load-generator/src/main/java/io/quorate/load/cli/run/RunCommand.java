@@ -197,7 +197,7 @@ public final class RunCommand implements Callable<Integer> {
         if (meeting == null) {
             return run.call();
         }
-        run.startWith(meeting);
+        run.startWith(meeting, meet.patience());
         return meet.gather(meeting, run.call(), run.folder());
     }
 

@@ -103,9 +103,14 @@ final class StartAt {
         return instant.truncatedTo(ChronoUnit.SECONDS);
     }
 
+    /** The time until the start; negative if it has passed. */
+    Duration left() {
+        return Duration.between(clock.instant(), at);
+    }
+
     /** Waits for the start time, unless the pause ends the wait; fails with {@link CommandFailure} if it has passed. */
     void await(final Consumer<String> say, final Pause pause) throws InterruptedException {
-        Duration left = Duration.between(clock.instant(), at);
+        Duration left = left();
         if (left.isNegative()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -118,7 +123,7 @@ final class StartAt {
             if (pause.pause(ns)) {
                 return;
             }
-            left = Duration.between(clock.instant(), at);
+            left = left();
         }
     }
 }

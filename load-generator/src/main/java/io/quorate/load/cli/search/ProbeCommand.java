@@ -8,12 +8,14 @@ import io.quorate.load.cli.program.Version;
 import io.quorate.load.cli.session.Environment;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.engine.LoadPlan;
+import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.report.EvenTime;
 import io.quorate.load.report.RunFacts;
 import io.quorate.load.report.RunFolder;
 import io.quorate.load.search.Probe;
 import io.quorate.load.search.ProbeCsv;
 import io.quorate.load.search.SearchJson;
+import io.quorate.load.warmup.Warming;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.RateProfile;
 import io.quorate.load.workload.Schedule;
@@ -58,6 +60,9 @@ abstract class ProbeCommand implements Callable<Integer> {
         /** Returns the exit code. */
         int make(EngineProber prober, Shown shown) throws InterruptedException;
     }
+
+    /** The rate of the first load, once the options have been checked. */
+    abstract double firstRate();
 
     /** Checks the options of this command, and returns the loads they describe. */
     abstract Loads loads(Mix mix);
@@ -129,6 +134,7 @@ abstract class ProbeCommand implements Callable<Integer> {
             if (options.workload().isPreloaded() && session.keepsValues()) {
                 session.preload(planned, 0, 1);
             }
+            session.warm(plan(planned, 0, firstRate(), Warming.LIMIT), OperationCheck.NONE, Warming.LIMIT);
             final RunFacts facts = new RunFacts(Version.number(), resolved, Environment.report(), session.described());
             return probe(folder, session, planned, facts, time, loads);
         } catch (final IOException e) {

@@ -103,6 +103,11 @@ public final class SearchCommand extends ProbeCommand {
     private String resolution;
 
     @Override
+    double firstRate() {
+        return from;
+    }
+
+    @Override
     Loads loads(final Mix mix) {
         options.load().checkRate("--from", from);
         options.load().checkRate("--max", max);

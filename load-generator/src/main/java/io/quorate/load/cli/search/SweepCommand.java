@@ -71,6 +71,11 @@ public final class SweepCommand extends ProbeCommand {
     private @Nullable List<String> objectives;
 
     @Override
+    double firstRate() {
+        return parseRates().get(0);
+    }
+
+    @Override
     Loads loads(final Mix mix) {
         final List<Double> parsedRates = parseRates();
         checkLength("--duration", duration);

@@ -3,17 +3,26 @@ package io.quorate.load.cli.session;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.option.load.OutputOptions;
+import io.quorate.load.cli.option.load.TargetName;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.Interruption;
+import io.quorate.load.engine.LoadPlan;
+import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Preload;
 import io.quorate.load.report.TargetText;
+import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.target.ReplicaView;
+import io.quorate.load.warmup.Compilers;
+import io.quorate.load.warmup.Warmed;
+import io.quorate.load.warmup.Warming;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import io.quorate.target.TargetEvents;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +43,10 @@ public final class LoadSession implements AutoCloseable {
     private final OutputOptions output;
     private final Interruption interruption;
     private final String name;
+    private final TargetName.Kind kind;
+    private final boolean isWarmupAuto;
     private final Target target;
+    private final Compilers compilers;
 
     /** Opens the target. */
     public LoadSession(
@@ -47,6 +59,8 @@ public final class LoadSession implements AutoCloseable {
             throws InterruptedException {
         this.spec = spec;
         this.name = options.target().text();
+        this.kind = options.target().kind();
+        this.isWarmupAuto = options.load().isWarmupAuto();
         this.client = options.client();
         this.output = options.output();
         this.interruption = Interruption.listen(output::say);
@@ -54,6 +68,7 @@ public final class LoadSession implements AutoCloseable {
                 new TargetOpener(spec, client, Math.max(maxInFlight, PRELOAD_CONCURRENCY), output::say);
         this.target = interruption.whileOpening(
                 () -> opener.open(options.target(), workload, events, logs), INTERRUPTED_EARLY);
+        this.compilers = Compilers.with(target instanceof QuorateTarget own ? own.processIds() : List.of());
         final String facts = TargetText.line(target);
         if (!facts.isEmpty()) {
             output.say(name + ": " + facts);
@@ -118,6 +133,50 @@ public final class LoadSession implements AutoCloseable {
             output.say(hidden(preload));
         }
         return preload;
+    }
+
+    /** {@return how long the JIT compilers of this program and of the nodes that it started have worked} */
+    public long compilingNs() {
+        return compilers.busyNs();
+    }
+
+    /** {@return whether this session has made the target, so that a load on it disturbs nobody} */
+    public boolean ownsTarget() {
+        return switch (kind) {
+            case LOCAL, IN_PROCESS, NO_OP -> true;
+            // A simulated server that is sent more than it can serve would start the load with a queue.
+            case SERVERS, PLUGIN, SIMULATED -> false;
+        };
+    }
+
+    /**
+     * Does the first part of {@code --warmup auto}. Fails with {@link CommandFailure} if it is interrupted.
+     *
+     * @param load what follows
+     * @param check the check of that load
+     * @param limit the time that there is
+     * @return what it did; null if nothing was to be done
+     */
+    public @Nullable Warmed warm(final LoadPlan load, final OperationCheck check, final Duration limit) {
+        final Warming warming = isWarmupAuto
+                ? Warming.before(load, ownsTarget() ? Warming.Owner.RUN : Warming.Owner.USER, limit)
+                : null;
+        if (warming == null) {
+            return null;
+        }
+        output.say("warming until speed and JIT compilation are steady, for at most "
+                + TimeUnit.NANOSECONDS.toSeconds(warming.plan().totalNs()) + " s");
+        final Warmed warmed = warming.run(target, check, compilers::busyNs, interruption::onRequest);
+        if (interruption.isRequested()) {
+            throw new CommandFailure(ExitCode.INTERRUPTED, INTERRUPTED_EARLY);
+        }
+        output.say(String.format(
+                Locale.ROOT,
+                "%s after %.1f s and %,d operations",
+                warmed.isSteady() ? "steady" : "not yet steady",
+                warmed.elapsedNs() / (double) TimeUnit.SECONDS.toNanos(1),
+                warmed.operations()));
+        return warmed;
     }
 
     /** {@return an explanation for keys that already had newer versions} */

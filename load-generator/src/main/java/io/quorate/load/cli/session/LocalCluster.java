@@ -76,6 +76,11 @@ final class LocalCluster implements QuorateTarget.Cluster {
     }
 
     @Override
+    public List<Long> processIds() {
+        return nodes == null ? List.of() : nodes.processIds();
+    }
+
+    @Override
     public @Nullable String casualties() {
         final LocalNodes started = nodes;
         return started == null || started.dead().isEmpty()

@@ -40,6 +40,9 @@ class ReleasedCommandsTest {
     /** For three replicas that is 2 still. Other clusters get what their write quorum needs, since 2 could lose writes there. */
     private static final String REBUILD_DEFAULT = "quorate redis rebuild sets --read-quorum to 2";
 
+    /** With auto, those 5 s of warm-up and the measured operations are the same still. Another load comes before them. */
+    private static final String WARMUP_DEFAULT = "sets --warmup to 5s";
+
     private record Call(String line, int exitCode, String kept, Cli.Result result) {}
 
     private static final List<Call> CALLS = new ArrayList<>();
@@ -80,6 +83,7 @@ class ReleasedCommandsTest {
         final List<String> lost = then.stream()
                 .filter(fact ->
                         !now.contains(fact) && !fact.contains(OptionList.REQUIRES) && !fact.equals(EPOCH_DEFAULT))
+                .filter(fact -> !fact.endsWith(WARMUP_DEFAULT))
                 .filter(fact -> !fact.equals(REBUILD_DEFAULT) && !isFurtherParameter(fact))
                 .toList();
         final List<String> newlyRequired = now.stream()

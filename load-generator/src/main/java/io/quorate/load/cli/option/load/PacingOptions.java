@@ -3,6 +3,7 @@ package io.quorate.load.cli.option.load;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.LaterOptions;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.WaitStrategy;
 import io.quorate.load.workload.ArrivalProcess;
@@ -52,10 +53,11 @@ public final class PacingOptions {
     @Option(
             names = "--warmup",
             paramLabel = "TIME",
-            defaultValue = "5s",
-            converter = Durations.class,
-            description = "Warm-up time before the measurement (default: ${DEFAULT-VALUE}).")
-    private Duration warmup;
+            defaultValue = LaterOptions.AUTO_WARMUP,
+            converter = WarmupLength.Converter.class,
+            description = "Warm-up time before the measurement, or auto: load until speed and JIT compilation are"
+                    + " steady, for at most 30s, and then warm up for 5s (default: ${DEFAULT-VALUE}).")
+    private WarmupLength warmupLength;
 
     @Option(
             names = "--max-in-flight",
@@ -88,8 +90,14 @@ public final class PacingOptions {
         return maxInFlight;
     }
 
+    /** {@return whether loads are warmed until they are steady, before their planned warm-up} */
+    public boolean isWarmupAuto() {
+        return warmupLength.isAuto();
+    }
+
     /** Checks the options for a number of operations in flight, before anything is opened. */
     public void check(final int inFlight) {
+        final Duration warmup = warmupLength.planned();
         if (warmup.compareTo(LONGEST) > 0) {
             throw new UsageError(spec, "--warmup=" + Durations.text(warmup) + " must be at most 24h");
         }
@@ -97,7 +105,7 @@ public final class PacingOptions {
             throw new UsageError(
                     spec,
                     "--ramp=" + Durations.text(ramp) + " must be at most --warmup=" + Durations.text(warmup)
-                            + ", so that the measurement starts at the full rate");
+                            + ", so that the measurement starts at the full rate: set a longer --warmup");
         }
         range("--max-in-flight", maxInFlight, 1, MAX_IN_FLIGHT);
         range("--pacers", pacers(inFlight), 1, Math.min(MAX_PACERS, inFlight));
@@ -111,7 +119,7 @@ public final class PacingOptions {
             final Duration drain,
             final int inFlight) {
         return LoadPlan.builder(workload, schedule)
-                .warmupNs(warmup.toNanos())
+                .warmupNs(warmupLength.planned().toNanos())
                 .durationNs(duration.toNanos())
                 .drainNs(drain.toNanos())
                 .maxInFlight(inFlight)
