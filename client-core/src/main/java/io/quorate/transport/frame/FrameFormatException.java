@@ -6,7 +6,12 @@ public final class FrameFormatException extends IllegalArgumentException {
 
     private final boolean unknownVersion;
 
-    FrameFormatException(final String message) {
+    /**
+     * Creates the exception for malformed bytes.
+     *
+     * @param message what is wrong and where
+     */
+    public FrameFormatException(final String message) {
         this(message, false);
     }
 

@@ -38,7 +38,8 @@ abstract class FrameReader {
     /** Checks the current entry against its kind; returns what is wrong, or null. */
     abstract @Nullable String flaw();
 
-    final void wrapFrame(final ByteBuffer frame, final int offset, final int length) {
+    /** {@code isLarge} is for a frame that has travelled apart from the others: it has one entry, of any size. */
+    final void wrapFrame(final ByteBuffer frame, final int offset, final int length, final boolean isLarge) {
         refuseTheRest();
         if (length < headerBytes || offset < 0 || offset > frame.limit() - length) {
             throw new FrameFormatException("a frame of " + length + " bytes: its header has " + headerBytes);
@@ -52,7 +53,10 @@ abstract class FrameReader {
             throw new FrameFormatException("a frame of type " + told + " where type " + type + " belongs");
         }
         final int count = FrameFormat.getInt(frame, offset + FrameFormat.FRAME_COUNT);
-        final boolean large = mayBeLarge && count == 1;
+        if (isLarge && count != 1) {
+            throw new FrameFormatException("a large frame claims " + Integer.toUnsignedLong(count) + " entries");
+        }
+        final boolean large = isLarge || (mayBeLarge && count == 1);
         if (length > FrameFormat.MAX_FRAME_BYTES && !large) {
             throw new FrameFormatException(
                     "a frame of " + length + " bytes: it may have " + FrameFormat.MAX_FRAME_BYTES);

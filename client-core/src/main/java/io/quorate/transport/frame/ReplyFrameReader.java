@@ -19,6 +19,7 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
     private long incarnationHigh;
     private long incarnationLow;
     private int headerBytes;
+    private boolean isLarge;
 
     /** Creates a reader without a frame. */
     public ReplyFrameReader() {
@@ -35,7 +36,26 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
      * @throws FrameFormatException if its header is malformed
      */
     public ReplyFrameReader wrap(final ByteBuffer frame, final int offset, final int length) {
-        wrapFrame(frame, offset, length);
+        return wrap(frame, offset, length, false);
+    }
+
+    /**
+     * Starts reading a frame with exactly one entry, which may have any size. The direct transport sends those in
+     * pieces.
+     *
+     * @param frame buffer with the frame
+     * @param offset start of the frame
+     * @param length length in bytes
+     * @return this
+     * @throws FrameFormatException if its header is malformed
+     */
+    public ReplyFrameReader wrapLarge(final ByteBuffer frame, final int offset, final int length) {
+        return wrap(frame, offset, length, true);
+    }
+
+    private ReplyFrameReader wrap(final ByteBuffer frame, final int offset, final int length, final boolean large) {
+        wrapFrame(frame, offset, length, large);
+        isLarge = large;
         ringEpoch = FrameFormat.getLong(frame, offset + FrameFormat.FRAME_RING_EPOCH);
         nodeWallMs = FrameFormat.getLong(frame, offset + FrameFormat.FRAME_WALL_MS);
         incarnationHigh = FrameFormat.getLong(frame, offset + FrameFormat.FRAME_INCARNATION_HIGH);
@@ -64,7 +84,7 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
                     ? "a reply tells a previous state " + previous
                     : null;
         }
-        if (entryBytes() > FrameFormat.MAX_ENTRY_BYTES) {
+        if (entryBytes() > FrameFormat.MAX_ENTRY_BYTES && !(isLarge && entryKind() == VALUE)) {
             return "an entry of kind " + entryKind() + " has " + entryBytes() + " bytes: it may have "
                     + FrameFormat.MAX_ENTRY_BYTES;
         }

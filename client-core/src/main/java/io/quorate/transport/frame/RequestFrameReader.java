@@ -35,7 +35,22 @@ public final class RequestFrameReader extends FrameReader implements ReplicaRequ
      * @throws FrameFormatException if its header is malformed
      */
     public RequestFrameReader wrap(final ByteBuffer frame, final int offset, final int length) {
-        wrapFrame(frame, offset, length);
+        wrapFrame(frame, offset, length, false);
+        return this;
+    }
+
+    /**
+     * Starts reading a frame with exactly one entry, which may have any size. The direct transport sends those in
+     * pieces.
+     *
+     * @param frame buffer with the frame
+     * @param offset start of the frame
+     * @param length length in bytes
+     * @return this
+     * @throws FrameFormatException if its header is malformed
+     */
+    public RequestFrameReader wrapLarge(final ByteBuffer frame, final int offset, final int length) {
+        wrapFrame(frame, offset, length, true);
         return this;
     }
 

@@ -43,7 +43,8 @@ public final class RequestFrameWriter {
     /**
      * Writes a request, with {@link FrameFormat#TIMEOUT_MAX_US} as its timeout.
      *
-     * @param request the request, whose {@link #entryLength} is at most {@link FrameFormat#MAX_ENTRY_BYTES}
+     * @param request the request, whose {@link #entryLength} is at most {@link FrameFormat#MAX_ENTRY_BYTES}; for a
+     *     large frame it may be longer, with a key of at most 65,535 bytes
      * @param callId returned with the answer
      * @param to target buffer
      * @param at start of the entry

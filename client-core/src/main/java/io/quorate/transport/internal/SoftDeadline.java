@@ -1,0 +1,18 @@
+package io.quorate.transport.internal;
+
+import io.quorate.transport.ReplicaRequest;
+
+/** The rule of {@link ReplicaRequest#silenceNs()}: a deadline moves while the node is never silent for long. */
+public final class SoftDeadline {
+
+    private SoftDeadline() {}
+
+    /** When a send ends, given that the node was last heard at {@code heardNs}. */
+    public static long endNs(final long deadlineNs, final long silenceNs, final long latestNs, final long heardNs) {
+        final long silentNs = heardNs + silenceNs;
+        if (silenceNs == 0 || silentNs - deadlineNs <= 0) {
+            return deadlineNs;
+        }
+        return silentNs - latestNs < 0 ? silentNs : latestNs;
+    }
+}

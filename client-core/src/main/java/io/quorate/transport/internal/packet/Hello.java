@@ -1,0 +1,41 @@
+package io.quorate.transport.internal.packet;
+
+import io.quorate.transport.frame.FrameFormatException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A client's first packet. Bytes behind the token are for later releases, and are skipped.
+ *
+ * @param needs features that the node must have, as bits; none is defined
+ * @param maxFrameBytes the largest frame that the client takes
+ * @param token who the client is; empty if its certificate says so, or nobody asks
+ */
+public record Hello(int needs, int maxFrameBytes, String token) {
+
+    private static final int FIXED_BYTES = 3 * Integer.BYTES;
+
+    public byte[] packet() {
+        final byte[] text = token.getBytes(StandardCharsets.US_ASCII);
+        return Packets.begin(Packets.HELLO, FIXED_BYTES + text.length)
+                .putInt(needs)
+                .putInt(maxFrameBytes)
+                .putInt(text.length)
+                .put(text)
+                .array();
+    }
+
+    /** Reads the current packet, or throws a {@link FrameFormatException}. */
+    public static Hello of(final PacketReader packet) {
+        packet.expect(Packets.HELLO);
+        return new Hello(
+                packet.intAt(0),
+                Math.max(Packets.MAX_BODY_BYTES, packet.intAt(Integer.BYTES)),
+                packet.textAt(FIXED_BYTES, packet.intAt(2 * Integer.BYTES)));
+    }
+
+    /** Without the token, which is a secret. */
+    @Override
+    public String toString() {
+        return "Hello[needs=" + needs + ", maxFrameBytes=" + maxFrameBytes + "]";
+    }
+}

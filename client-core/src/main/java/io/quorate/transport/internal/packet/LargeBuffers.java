@@ -1,0 +1,52 @@
+package io.quorate.transport.internal.packet;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+
+/**
+ * Keeps a few buffers for large frames, so that a steady flow of them allocates nothing.
+ *
+ * <p><b>Threads.</b> Not thread-safe.
+ */
+public final class LargeBuffers {
+
+    private static final int MAX_KEPT_BYTES = 16 << 20;
+
+    private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
+    private int keptBytes;
+    private boolean wasUsed;
+
+    /** A heap buffer with any content, of at least that size and at most about twice as much. */
+    public ByteBuffer take(final int bytes) {
+        wasUsed = true;
+        for (int left = free.size(); left > 0; left--) {
+            final ByteBuffer buffer = free.removeFirst();
+            if (buffer.capacity() >= bytes && buffer.capacity() / 2 <= bytes) {
+                keptBytes -= buffer.capacity();
+                return buffer;
+            }
+            free.addLast(buffer);
+        }
+        return ByteBuffer.allocate(bytes);
+    }
+
+    public void give(final ByteBuffer buffer) {
+        if (buffer.capacity() > MAX_KEPT_BYTES) {
+            return;
+        }
+        while (keptBytes + buffer.capacity() > MAX_KEPT_BYTES) {
+            keptBytes -= free.removeLast().capacity();
+        }
+        free.addFirst(buffer);
+        keptBytes += buffer.capacity();
+    }
+
+    /** Drops all buffers if none was taken since the last call. */
+    public void trim() {
+        if (!wasUsed) {
+            free.clear();
+            keptBytes = 0;
+        }
+        wasUsed = false;
+    }
+}
