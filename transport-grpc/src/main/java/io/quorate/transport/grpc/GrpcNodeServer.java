@@ -18,14 +18,20 @@ import io.quorate.transport.grpc.internal.access.Access;
 import io.quorate.transport.grpc.internal.access.AccessFile;
 import io.quorate.transport.grpc.internal.access.NodeHandler;
 import io.quorate.transport.grpc.internal.access.PeerIdentity;
+import io.quorate.transport.grpc.internal.direct.DirectServer;
+import io.quorate.transport.grpc.internal.direct.DirectService;
+import io.quorate.transport.grpc.internal.direct.ProtocolChoice;
 import io.quorate.transport.grpc.internal.limits.AddressLimits;
 import io.quorate.transport.grpc.internal.limits.ClientLimits;
 import io.quorate.transport.grpc.internal.limits.ConnectionPace;
+import io.quorate.transport.grpc.internal.limits.MessageBudget;
 import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
 import io.quorate.transport.grpc.internal.netty.NettyIo;
 import io.quorate.transport.grpc.internal.netty.NettyNatives;
 import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import io.quorate.transport.grpc.internal.requests.ServerLoops;
 import io.quorate.transport.grpc.internal.server.AccessInterceptor;
+import io.quorate.transport.grpc.internal.server.ConnectionShares;
 import io.quorate.transport.grpc.internal.server.KvStoreMethods;
 import io.quorate.transport.grpc.internal.server.MessageMemory;
 import io.quorate.transport.grpc.internal.server.NodeStream;
@@ -54,7 +60,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves a {@link StorageNode} over gRPC, to every client of the {@code kvstore} contract. Also runs gRPC's health service, where {@link #VOTE}
- * reports whether the node votes.
+ * reports whether the node votes. The same port serves clients of the direct transport, with the same TLS, rights and limits.
  *
  * <p><b>Threads.</b> Thread-safe. {@link #start} and {@link #stop} block. Requests run on the event loops, so the node's engine must not block.
  * The event loops are daemon threads: call {@link #awaitStop()} to keep the program running.
@@ -85,6 +91,7 @@ public final class GrpcNodeServer implements AutoCloseable {
     private static final long KILL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Server server;
+    private final DirectServer direct;
     private final TransportThreads threads;
     private final ConnectionLimit connections;
     private final ClientLimits clients;
@@ -102,6 +109,7 @@ public final class GrpcNodeServer implements AutoCloseable {
 
     private GrpcNodeServer(
             final Server server,
+            final DirectServer direct,
             final TransportThreads threads,
             final ConnectionLimit connections,
             final ClientLimits clients,
@@ -111,6 +119,7 @@ public final class GrpcNodeServer implements AutoCloseable {
             final @Nullable Access access,
             final long stopTimeoutNs) {
         this.server = server;
+        this.direct = direct;
         this.threads = threads;
         this.connections = connections;
         this.clients = clients;
@@ -146,33 +155,35 @@ public final class GrpcNodeServer implements AutoCloseable {
         final AddressLimits addresses = new AddressLimits(options.maxConnectionsPerClient(), System::nanoTime);
         final ConnectionLimit connections = new ConnectionLimit(options, addresses);
         final Access access = accessOf(node, handler, options, addresses, credentials);
-        final HealthStatusManager health = new HealthStatusManager();
-        health.setStatus(KVStoreGrpc.SERVICE_NAME, ServingStatus.SERVING);
-        health.setStatus(ReplicaGrpc.SERVICE_NAME, ServingStatus.SERVING);
-        health.setStatus(StreamMethod.SERVICE, ServingStatus.SERVING);
-        node.onStanding(standing ->
-                health.setStatus(VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
-        if (credentials != null) {
-            credentials
-                    .files()
-                    .watchExpiry(isNear ->
-                            health.setStatus(CERTIFICATE, isNear ? ServingStatus.NOT_SERVING : ServingStatus.SERVING));
-        }
+        final HealthStatusManager health = healthOf(node, credentials);
         final ClientLimits clients =
                 new ClientLimits(options.maxRequestsPerClient(), options.maxMessageBytesInFlight());
         final ScanService scans = new ScanService(node);
-        final TransportThreads threads = new TransportThreads("quorate-node", options.eventLoopThreads());
+        final TransportThreads threads =
+                new TransportThreads("quorate-node", options.eventLoopThreads(), options.idleStrategy());
+        final ServerLoops loops = new ServerLoops(threads);
+        final MessageBudget budget = new MessageBudget(options.maxMessageBytesInFlight(), clients);
+        final int maxMessageBytes = maxMessageBytes(node.config());
+        final long maxAgeNs = tls == null ? Long.MAX_VALUE : TimeUnit.MINUTES.toNanos(MAX_AGE_MINUTES);
+        final DirectServer direct = new DirectServer(
+                new DirectService(handler, access, addresses, clients, budget, maxMessageBytes, maxAgeNs, options),
+                connections,
+                credentials);
         final NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         listen,
                         credentials == null ? InsecureServerCredentials.create() : credentials.ofServer(access != null))
-                .channelFactory(() -> listening(connections, credentials, options))
+                .channelFactory(() -> listening(
+                        connections,
+                        credentials,
+                        new ProtocolChoice(loops, direct, options.handshakeTimeoutNs()),
+                        options))
                 .bossEventLoopGroup(threads.group())
-                .workerEventLoopGroup(threads.group())
+                .workerEventLoopGroup(ProtocolChoice.workers(threads.group()))
                 .directExecutor()
                 .maxConcurrentCallsPerConnection(options.maxConcurrentCallsPerConnection())
                 .maxRstFramesPerWindow(options.maxRstFramesPerWindow(), (int)
                         Math.max(1, TimeUnit.NANOSECONDS.toSeconds(options.rstWindowNs())))
-                .maxInboundMessageSize(maxMessageBytes(node.config()))
+                .maxInboundMessageSize(maxMessageBytes)
                 .maxInboundMetadataSize(options.maxInboundMetadataBytes())
                 .handshakeTimeout(options.handshakeTimeoutNs(), TimeUnit.NANOSECONDS)
                 .permitKeepAliveTime(options.permitKeepAliveTimeNs(), TimeUnit.NANOSECONDS)
@@ -181,12 +192,13 @@ public final class GrpcNodeServer implements AutoCloseable {
                 .keepAliveTimeout(options.keepAliveTimeoutNs(), TimeUnit.NANOSECONDS)
                 .maxConnectionIdle(options.maxConnectionIdleNs(), TimeUnit.NANOSECONDS)
                 .addTransportFilter(new StreamsPerConnection())
+                .addTransportFilter(new ConnectionShares(loops))
                 .addService(KvStoreMethods.service(handler))
                 .addService(ReplicaMethods.service(node, handler, scans))
                 .addService(new RestoreService(node))
-                .addService(NodeStream.service(handler, threads, options, clients))
+                .addService(NodeStream.service(handler, options, clients))
                 .addService(health.getHealthService());
-        final MessageMemory memory = new MessageMemory(options.maxMessageBytesInFlight(), clients, addresses);
+        final MessageMemory memory = new MessageMemory(budget, clients, addresses);
         builder.addStreamTracerFactory(memory).intercept(memory);
         if (tls != null) {
             builder.maxConnectionAge(MAX_AGE_MINUTES, TimeUnit.MINUTES).maxConnectionAgeGrace(1, TimeUnit.MINUTES);
@@ -205,8 +217,18 @@ public final class GrpcNodeServer implements AutoCloseable {
             final Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new IOException("cannot listen on " + options.listen() + ": " + cause.getMessage(), e);
         }
+        loops.trimRegularly();
         final GrpcNodeServer started = new GrpcNodeServer(
-                server, threads, connections, clients, scans, health, credentials, access, options.stopTimeoutNs());
+                server,
+                direct,
+                threads,
+                connections,
+                clients,
+                scans,
+                health,
+                credentials,
+                access,
+                options.stopTimeoutNs());
         LOG.info("node {} listens on {}", node.config().selfName(), started.address);
         return started;
     }
@@ -287,6 +309,7 @@ public final class GrpcNodeServer implements AutoCloseable {
      */
     public void awaitStop() throws InterruptedException {
         server.awaitTermination();
+        direct.awaitClosed(Long.MAX_VALUE);
     }
 
     /**
@@ -300,15 +323,33 @@ public final class GrpcNodeServer implements AutoCloseable {
             health.enterTerminalState();
         }
         server.shutdown();
+        direct.stop();
         final boolean finished = awaitTermination(grace.toNanos());
         if (!finished) {
             server.shutdownNow();
+            direct.stopNow();
             awaitTermination(KILL_TIMEOUT_NS);
         }
         scans.close();
         close(credentials, access);
         threads.shutdown(KILL_TIMEOUT_NS);
         return finished;
+    }
+
+    private static HealthStatusManager healthOf(final StorageNode node, final @Nullable GrpcCredentials credentials) {
+        final HealthStatusManager health = new HealthStatusManager();
+        health.setStatus(KVStoreGrpc.SERVICE_NAME, ServingStatus.SERVING);
+        health.setStatus(ReplicaGrpc.SERVICE_NAME, ServingStatus.SERVING);
+        health.setStatus(StreamMethod.SERVICE, ServingStatus.SERVING);
+        node.onStanding(standing ->
+                health.setStatus(VOTE, standing == Standing.VOTES ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
+        if (credentials != null) {
+            credentials
+                    .files()
+                    .watchExpiry(isNear ->
+                            health.setStatus(CERTIFICATE, isNear ? ServingStatus.NOT_SERVING : ServingStatus.SERVING));
+        }
+        return health;
     }
 
     private static @Nullable Access accessOf(
@@ -358,6 +399,7 @@ public final class GrpcNodeServer implements AutoCloseable {
     private static ServerChannel listening(
             final ConnectionLimit connections,
             final @Nullable GrpcCredentials credentials,
+            final ProtocolChoice choice,
             final GrpcNodeServerOptions options) {
         final ServerChannel channel = NettyIo.newServerChannel();
         // A little longer than gRPC needs to find out that nobody answers.
@@ -367,16 +409,18 @@ public final class GrpcNodeServer implements AutoCloseable {
         final Supplier<ChannelHandler> gates = () -> credentials == null
                 ? new PrefaceGate(connections)
                 : new TlsGate(connections, credentials::trustsClient);
-        channel.pipeline().addFirst(new ConnectionGate(connections, pace, gates, silenceNs));
+        channel.pipeline().addFirst(new ConnectionGate(connections, pace, gates, silenceNs), choice);
         return channel;
     }
 
     private boolean awaitTermination(final long timeoutNs) {
         try {
-            return server.awaitTermination(timeoutNs, TimeUnit.NANOSECONDS);
+            final long startNs = System.nanoTime();
+            return server.awaitTermination(timeoutNs, TimeUnit.NANOSECONDS)
+                    && direct.awaitClosed(timeoutNs - (System.nanoTime() - startNs));
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            return server.isTerminated();
+            return server.isTerminated() && direct.isClosed();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.grpc.internal.server.ListenAddress;
 import io.quorate.validation.OptionChecks;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ public final class GrpcNodeServerOptions {
     private final long maxConnectionIdleNs;
     private final long stopTimeoutNs;
     private final int eventLoopThreads;
+    private final IdleStrategy idleStrategy;
     private final @Nullable GrpcTls tls;
     private final @Nullable Path access;
 
@@ -78,6 +80,7 @@ public final class GrpcNodeServerOptions {
         this.maxConnectionIdleNs = OptionChecks.durationNs("maxConnectionIdle", builder.maxConnectionIdle, SHORTEST);
         this.stopTimeoutNs = OptionChecks.durationNs("stopTimeout", builder.stopTimeout, SHORTEST);
         this.eventLoopThreads = OptionChecks.range("eventLoopThreads", builder.eventLoopThreads, 1, MAX_THREADS);
+        this.idleStrategy = builder.idleStrategy;
     }
 
     /**
@@ -163,7 +166,7 @@ public final class GrpcNodeServerOptions {
         return maxInboundMetadataBytes;
     }
 
-    /** {@return how long a new connection may take to start HTTP/2, in nanoseconds; default 10 s} */
+    /** {@return how long a new connection may take to start HTTP/2 or to greet, in nanoseconds; default 10 s} */
     public long handshakeTimeoutNs() {
         return handshakeTimeoutNs;
     }
@@ -200,6 +203,11 @@ public final class GrpcNodeServerOptions {
     /** {@return the number of threads that run the requests of all connections; default the number of processors, 1 to 8} */
     public int eventLoopThreads() {
         return eventLoopThreads;
+    }
+
+    /** {@return what the event loops do without work; default {@link IdleStrategy#SLEEP}} */
+    public IdleStrategy idleStrategy() {
+        return idleStrategy;
     }
 
     ListenAddress listenAddress() {
@@ -244,6 +252,7 @@ public final class GrpcNodeServerOptions {
         private Duration stopTimeout = Duration.ofSeconds(5);
         private int eventLoopThreads =
                 Math.max(1, Math.min(8, Runtime.getRuntime().availableProcessors()));
+        private IdleStrategy idleStrategy = IdleStrategy.SLEEP;
 
         private Builder() {}
 
@@ -435,6 +444,17 @@ public final class GrpcNodeServerOptions {
          */
         public Builder eventLoopThreads(final int value) {
             eventLoopThreads = value;
+            return this;
+        }
+
+        /**
+         * Sets {@link GrpcNodeServerOptions#idleStrategy()}.
+         *
+         * @param value sleep, poll or spin; give each loop that does not sleep a processor of its own
+         * @return this
+         */
+        public Builder idleStrategy(final IdleStrategy value) {
+            idleStrategy = Objects.requireNonNull(value, "idleStrategy");
             return this;
         }
 

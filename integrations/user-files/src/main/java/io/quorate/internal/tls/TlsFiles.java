@@ -145,15 +145,27 @@ public final class TlsFiles implements AutoCloseable {
             }
             return;
         }
+        trusting(trusted).checkClientTrusted(Arrays.copyOf(shown, shown.length, X509Certificate[].class), "UNKNOWN");
+    }
+
+    /**
+     * Creates the JDK's check of certificates.
+     *
+     * @param authorities the only certificates to trust
+     * @return the check
+     * @throws IOException if the JDK cannot make a key store
+     * @throws GeneralSecurityException if the certificates cannot be used
+     */
+    public static X509TrustManager trusting(final X509Certificate[] authorities)
+            throws IOException, GeneralSecurityException {
         final KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
-        for (final X509Certificate authority : trusted) {
+        for (final X509Certificate authority : authorities) {
             store.setCertificateEntry(Integer.toString(store.size()), authority);
         }
         final TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
-        ((X509TrustManager) factory.getTrustManagers()[0])
-                .checkClientTrusted(Arrays.copyOf(shown, shown.length, X509Certificate[].class), "UNKNOWN");
+        return (X509TrustManager) factory.getTrustManagers()[0];
     }
 
     /** {@return when new connections will fail, unless the files are replaced; null without a certificate} */

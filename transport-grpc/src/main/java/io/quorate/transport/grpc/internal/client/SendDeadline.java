@@ -1,6 +1,7 @@
 package io.quorate.transport.grpc.internal.client;
 
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.SoftDeadline;
 
 /**
  * The deadline of a send. It can move if the node is never silent for long, see {@link ReplicaRequest#silenceNs()}.
@@ -16,19 +17,11 @@ record SendDeadline(long deadlineNs, long silenceNs, long latestNs) {
 
     /** The deadline, given that the node was last heard at {@code heardNs}. */
     long endNs(final long heardNs) {
-        return endNs(deadlineNs, silenceNs, latestNs, heardNs);
+        return SoftDeadline.endNs(deadlineNs, silenceNs, latestNs, heardNs);
     }
 
     /** The hard deadline. */
     long finalNs() {
         return silenceNs == 0 ? deadlineNs : latestNs;
-    }
-
-    static long endNs(final long deadlineNs, final long silenceNs, final long latestNs, final long heardNs) {
-        final long silentNs = heardNs + silenceNs;
-        if (silenceNs == 0 || silentNs - deadlineNs <= 0) {
-            return deadlineNs;
-        }
-        return silentNs - latestNs < 0 ? silentNs : latestNs;
     }
 }

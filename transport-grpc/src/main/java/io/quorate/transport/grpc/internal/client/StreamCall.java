@@ -6,6 +6,7 @@ import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.frame.RequestFrameReader;
 import io.quorate.transport.frame.RequestFrameWriter;
 import io.quorate.transport.grpc.internal.client.message.Requests;
+import io.quorate.transport.internal.SoftDeadline;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -113,7 +114,7 @@ final class StreamCall {
 
     /** The deadline, given that the node was last heard at {@code heardNs}. Valid only if the state has not changed since it was read. */
     long deadlineNs(final long heardNs) {
-        return SendDeadline.endNs(deadlineNs, silenceNs, finalDeadlineNs, heardNs);
+        return SoftDeadline.endNs(deadlineNs, silenceNs, finalDeadlineNs, heardNs);
     }
 
     /** The hard deadline. Validity as for {@link #deadlineNs}. */

@@ -4,7 +4,11 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.quorate.internal.files.Identity;
@@ -17,6 +21,7 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECKey;
 import java.util.Objects;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,6 +87,15 @@ public final class GrpcCredentials implements AutoCloseable {
                                     : TlsServerCredentials.ClientAuth.REQUIRE);
         }
         return credentials.build();
+    }
+
+    /** As {@link #ofServer}, with the same provider, protocols and ciphers, for connections that gRPC never sees. */
+    public SslContext ofDirectServer(final boolean acceptsTokens) throws SSLException {
+        final SslContextBuilder context = SslContextBuilder.forServer(Objects.requireNonNull(identity));
+        if (trust != null) {
+            context.trustManager(trust).clientAuth(acceptsTokens ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE);
+        }
+        return GrpcSslContexts.configure(context).build();
     }
 
     /** For a node: whether a client that has shaken hands shows a certificate that is good now, or needs none. */

@@ -5,10 +5,12 @@ import io.grpc.netty.shaded.io.netty.channel.IoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.IoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.SelectStrategyFactory;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.quorate.transport.FaultLog;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -33,8 +35,17 @@ final class LastingLoops extends MultiThreadIoEventLoopGroup {
     }
 
     /** Only this class names types of Netty 4.2, so that all others can be loaded with 4.1. */
-    static EventLoopGroup create(final int threadCount, final ThreadFactory threads, final boolean epoll) {
-        return new LastingLoops(threadCount, threads, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    static EventLoopGroup create(
+            final int threadCount,
+            final ThreadFactory threads,
+            final boolean epoll,
+            final SelectStrategyFactory selects) {
+        return new LastingLoops(
+                threadCount,
+                threads,
+                epoll
+                        ? EpollIoHandler.newFactory(0, selects)
+                        : NioIoHandler.newFactory(SelectorProvider.provider(), selects));
     }
 
     @Override

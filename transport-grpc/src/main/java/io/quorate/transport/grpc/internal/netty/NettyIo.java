@@ -4,6 +4,7 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.SelectStrategyFactory;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
@@ -11,6 +12,8 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import io.quorate.transport.IdleStrategy;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.Arrays;
 import java.util.concurrent.ThreadFactory;
 
@@ -31,13 +34,15 @@ public final class NettyIo {
 
     /** The loops of Netty 4.1 are final, so they cannot be made to survive an {@link Error}. */
     @SuppressWarnings("deprecation") // all that Netty 4.1 has
-    static EventLoopGroup newLoops(final int threadCount, final ThreadFactory threads) {
+    static EventLoopGroup newLoops(final int threadCount, final ThreadFactory threads, final IdleStrategy idle) {
+        final SelectStrategyFactory selects = IdleSelects.factory(idle, EPOLL);
         if (IS_NETTY_42) {
-            return LastingLoops.create(threadCount, threads, EPOLL);
+            return LastingLoops.create(threadCount, threads, EPOLL, selects);
         }
         return EPOLL
-                ? new io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup(threadCount, threads)
-                : new io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup(threadCount, threads);
+                ? new io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup(threadCount, threads, selects)
+                : new io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup(
+                        threadCount, threads, SelectorProvider.provider(), selects);
     }
 
     /** The time by which a loop plans its tasks, which tests can set. */

@@ -4,6 +4,7 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
+import io.quorate.transport.IdleStrategy;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,13 +22,17 @@ public final class TransportThreads {
     private final ThreadLocal<Boolean> borrowed = new ThreadLocal<>();
 
     public TransportThreads(final String name, final int threadCount) {
+        this(name, threadCount, IdleStrategy.SLEEP);
+    }
+
+    public TransportThreads(final String name, final int threadCount, final IdleStrategy idle) {
         final AtomicInteger created = new AtomicInteger();
         final ThreadFactory factory = task -> {
             final Thread thread = new LoopThread(this, task, name + '-' + created.incrementAndGet());
             thread.setDaemon(true);
             return thread;
         };
-        this.group = NettyIo.newLoops(threadCount, factory);
+        this.group = NettyIo.newLoops(threadCount, factory, idle);
     }
 
     public EventLoopGroup group() {

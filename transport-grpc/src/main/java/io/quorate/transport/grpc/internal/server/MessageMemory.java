@@ -13,9 +13,9 @@ import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.grpc.internal.limits.AddressLimits;
 import io.quorate.transport.grpc.internal.limits.ClientLimits;
 import io.quorate.transport.grpc.internal.limits.ClientLoad;
+import io.quorate.transport.grpc.internal.limits.MessageBudget;
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageMemory extends ServerStreamTracer.Factory implements ServerInterceptor {
     private static final Context.Key<Use> USE = Context.key("io.quorate.message-memory");
-    private static final String REFUSAL = "the node has no memory for more messages";
 
-    private final long maxBytes;
+    private final MessageBudget budget;
     private final ClientLimits limits;
     private final AddressLimits addresses;
-    private final AtomicLong usedBytes = new AtomicLong();
 
-    public MessageMemory(final long maxBytes, final ClientLimits limits, final AddressLimits addresses) {
-        this.maxBytes = maxBytes;
+    public MessageMemory(final MessageBudget budget, final ClientLimits limits, final AddressLimits addresses) {
+        this.budget = budget;
         this.limits = limits;
         this.addresses = addresses;
     }
@@ -70,7 +68,7 @@ public final class MessageMemory extends ServerStreamTracer.Factory implements S
         }
         final ServerCall.Listener<Q> listener = next.startCall(call, headers);
         use.refusal = () -> {
-            refuse(call, REFUSAL);
+            refuse(call, MessageBudget.NO_MEMORY);
             listener.onCancel();
         };
         return new SimpleForwardingServerCallListener<>(listener) {
@@ -134,7 +132,7 @@ public final class MessageMemory extends ServerStreamTracer.Factory implements S
             if (from == null || wantedBytes == 0) {
                 return true;
             }
-            if (wantedBytes > Math.min(from.calls().freeBytes(limits), maxBytes - usedBytes.get())) {
+            if (wantedBytes > budget.freeBytes(from)) {
                 limits.refused();
                 return false;
             }
@@ -157,10 +155,7 @@ public final class MessageMemory extends ServerStreamTracer.Factory implements S
             if (ended) {
                 return true;
             }
-            final ClientLoad from = client;
-            if (usedBytes.addAndGet(messageBytes) > maxBytes
-                    || (from != null && !from.calls().take(0, messageBytes, limits))) {
-                usedBytes.addAndGet(-messageBytes);
+            if (!budget.take(client, messageBytes)) {
                 return false;
             }
             bytes += messageBytes;
@@ -195,10 +190,10 @@ public final class MessageMemory extends ServerStreamTracer.Factory implements S
         @Override
         public synchronized void streamClosed(final Status status) {
             if (!isStream && !ended) {
-                usedBytes.addAndGet(-bytes);
                 final ClientLoad from = client;
+                budget.give(from, bytes);
                 if (from != null) {
-                    from.calls().give(1, bytes);
+                    from.calls().give(1, 0);
                 }
             }
             ended = true;

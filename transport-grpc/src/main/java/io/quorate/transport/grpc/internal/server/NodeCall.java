@@ -12,6 +12,8 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.internal.access.NodeHandler;
+import io.quorate.transport.grpc.internal.limits.MessageBudget;
+import io.quorate.transport.grpc.internal.requests.Share;
 import io.quorate.transport.grpc.internal.wire.BadAnswerException;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +27,13 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCall.class);
-    private static final String NO_MEMORY = "the node has no memory for the answer";
+    /** With a smaller value, most of a call's cost lies in gRPC, and is paid before the call could wait for a turn. */
+    private static final int MIN_COSTLY_BYTES = 4 << 10;
 
     private final ServerCall<Q, M> call;
     private final NodeMethod<Q, M> method;
     private final NodeHandler node;
+    private final Share share;
     private final MessageMemory.@Nullable Use memory = MessageMemory.current();
     private @Nullable Q message;
     private boolean ended;
@@ -38,6 +42,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
         this.call = call;
         this.method = method;
         this.node = node;
+        this.share = ConnectionShares.of(call.getAttributes());
     }
 
     static <Q, M> ServerCallHandler<Q, M> handler(final NodeMethod<Q, M> method, final NodeHandler node) {
@@ -69,9 +74,14 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
             call.close(Status.INVALID_ARGUMENT.withDescription("a unary call without request"), new Metadata());
             return;
         }
+        if (share.isUsedUp()) {
+            share.defer(this::onHalfClose);
+            return;
+        }
         final NodeRequest request = method.request(received);
+        spend(request.valueLength());
         if (memory != null && request.kind() == ReplicaRequest.READ && !memory.mayAnswer()) {
-            fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, NO_MEMORY, 0);
+            fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MessageBudget.NO_MEMORY_FOR_ANSWER, 0);
             return;
         }
         node.handle(request, new NodeReply(), this);
@@ -83,6 +93,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
         if (received == null) {
             throw new IllegalStateException("a reply to a call without request");
         }
+        spend(reply.valueLength());
         if (call.isCancelled()) {
             return;
         }
@@ -91,7 +102,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
             fail(
                     reply.result() == ReplicaReply.VALUE ? ReplicaListener.OVERLOADED : ReplicaListener.MAYBE_APPLIED,
                     ReplicaListener.CODE_OVERLOADED,
-                    NO_MEMORY,
+                    MessageBudget.NO_MEMORY_FOR_ANSWER,
                     reply.ringEpoch());
             return;
         }
@@ -116,6 +127,12 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
     @Override
     public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
         fail(fate, code, detail, reply.ringEpoch());
+    }
+
+    private void spend(final int valueBytes) {
+        if (valueBytes >= MIN_COSTLY_BYTES && share.loop().executor().inEventLoop()) {
+            share.spend(valueBytes);
+        }
     }
 
     private void fail(final int fate, final int code, final @Nullable String detail, final long ringEpoch) {

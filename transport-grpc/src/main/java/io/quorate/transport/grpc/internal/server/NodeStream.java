@@ -5,20 +5,17 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.quorate.node.NodeReply;
-import io.quorate.node.ReplySink;
 import io.quorate.transport.FaultLog;
-import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.frame.FrameFormatException;
-import io.quorate.transport.frame.RequestFrameReader;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import io.quorate.transport.grpc.internal.access.NodeHandler;
 import io.quorate.transport.grpc.internal.limits.ClientLimits;
 import io.quorate.transport.grpc.internal.limits.ClientLoad;
-import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import io.quorate.transport.grpc.internal.requests.OpenRequests;
+import io.quorate.transport.grpc.internal.requests.Share;
 import io.quorate.transport.grpc.internal.wire.FrameSizes;
 import io.quorate.transport.grpc.internal.wire.FrameStream;
 import io.quorate.transport.grpc.internal.wire.RingFlags;
@@ -26,61 +23,35 @@ import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's stream on the server: passes the requests of each frame to the node, and packs the answers into as few frames as possible.
+ * One client's stream on the server: brings its frames to {@link OpenRequests}, and sends the answers in as few frames
+ * as possible. Answers that are ready when the event loop finishes its current task leave together.
  *
- * <p><b>Batching.</b> Answers that are ready when the event loop finishes its current task leave together. Answers from a storage engine's own
- * thread are handed to the loop.
- *
- * <p><b>Threads.</b> Everything except {@link Answer} is confined to one event loop.
- *
- * <p><b>Bounds.</b> The limits of concurrent calls, per connection and per client, also apply to requests in flight; further ones are refused as
- * overloaded. While the client does not read its answers, no further request is handled (backpressure).
+ * <p><b>Threads.</b> Confined to one event loop.
  */
-public final class NodeStream extends ServerCall.Listener<InputStream> {
+public final class NodeStream extends ServerCall.Listener<InputStream> implements OpenRequests.Protocol {
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeStream.class);
     private static final int VERSION_AT = 0;
 
-    /** Number of entries between two clock reads, which check a frame's timeouts. */
-    private static final int ENTRIES_PER_CLOCK_READ = 16;
-
-    private static final int NS_PER_US = 1_000;
-
     private final ServerCall<InputStream, InputStream> call;
-    private final NodeHandler node;
-    private final EventExecutor loop;
-    private final ClientLimits limits;
-    private final ClientLoad.Part client = MessageMemory.loadOfClient().requests();
-    private final int maxOperations;
+    private final Share share;
     private final long maxIdleNs;
-    private final RequestFrameReader reader = new RequestFrameReader();
     private final ReplyFrames replies;
+    private final OpenRequests requests;
     private final RingFlags ringFlags;
-    private final List<Answer> answers = new ArrayList<>();
-    private final ConcurrentLinkedQueue<Answer> answeredElsewhere = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean willDrainElsewhere = new AtomicBoolean();
-    private final Runnable drain = this::drain;
     private final AtomicInteger onConnection;
     private boolean leftConnection;
     private @Nullable Future<?> idleCheck;
     private ByteBuffer received = ByteBuffer.allocate(FrameSizes.INITIAL_BYTES);
-    private long receivedNs = System.nanoTime();
-    private @Nullable Answer freeAnswers;
-    private int openCount;
-    private boolean drainPlanned;
-    private boolean inFrame;
     private boolean wantsMore;
     private boolean noMoreRequests;
     private boolean over;
@@ -88,27 +59,22 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
     private NodeStream(
             final ServerCall<InputStream, InputStream> call,
             final NodeHandler node,
-            final EventExecutor loop,
             final GrpcNodeServerOptions options,
             final ClientLimits limits,
             final Metadata headers,
             final AtomicInteger onConnection) {
+        final ClientLoad.Part client = MessageMemory.loadOfClient().requests();
         this.call = call;
         this.onConnection = onConnection;
-        this.node = node;
-        this.loop = loop;
-        this.limits = limits;
-        this.maxOperations = options.maxConcurrentCallsPerConnection();
+        this.share = ConnectionShares.of(call.getAttributes());
         this.maxIdleNs = options.maxConnectionIdleNs();
         this.replies = new ReplyFrames(call, headers, client, limits);
+        this.requests = new OpenRequests(node, this, share, client, limits, options.maxConcurrentCallsPerConnection());
         this.ringFlags = RingFlags.of(headers);
     }
 
     public static ServerServiceDefinition service(
-            final NodeHandler node,
-            final TransportThreads threads,
-            final GrpcNodeServerOptions options,
-            final ClientLimits clients) {
+            final NodeHandler node, final GrpcNodeServerOptions options, final ClientLimits clients) {
         final ServerCallHandler<InputStream, InputStream> handler = (call, headers) -> {
             final AtomicInteger onConnection = StreamsPerConnection.of(call.getAttributes());
             if (onConnection.incrementAndGet() > StreamsPerConnection.MAX) {
@@ -119,17 +85,11 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
                         new Metadata());
                 return new ServerCall.Listener<>() {};
             }
-            final NodeStream stream = new NodeStream(
-                    call,
-                    AccessInterceptor.nodeOf(call, node),
-                    threads.currentLoop(),
-                    options,
-                    clients,
-                    headers,
-                    onConnection);
+            final NodeStream stream =
+                    new NodeStream(call, AccessInterceptor.nodeOf(call, node), options, clients, headers, onConnection);
             stream.watchIdleness(stream.maxIdleNs);
             final Metadata limits = new Metadata();
-            limits.put(StreamMethod.MAX_OPERATIONS, Integer.toString(stream.maxOperations));
+            limits.put(StreamMethod.MAX_OPERATIONS, Integer.toString(options.maxConcurrentCallsPerConnection()));
             call.sendHeaders(limits);
             call.request(1);
             return stream;
@@ -159,10 +119,8 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
                         + ": this node speaks version " + FrameFormat.VERSION));
                 return;
             }
-            reader.wrap(received, 0, received.limit());
-            receivedNs = System.nanoTime();
-            inFrame = true;
-            handleOn(0);
+            requests.begin(received, 0, received.limit(), System.nanoTime());
+            handleOn();
         } catch (final FrameFormatException | IOException e) {
             refuseFrame(e);
         }
@@ -172,86 +130,13 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
         end(Status.INVALID_ARGUMENT.withDescription("malformed frame: " + flaw.getMessage()));
     }
 
-    /** Handles the remaining requests of the frame, as long as the client reads the answers. */
-    private void handleOn(final long alreadyWaitedUs) {
-        long waitedUs = alreadyWaitedUs;
-        int count = 0;
-        while (inFrame) {
-            if (replies.isTooFarAhead()) {
-                // Handle the rest once the client has caught up: small requests can cause large answers.
-                planDrain();
-                return;
-            }
-            if (!reader.next()) {
-                inFrame = false;
-                break;
-            }
-            if (++count % ENTRIES_PER_CLOCK_READ == 0) {
-                waitedUs = (System.nanoTime() - receivedNs) / NS_PER_US;
-            }
-            if (reader.isCancel()) {
-                cancel(reader.callId());
-            } else if (reader.timeoutUs() <= waitedUs) {
-                replies.failure(
-                        reader.callId(),
-                        ReplicaListener.OVERLOADED,
-                        ReplicaListener.CODE_DEADLINE,
-                        "the deadline had passed before the node came to it");
-            } else if (openCount >= maxOperations) {
-                replies.failure(
-                        reader.callId(),
-                        ReplicaListener.OVERLOADED,
-                        ReplicaListener.CODE_OVERLOADED,
-                        maxOperations + " requests of this connection are under way");
-            } else if (!client.take(1, bytesOf(reader), limits)) {
-                replies.failure(
-                        reader.callId(),
-                        ReplicaListener.OVERLOADED,
-                        ReplicaListener.CODE_OVERLOADED,
-                        ClientLoad.REFUSAL);
-            } else {
-                final Answer answer = takeAnswer(reader.callId());
-                answer.requestBytes = bytesOf(reader);
-                answer.isRingState = reader.kind() == ReplicaRequest.RING_STATE;
-                node.handle(reader, answer.reply, answer);
-            }
-        }
-        planDrain();
-        wantsMore = true;
-        readOn();
-    }
-
-    private static int bytesOf(final ReplicaRequest request) {
-        return request.keyLength() + request.valueLength();
-    }
-
-    private Answer takeAnswer(final long callId) {
-        openCount++;
-        final Answer free = freeAnswers;
-        final Answer taken;
-        if (free == null) {
-            taken = new Answer();
-            answers.add(taken);
-        } else {
-            taken = free;
-            freeAnswers = free.nextFree;
-            free.nextFree = null;
-        }
-        taken.callId = callId;
-        taken.cancelled = false;
-        taken.open = true;
-        return taken;
-    }
-
-    private void cancel(final long callId) {
-        if (openCount == 0) {
-            return;
-        }
-        for (final Answer answer : answers) {
-            if (answer.open && answer.callId == callId) {
-                answer.cancelled = true;
-                return;
-            }
+    /** Handles what it may of the frame. The rest follows in a later turn, or once the client has caught up. */
+    private void handleOn() {
+        requests.handleOn();
+        requests.planDrain();
+        if (!requests.isInFrame()) {
+            wantsMore = true;
+            readOn();
         }
     }
 
@@ -266,9 +151,11 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
         if (over || !call.isReady()) {
             return;
         }
-        if (inFrame) {
+        if (requests.isInFrame()) {
             try {
-                handleOn((System.nanoTime() - receivedNs) / NS_PER_US);
+                if (requests.mayGoOn()) {
+                    handleOn();
+                }
             } catch (final FrameFormatException e) {
                 refuseFrame(e);
             }
@@ -298,7 +185,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
     /** Releases everything. Only requests that a storage engine is still handling keep this object in memory. */
     private void over() {
         over = true;
-        inFrame = false;
+        requests.end();
         final Future<?> planned = idleCheck;
         if (planned != null) {
             planned.cancel(false);
@@ -311,34 +198,28 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
 
     // ---- answers
 
-    /** On the loop: writes an answer into the current frame, and frees it for reuse. */
-    private void take(final Answer answer) {
-        try {
-            if (!over && !answer.cancelled) {
-                if (answer.failed) {
-                    replies.failure(answer.callId, answer.fate, answer.code, answer.detail);
-                } else if (answer.isRingState && !ringFlags.canRead(answer.reply)) {
-                    replies.askAgainUnary(answer.callId);
-                } else {
-                    replies.reply(answer.callId, answer.reply);
-                }
-            }
-        } catch (final Throwable e) {
-            fail(e);
-        } finally {
-            answer.open = false;
-            answer.failed = false;
-            answer.detail = null;
-            answer.reply.trim(FrameFormat.MAX_ENTRY_BYTES);
-            answer.nextFree = freeAnswers;
-            freeAnswers = answer;
-            openCount--;
-            client.give(1, answer.requestBytes);
+    @Override
+    public void reply(final long callId, final byte kind, final NodeReply reply, final long deadlineNs) {
+        if (kind == ReplicaRequest.RING_STATE && !ringFlags.canRead(reply)) {
+            replies.packer().askAgainUnary(callId);
+        } else {
+            replies.reply(callId, reply);
         }
     }
 
+    @Override
+    public void failure(final long callId, final int fate, final int code, final @Nullable String detail) {
+        replies.packer().failure(callId, fate, code, detail);
+    }
+
+    @Override
+    public boolean isTooFarAhead() {
+        return replies.isTooFarAhead();
+    }
+
     /** Ends the stream if an answer cannot be sent, so that the client does not wait for it. */
-    private void fail(final Throwable cause) {
+    @Override
+    public void onFault(final Throwable cause) {
         FaultLog.error(LOG, "answers could not be sent", cause);
         if (!over) {
             over();
@@ -346,29 +227,18 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
         }
     }
 
-    private void planDrain() {
-        if (!drainPlanned) {
-            drainPlanned = true;
-            loop.execute(drain);
-        }
-    }
-
-    private void drain() {
-        drainPlanned = false;
-        // First, so that an answer that comes now has a drain of its own.
-        willDrainElsewhere.set(false);
-        for (Answer answer = answeredElsewhere.poll(); answer != null; answer = answeredElsewhere.poll()) {
-            take(answer);
-        }
+    @Override
+    public void drain() {
         if (over) {
             return;
         }
         try {
-            replies.send();
+            replies.packer().send();
         } catch (final Throwable e) {
-            fail(e);
+            onFault(e);
             return;
         }
+        share.rest();
         readOn();
         endWhenIdle();
     }
@@ -376,7 +246,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
     /** Closes idle streams. gRPC's own idle check counts any connection with a stream as busy. */
     private void watchIdleness(final long afterNs) {
         try {
-            idleCheck = loop.schedule(this::checkIdleness, afterNs, TimeUnit.NANOSECONDS);
+            idleCheck = share.loop().executor().schedule(this::checkIdleness, afterNs, TimeUnit.NANOSECONDS);
         } catch (final RejectedExecutionException e) {
             LOG.debug("the server is being stopped", e);
         }
@@ -386,7 +256,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
         if (over) {
             return;
         }
-        final long leftNs = openCount > 0 || inFrame ? maxIdleNs : receivedNs + maxIdleNs - System.nanoTime();
+        final long leftNs = requests.isIdle() ? requests.receivedNs() + maxIdleNs - System.nanoTime() : maxIdleNs;
         if (leftNs > 0) {
             watchIdleness(leftNs);
         } else {
@@ -395,7 +265,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
     }
 
     private void endWhenIdle() {
-        if (noMoreRequests && !inFrame && openCount == 0 && !over && replies.isEmpty()) {
+        if (noMoreRequests && requests.isIdle() && !over && replies.packer().isEmpty()) {
             end(Status.OK);
         }
     }
@@ -406,59 +276,10 @@ public final class NodeStream extends ServerCall.Listener<InputStream> {
             return;
         }
         try {
-            replies.send();
+            replies.packer().send();
         } finally {
             over();
             call.close(status, new Metadata());
-        }
-    }
-
-    /** One request in flight, and its answer. */
-    private final class Answer implements ReplySink {
-        private final NodeReply reply = new NodeReply();
-        private @Nullable Answer nextFree;
-        private long callId;
-        private int requestBytes;
-        private boolean isRingState;
-        private boolean open;
-        private boolean cancelled;
-        private boolean failed;
-        private int fate;
-        private int code;
-        private @Nullable String detail;
-
-        @Override
-        public void onReply(final NodeReply answered) {
-            hand();
-        }
-
-        @Override
-        public void onFailure(
-                final NodeReply answered, final int newFate, final int newCode, final @Nullable String newDetail) {
-            failed = true;
-            fate = newFate;
-            code = newCode;
-            detail = newDetail;
-            hand();
-        }
-
-        private void hand() {
-            if (loop.inEventLoop()) {
-                take(this);
-                planDrain();
-                return;
-            }
-            answeredElsewhere.add(this);
-            if (willDrainElsewhere.getAndSet(true)) {
-                // An engine that syncs many stores at once answers them all at once: one task, and few frames, do for
-                // all.
-                return;
-            }
-            try {
-                loop.execute(drain);
-            } catch (final RejectedExecutionException e) {
-                LOG.debug("an answer came after the server had been stopped", e);
-            }
         }
     }
 }

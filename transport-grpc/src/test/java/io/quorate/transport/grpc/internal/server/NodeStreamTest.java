@@ -205,14 +205,15 @@ class NodeStreamTest {
             probe.send(Wire.store("k", "v".repeat(30_000), 1));
             probe.awaitReplies(1);
             final List<RawClient> slow = new ArrayList<>();
-            for (int i = 0; i < 10; i++) {
+            // Each stream stops within one turn of its client's window, so it takes many to reach the limit.
+            for (int i = 0; i < 50; i++) {
                 slow.add(new RawClient(node.address(), false));
-                slow.get(i).send(reads(300));
+                slow.get(i).send(reads(60));
             }
             Waiting.until("the node takes no more", () -> fateOfRead(probe) == ReplicaListener.OVERLOADED);
 
             slow.forEach(RawClient::takeAnswers);
-            slow.forEach(client -> client.awaitReplies(300));
+            slow.forEach(client -> client.awaitReplies(60));
             Waiting.until("the node takes more again", () -> fateOfRead(probe) == 0);
             slow.forEach(RawClient::close);
         }

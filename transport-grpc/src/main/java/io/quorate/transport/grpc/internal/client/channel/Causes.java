@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.internal.libraries.Thrown;
 import io.quorate.internal.net.PeerText;
+import io.quorate.internal.tls.TlsCauses;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;

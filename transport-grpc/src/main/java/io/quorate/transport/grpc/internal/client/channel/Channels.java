@@ -4,14 +4,13 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import io.quorate.internal.tls.TlsFiles;
+import io.quorate.internal.tls.TokenFile;
 import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
 import io.quorate.transport.grpc.internal.netty.NettyIo;
 import io.quorate.transport.grpc.internal.netty.TransportThreads;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -41,21 +40,8 @@ public final class Channels {
         this.credentials = options.tls() == null ? null : new GrpcCredentials(options.tls());
         this.token = credentials == null || options.tokenFile() == null
                 ? null
-                : tokenOf(options.tokenFile(), credentials.files());
+                : new ClientToken(new TokenFile(options.tokenFile(), credentials.files()));
         this.threads = new TransportThreads("quorate-grpc", options.eventLoopThreads());
-    }
-
-    private static ClientToken tokenOf(final Path file, final TlsFiles files) {
-        boolean isRead = false;
-        try {
-            final ClientToken token = new ClientToken(file, files);
-            isRead = true;
-            return token;
-        } finally {
-            if (!isRead) {
-                files.close();
-            }
-        }
     }
 
     /** Creates a channel that connects once, at its first call. */

@@ -55,23 +55,17 @@ public final class ConnectionLimit {
         connection.attr(DELAYED).set(true);
     }
 
-    /** At the start of a connection's TLS handshake: makes sure that it also counts for its principal, and is guarded as one without TLS. */
+    /** At the start of a connection's TLS handshake: makes sure that it also counts for its principal. */
     @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the future that it was called on
-    void identify(final Channel connection) {
-        final SslHandler handler = connection.pipeline().get(SslHandler.class);
-        if (handler != null) {
-            connection
-                    .pipeline()
-                    .addAfter(connection.pipeline().context(handler).name(), null, new PrefaceGate(this));
-            handler.handshakeFuture().addListener(shaken -> {
-                final String principal = shaken.isSuccess()
-                        ? PeerIdentity.of(handler.engine().getSession()).name()
-                        : null;
-                if (principal != null) {
-                    admit(connection, principal);
-                }
-            });
-        }
+    void identify(final Channel connection, final SslHandler handler) {
+        handler.handshakeFuture().addListener(shaken -> {
+            final String principal = shaken.isSuccess()
+                    ? PeerIdentity.of(handler.engine().getSession()).name()
+                    : null;
+            if (principal != null) {
+                admit(connection, principal);
+            }
+        });
     }
 
     /** Counts a connection for its principal until it closes, or closes it if there are too many. */
@@ -90,6 +84,16 @@ public final class ConnectionLimit {
         final int firstCredit =
                 addresses.floodWeight(address) < FloodGate.FAILURES_PER_BREACH ? freeFrames : SPARE_FRAMES;
         FloodGate.guard(connection, http2, freeFrames, firstCredit, weight -> addresses.flooded(address, weight));
+    }
+
+    /** Holds a flood, or a breach of the direct protocol, against the address of a connection. */
+    public void breached(final Channel connection) {
+        addresses.flooded(connection.remoteAddress(), FloodGate.FAILURES_PER_BREACH);
+    }
+
+    /** How many frames or packets without a request a connection may send in {@link AddressLimits#WINDOW_NS}. */
+    public int freeFrames() {
+        return freeFrames;
     }
 
     void failedLogin(final Channel connection) {

@@ -5,6 +5,7 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 import io.grpc.netty.shaded.io.netty.handler.codec.ByteToMessageDecoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
@@ -43,9 +44,8 @@ public final class TlsGate extends ByteToMessageDecoder {
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out) {
         final int first = in.getUnsignedByte(in.readerIndex());
         if (first == HANDSHAKE_RECORD) {
-            final ChannelHandlerContext tls = context.pipeline().context(SslHandler.class);
-            context.pipeline().addAfter(tls.name(), null, new ResumptionGate(isTrusted, limit));
-            limit.identify(context.channel());
+            final ChannelHandlerContext tls = guard(context.pipeline(), limit, isTrusted);
+            context.pipeline().addAfter(tls.name(), null, new PrefaceGate(limit));
             TlsFlushes.addTo(context.pipeline());
             // Pass the bytes read so far to the next handler.
             context.pipeline().remove(this);
@@ -58,6 +58,15 @@ public final class TlsGate extends ByteToMessageDecoder {
         } else {
             context.close();
         }
+    }
+
+    /** Checks and counts the client of a connection whose TLS handshake begins. Returns the place of its TLS handler. */
+    public static ChannelHandlerContext guard(
+            final ChannelPipeline pipeline, final ConnectionLimit limit, final Predicate<SSLEngine> isTrusted) {
+        final ChannelHandlerContext tls = pipeline.context(SslHandler.class);
+        pipeline.addAfter(tls.name(), null, new ResumptionGate(isTrusted, limit));
+        limit.identify(pipeline.channel(), (SslHandler) tls.handler());
+        return tls;
     }
 
     /** Empty settings, which must come first, and the end of the connection with its reason. */

@@ -1,17 +1,22 @@
-package io.quorate.transport.grpc.internal.client.channel;
+package io.quorate.internal.tls;
 
 import io.quorate.internal.net.PeerText;
 import java.util.Locale;
 import javax.net.ssl.SSLException;
 
 /** Describes a failed TLS handshake: what is wrong, instead of what the TLS library could not do. */
-final class TlsCauses {
+public final class TlsCauses {
     private static final int MAX_DEPTH = 16;
 
     private TlsCauses() {}
 
-    /** The cause in words. What is wrong with a certificate stands in one of the last exceptions of the chain. */
-    static String of(final SSLException failure) {
+    /**
+     * The cause in words. What is wrong with a certificate stands in one of the last exceptions of the chain.
+     *
+     * @param failure what the TLS library threw
+     * @return text that is safe to show
+     */
+    public static String of(final SSLException failure) {
         final StringBuilder all = new StringBuilder();
         String last = "";
         Throwable cause = failure;

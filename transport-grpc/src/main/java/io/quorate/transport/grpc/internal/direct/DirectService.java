@@ -1,0 +1,36 @@
+package io.quorate.transport.grpc.internal.direct;
+
+import io.quorate.transport.grpc.GrpcNodeServerOptions;
+import io.quorate.transport.grpc.internal.access.Access;
+import io.quorate.transport.grpc.internal.access.NodeHandler;
+import io.quorate.transport.grpc.internal.limits.AddressLimits;
+import io.quorate.transport.grpc.internal.limits.ClientLimits;
+import io.quorate.transport.grpc.internal.limits.MessageBudget;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node offers to direct clients, and on which terms. All of it is shared with gRPC.
+ *
+ * @param node handles requests
+ * @param access who may do what; null if everybody may do everything
+ * @param addresses what each address has under way
+ * @param clients what one client may have under way
+ * @param budget the memory for large frames
+ * @param maxFrameBytes the largest request
+ * @param maxAgeNs how long a client may use one login; {@link Long#MAX_VALUE} if there is none
+ * @param options the other limits
+ */
+public record DirectService(
+        NodeHandler node,
+        @Nullable Access access,
+        AddressLimits addresses,
+        ClientLimits clients,
+        MessageBudget budget,
+        int maxFrameBytes,
+        long maxAgeNs,
+        GrpcNodeServerOptions options) {
+
+    boolean hasRights() {
+        return access != null;
+    }
+}
