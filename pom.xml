@@ -44,6 +44,7 @@
     <module>server/storage-rocksdb</module>
     <module>transport-inprocess</module>
     <module>transport-grpc</module>
+    <module>transport-direct</module>
     <module>integrations/transport-redis</module>
     <module>integrations/micrometer</module>
     <module>integrations/opentelemetry</module>
@@ -246,6 +247,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-transport-grpc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-transport-direct</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

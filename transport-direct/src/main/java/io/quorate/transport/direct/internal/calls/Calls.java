@@ -1,0 +1,392 @@
+package io.quorate.transport.direct.internal.calls;
+
+import io.quorate.internal.net.PeerText;
+import io.quorate.transport.ReplicaConnection;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.frame.ReplyFrameReader;
+import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.SoftDeadline;
+import io.quorate.transport.internal.packet.PacketReader;
+import io.quorate.transport.internal.packet.Packets;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests of one connection, from their send to their one callback, and the bytes that it has to write.
+ *
+ * <p><b>Threads.</b> Any thread may send and write; one at a time gets bytes to write. Only the connection's event loop
+ * ends calls. This object's monitor guards the state, and is never held during a system call or a callback.
+ *
+ * <p><b>Allocation.</b> None in steady state.
+ *
+ * <p><b>Guarantee.</b> A call fails as not sent only if its last byte was never given to a writer. Such a call leaves
+ * its queue in the same step, so that byte never follows.
+ */
+public final class Calls {
+
+    /**
+     * What a connection may have.
+     *
+     * @param maxOpen calls, sent or waiting
+     * @param maxQueuedBytes bytes of waiting calls
+     * @param maxAtNode calls that the node takes at a time
+     * @param maxFrameBytes size of a large frame
+     */
+    public record Limits(int maxOpen, int maxQueuedBytes, int maxAtNode, int maxFrameBytes) {}
+
+    /** A result of {@link #send}: the request is accepted, but cannot be sent. The next {@link #expire} ends it. */
+    public static final int REFUSED = 1;
+
+    private static final int MAX_KEY_BYTES = 0xFFFF;
+    /** The last operation's third answer may be on its way when a lone caller sends the next. */
+    private static final int MAX_OPEN_WHEN_QUIET = 2;
+
+    private static final Failure UNANSWERED =
+            new Failure(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, "no answer by the deadline");
+    private static final Failure UNSENT = new Failure(
+            ReplicaListener.NOT_SENT, ReplicaListener.CODE_DEADLINE, "the deadline passed before the request was sent");
+    private static final Failure NO_ROOM = new Failure(
+            ReplicaListener.NOT_SENT,
+            ReplicaListener.CODE_OVERLOADED,
+            "the node had no room for the request within the attempt timeout");
+
+    private final Limits limits;
+    private final ReplicaListener listener;
+    private final CallTable table = new CallTable();
+    private final SmallRequests small = new SmallRequests(table);
+    private final LargeRequests large = new LargeRequests(table);
+    private final Outgoing out = new Outgoing();
+    private final EndedCalls ended = new EndedCalls();
+    private final Sweep sweep = new Sweep();
+
+    private boolean isAccepting = true;
+    /** Whether a thread owns {@link #out}, or its bytes wait for room in the socket. */
+    private boolean isWriting;
+
+    private int atNode;
+    private boolean owesPing;
+    private boolean owesPong;
+    private int owedCredit;
+
+    /** The call that {@link #claim} has ended. Only the event loop uses these. */
+    private long claimedCorrelationId;
+
+    private byte claimedKind;
+
+    /** The listener must not throw. */
+    public Calls(final Limits limits, final ReplicaListener listener) {
+        this.limits = limits;
+        this.listener = listener;
+    }
+
+    // ---- sends, on any thread
+
+    /** Queues a request. Returns a result of {@link ReplicaConnection#send}, or {@link #REFUSED}. */
+    public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
+        final long entryBytes = RequestFrameWriter.entryLength(request);
+        final boolean isSmall = entryBytes <= FrameFormat.MAX_ENTRY_BYTES;
+        final Failure refusal = isSmall ? null : refusalOf(request, entryBytes);
+        synchronized (this) {
+            if (!isAccepting) {
+                return ReplicaConnection.NOT_CONNECTED;
+            }
+            if (table.openCount() >= limits.maxOpen()) {
+                return ReplicaConnection.BACK_PRESSURED;
+            }
+            final Call call = table.nextFree();
+            call.begin(correlationId, request, deadlineNs);
+            if (refusal != null) {
+                call.refusal = refusal;
+                table.open(call, Call.REFUSED);
+                return REFUSED;
+            }
+            return (isSmall ? queueSmall(call, request, (int) entryBytes) : queueLarge(call, request, (int) entryBytes))
+                    ? ReplicaConnection.ACCEPTED
+                    : ReplicaConnection.BACK_PRESSURED;
+        }
+    }
+
+    private boolean queueSmall(final Call call, final ReplicaRequest request, final int entryBytes) {
+        call.length = entryBytes;
+        // Large requests do not count, so that they cannot keep small ones out.
+        if (isOverLimit(small.queue().bytes(), entryBytes) || !small.encode(call, request)) {
+            return false;
+        }
+        table.open(call, Call.QUEUED);
+        small.add(call);
+        return true;
+    }
+
+    private boolean queueLarge(final Call call, final ReplicaRequest request, final int entryBytes) {
+        call.length = FrameFormat.REQUEST_FRAME_HEADER_BYTES + entryBytes;
+        if (isOverLimit(small.queue().bytes() + large.queue().bytes(), entryBytes)) {
+            return false;
+        }
+        large.encode(call, request);
+        table.open(call, Call.QUEUED);
+        large.queue().add(call);
+        return true;
+    }
+
+    /** A single request is always within the limit, or it could never be sent. */
+    private boolean isOverLimit(final long queuedBytes, final int moreBytes) {
+        return queuedBytes > 0 && queuedBytes + moreBytes > limits.maxQueuedBytes();
+    }
+
+    private @Nullable Failure refusalOf(final ReplicaRequest request, final long entryBytes) {
+        if (entryBytes == Long.MAX_VALUE) {
+            return new Failure(
+                    ReplicaListener.REFUSED,
+                    ReplicaListener.CODE_UNSUPPORTED,
+                    "no frame can carry a request of kind " + request.kind() + " with flags " + request.flags());
+        }
+        if (request.keyLength() > MAX_KEY_BYTES) {
+            return tooLarge("the key has " + request.keyLength() + " bytes, a frame takes " + MAX_KEY_BYTES);
+        }
+        final long frameBytes = FrameFormat.REQUEST_FRAME_HEADER_BYTES + entryBytes;
+        return frameBytes <= limits.maxFrameBytes()
+                ? null
+                : tooLarge("request too large: " + frameBytes + " bytes, where the node's largest value and"
+                        + " maxMessageBytes allow " + limits.maxFrameBytes());
+    }
+
+    private static Failure tooLarge(final String detail) {
+        return new Failure(ReplicaListener.REFUSED, ReplicaListener.CODE_TOO_LARGE, detail);
+    }
+
+    /** Whether so little is under way that a write would gain nothing by waiting for more. Only a hint: takes no lock. */
+    public boolean isQuiet() {
+        return table.openCount() - small.queue().count() < MAX_OPEN_WHEN_QUIET;
+    }
+
+    /** How many small requests wait. Only a hint: takes no lock. */
+    public int queuedCount() {
+        return small.queue().count();
+    }
+
+    // ---- writes, on any thread
+
+    /**
+     * Returns bytes to write, which the caller owns until {@link #endWrite}. Returns null if there are none, or if
+     * another write is under way.
+     */
+    public synchronized @Nullable ByteBuffer beginWrite(final long nowNs) {
+        if (isWriting || !hasOutput()) {
+            return null;
+        }
+        // First: after an exception the connection is given up, and nothing half-written may leave until then.
+        isWriting = true;
+        out.clear();
+        writeOwed();
+        while (!small.queue().isEmpty() && !out.isFull()) {
+            final int count = small.writeFrame(out, limits.maxAtNode() - atNode, nowNs);
+            if (count == 0) {
+                break;
+            }
+            atNode += count;
+        }
+        if (large.canWrite()) {
+            atNode += large.writePieces(out, limits.maxAtNode() - atNode, nowNs);
+        }
+        final ByteBuffer bytes = out.flip();
+        // Nothing can leave behind an overdue request. The sweep that ends it is due, and writes the rest.
+        isWriting = bytes.hasRemaining();
+        return isWriting ? bytes : null;
+    }
+
+    private void writeOwed() {
+        if (owesPing) {
+            out.begin(Packets.PING, 0);
+        }
+        if (owesPong) {
+            out.begin(Packets.PONG, 0);
+        }
+        if (owedCredit > 0) {
+            out.begin(Packets.CREDIT, Packets.CREDIT_BYTES).putInt(owedCredit);
+        }
+        owesPing = false;
+        owesPong = false;
+        owedCredit = 0;
+        large.writeDrop(out);
+    }
+
+    /** The bytes of a write that has had to wait for room in the socket. */
+    public synchronized ByteBuffer resumeWrite() {
+        return out.rest();
+    }
+
+    /** Everything is written. Returns whether there is more by now. */
+    public synchronized boolean endWrite() {
+        isWriting = false;
+        return hasOutput();
+    }
+
+    public synchronized boolean hasOutput() {
+        return (atNode < limits.maxAtNode() && (!small.queue().isEmpty() || large.canWrite()))
+                || owesPing
+                || owesPong
+                || owedCredit > 0
+                || large.mustDrop();
+    }
+
+    // ---- on the event loop
+
+    public synchronized void owePing() {
+        owesPing = true;
+    }
+
+    public synchronized void owePong() {
+        owesPong = true;
+    }
+
+    public synchronized void oweCredit(final int bytes) {
+        owedCredit += bytes;
+    }
+
+    public synchronized void onCredit(final PacketReader packet) {
+        large.onCredit(packet);
+    }
+
+    /** Ends the call that the reader's entry answers. Does nothing if that has ended already. */
+    public void onAnswer(final ReplyFrameReader answer) {
+        if (!claim(answer.callId())) {
+            return;
+        }
+        if (fits(answer)) {
+            listener.onReply(claimedCorrelationId, answer);
+        } else if (answer.isFailure()) {
+            final int code =
+                    answer.code() > ReplicaListener.CODE_NO_VOTE ? ReplicaListener.CODE_UNKNOWN : answer.code();
+            listener.onFailure(claimedCorrelationId, answer.fate(), code, detailOf(answer));
+        } else {
+            listener.onFailure(
+                    claimedCorrelationId,
+                    ReplicaListener.MAYBE_APPLIED,
+                    ReplicaListener.CODE_PROTOCOL,
+                    "the node's answer does not fit the request");
+        }
+    }
+
+    private synchronized boolean claim(final long callId) {
+        final Call call = table.findSent(callId);
+        if (call == null) {
+            return false;
+        }
+        claimedCorrelationId = call.correlationId;
+        claimedKind = call.kind;
+        atNode--;
+        table.free(call);
+        return true;
+    }
+
+    /** Whether it is a reply of the right kind, from a store that names itself. */
+    private boolean fits(final ReplyFrameReader answer) {
+        final boolean isStore = claimedKind == ReplicaRequest.STORE || claimedKind == ReplicaRequest.REPAIR;
+        return !answer.isFailure()
+                && !answer.isTooLarge()
+                && isStore == (answer.result() >= ReplicaReply.STORED)
+                && (answer.incarnationHigh() != 0 || answer.incarnationLow() != 0);
+    }
+
+    /** Never throws, because the callback is due. */
+    private static String detailOf(final ReplyFrameReader failure) {
+        try {
+            return PeerText.clean(failure.detail());
+        } catch (final OutOfMemoryError e) {
+            return "the node's failure could not be read";
+        }
+    }
+
+    /**
+     * Ends overdue calls, given that the node was last heard at {@code heardNs}. Returns the earliest deadline that
+     * remains, or {@code latestNs} if that is earlier.
+     */
+    public long expire(final long nowNs, final long heardNs, final long latestNs) {
+        synchronized (this) {
+            sweep.nowNs = nowNs;
+            sweep.heardNs = heardNs;
+            sweep.firstNs = latestNs;
+            sweep.isNodeFull = atNode >= limits.maxAtNode();
+            endIf(sweep);
+        }
+        ended.tell(listener);
+        return sweep.firstNs;
+    }
+
+    /** Ends every call, and accepts no more. */
+    public void abandon(final int code, final String why) {
+        final Failure unsent = new Failure(ReplicaListener.NOT_SENT, code, why);
+        final Failure inDoubt = new Failure(ReplicaListener.MAYBE_APPLIED, code, why);
+        synchronized (this) {
+            isAccepting = false;
+            endIf(call -> end(call, call.stage == Call.SENT ? inDoubt : unsent));
+        }
+        ended.tell(listener);
+    }
+
+    private void endIf(final Predicate<Call> ends) {
+        ended.makeRoom(table.openCount());
+        small.removeIf(ends);
+        large.removeIf(ends);
+        for (int i = 0; i < table.madeCount(); i++) {
+            final Call call = table.get(i);
+            if (call.stage == Call.REFUSED) {
+                end(call, Objects.requireNonNull(call.refusal));
+            } else if (call.stage == Call.SENT && ends.test(call)) {
+                atNode--;
+            }
+        }
+    }
+
+    private boolean end(final Call call, final Failure failure) {
+        ended.add(call.correlationId, failure);
+        call.refusal = null;
+        table.free(call);
+        return true;
+    }
+
+    /** Accepts no more sends. Those accepted before go on. */
+    public synchronized void stopAccepting() {
+        isAccepting = false;
+    }
+
+    public synchronized boolean isEmpty() {
+        return table.openCount() == 0;
+    }
+
+    /** Gives up memory that was not needed since the last call. */
+    public synchronized void trim() {
+        small.trim();
+        large.trim();
+    }
+
+    /** Ends a call if it is overdue, and otherwise notes its deadline. Reused, so that a sweep allocates nothing. */
+    private final class Sweep implements Predicate<Call> {
+
+        private long nowNs;
+        private long heardNs;
+        private long firstNs;
+        private boolean isNodeFull;
+
+        @Override
+        public boolean test(final Call call) {
+            // Requests that the node has no room for get no more time: in a growing queue, all of them would be late.
+            final boolean isHeldBack = isNodeFull && call.stage == Call.QUEUED;
+            final long endNs = isHeldBack
+                    ? call.deadlineNs
+                    : SoftDeadline.endNs(call.deadlineNs, call.silenceNs, call.finalDeadlineNs, heardNs);
+            if (endNs - nowNs <= 0 || call.finalDeadlineNs - nowNs <= 0) {
+                return end(call, call.stage == Call.SENT ? UNANSWERED : isHeldBack ? NO_ROOM : UNSENT);
+            }
+            if (endNs - firstNs < 0) {
+                firstNs = endNs;
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.transport.direct.internal.calls;
+
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.packet.LargeBuffers;
+import io.quorate.transport.internal.packet.PacketReader;
+import io.quorate.transport.internal.packet.Packets;
+import io.quorate.transport.internal.packet.PieceWindow;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/**
+ * The waiting requests that are too large to share a frame. They leave one after the other, in pieces, and small ones
+ * pass between those. A request counts as sent with its last piece: the node can do nothing with less.
+ *
+ * <p><b>Threads.</b> Not thread-safe. <b>Allocation.</b> None in steady state.
+ */
+@SuppressWarnings("ByteBufferBackingArray") // its buffers are whole arrays
+final class LargeRequests {
+
+    private final CallQueue queue;
+    private final LargeBuffers buffers = new LargeBuffers();
+    private final PieceWindow window = new PieceWindow();
+    /** How much of the first request has left. */
+    private int sentBytes;
+    /** Whether the node has a part of a request that has ended, and should free its memory. */
+    private boolean mustDrop;
+
+    LargeRequests(final CallTable table) {
+        this.queue = new CallQueue(table);
+    }
+
+    /** Copies a request into a frame of its own. */
+    void encode(final Call call, final ReplicaRequest request) {
+        final ByteBuffer frame = buffers.take(call.length);
+        RequestFrameWriter.header(frame, 0, 1);
+        RequestFrameWriter.entry(request, call.id, frame, FrameFormat.REQUEST_FRAME_HEADER_BYTES);
+        call.largeFrame = frame;
+    }
+
+    boolean canWrite() {
+        return !queue.isEmpty() && window.isOpen();
+    }
+
+    boolean mustDrop() {
+        return mustDrop;
+    }
+
+    void writeDrop(final Outgoing out) {
+        if (mustDrop) {
+            out.begin(Packets.LARGE, Packets.LARGE_BYTES).putInt(0).putLong(0);
+            mustDrop = false;
+        }
+    }
+
+    /** Writes pieces, as far as the window allows. Returns how many requests it has completed, at most so many. */
+    int writePieces(final Outgoing out, final int maxCount, final long nowNs) {
+        int count = 0;
+        while (count < maxCount && canWrite() && !out.isFull() && queue.first().timeoutUs(nowNs) > 0) {
+            final Call call = queue.first();
+            final ByteBuffer frame = Objects.requireNonNull(call.largeFrame);
+            if (sentBytes == 0) {
+                RequestFrameWriter.timeout(frame, FrameFormat.REQUEST_FRAME_HEADER_BYTES, call.timeoutUs(nowNs));
+                out.begin(Packets.LARGE, Packets.LARGE_BYTES)
+                        .putInt(call.length)
+                        .putLong(call.id);
+            }
+            final int bytes = window.take(call.length - sentBytes);
+            out.begin(Packets.PIECE, bytes).put(frame.array(), sentBytes, bytes);
+            sentBytes += bytes;
+            if (sentBytes == call.length) {
+                sentBytes = 0;
+                queue.removeFirst().stage = Call.SENT;
+                release(call);
+                count++;
+            }
+        }
+        return count;
+    }
+
+    void onCredit(final PacketReader packet) {
+        window.onCredit(packet);
+    }
+
+    /** Offers each call to {@code ends}, and keeps those that it declines, in their order. */
+    void removeIf(final Predicate<Call> ends) {
+        final int count = queue.count();
+        for (int i = 0; i < count; i++) {
+            final Call call = queue.removeFirst();
+            if (!ends.test(call)) {
+                queue.add(call);
+                continue;
+            }
+            if (i == 0 && sentBytes > 0) {
+                sentBytes = 0;
+                mustDrop = true;
+            }
+            release(call);
+        }
+    }
+
+    private void release(final Call call) {
+        final ByteBuffer frame = Objects.requireNonNull(call.largeFrame);
+        call.largeFrame = null;
+        buffers.give(frame);
+    }
+
+    void trim() {
+        buffers.trim();
+    }
+
+    CallQueue queue() {
+        return queue;
+    }
+}

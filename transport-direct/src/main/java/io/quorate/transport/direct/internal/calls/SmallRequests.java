@@ -1,0 +1,124 @@
+package io.quorate.transport.direct.internal.calls;
+
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.packet.Packets;
+import java.nio.ByteBuffer;
+import java.util.function.Predicate;
+
+/**
+ * The waiting requests that share frames. Their entries lie one behind the other, so that one copy makes a frame.
+ *
+ * <p><b>Threads.</b> Not thread-safe. <b>Allocation.</b> None once its buffer has grown.
+ */
+@SuppressWarnings("ByteBufferBackingArray") // its buffers are whole arrays
+final class SmallRequests {
+
+    private static final int INITIAL_BYTES = 4 << 10;
+    private static final int MAX_BYTES = 1 << 30;
+    private static final int MAX_ENTRIES_BYTES = FrameFormat.MAX_FRAME_BYTES - FrameFormat.REQUEST_FRAME_HEADER_BYTES;
+
+    private final CallQueue queue;
+    private ByteBuffer entries = ByteBuffer.allocate(INITIAL_BYTES);
+    private int head;
+    private int tail;
+    /** The highest tail since the last trim. */
+    private int peak;
+
+    SmallRequests(final CallTable table) {
+        this.queue = new CallQueue(table);
+    }
+
+    /** Copies a request; false if there can be no room for it. {@link #add} must follow, or the copy is void. */
+    boolean encode(final Call call, final ReplicaRequest request) {
+        if (call.length > entries.capacity() - tail && !makeRoom(call.length)) {
+            return false;
+        }
+        RequestFrameWriter.entry(request, call.id, entries, tail);
+        return true;
+    }
+
+    void add(final Call call) {
+        queue.add(call);
+        tail += call.length;
+        peak = Math.max(peak, tail);
+    }
+
+    private boolean makeRoom(final int bytes) {
+        final int kept = tail - head;
+        if (kept + bytes > MAX_BYTES / 2) {
+            return false;
+        }
+        // Half stays free, so that a long queue is not moved for each request.
+        final int wanted = 2 * (kept + bytes);
+        final ByteBuffer target = wanted <= entries.capacity() ? entries : ByteBuffer.allocate(wanted);
+        System.arraycopy(entries.array(), head, target.array(), 0, kept);
+        entries = target;
+        head = 0;
+        tail = kept;
+        return true;
+    }
+
+    /**
+     * Puts up to so many requests into one frame, and returns their number. Stops at one whose deadline has passed: it
+     * will end as not sent.
+     */
+    int writeFrame(final Outgoing out, final int maxCount, final long nowNs) {
+        int count = 0;
+        int end = head;
+        while (count < maxCount && !queue.isEmpty()) {
+            final Call call = queue.first();
+            final long timeoutUs = call.timeoutUs(nowNs);
+            if (timeoutUs <= 0 || end - head + call.length > MAX_ENTRIES_BYTES) {
+                break;
+            }
+            RequestFrameWriter.timeout(entries, end, timeoutUs);
+            queue.removeFirst().stage = Call.SENT;
+            end += call.length;
+            count++;
+        }
+        if (count > 0) {
+            final ByteBuffer frame = out.begin(Packets.FRAME, FrameFormat.REQUEST_FRAME_HEADER_BYTES + end - head);
+            RequestFrameWriter.header(frame, frame.position(), count);
+            frame.position(frame.position() + FrameFormat.REQUEST_FRAME_HEADER_BYTES)
+                    .put(entries.array(), head, end - head);
+            head = queue.isEmpty() ? 0 : end;
+            tail = queue.isEmpty() ? 0 : tail;
+        }
+        return count;
+    }
+
+    /** Offers each call to {@code ends}, and keeps those that it declines, in their order. */
+    void removeIf(final Predicate<Call> ends) {
+        int from = head;
+        int to = head;
+        for (int left = queue.count(); left > 0; left--) {
+            final Call call = queue.removeFirst();
+            final int length = call.length;
+            if (!ends.test(call)) {
+                if (to != from) {
+                    System.arraycopy(entries.array(), from, entries.array(), to, length);
+                }
+                queue.add(call);
+                to += length;
+            }
+            from += length;
+        }
+        tail = to;
+    }
+
+    /** Gives up the memory that only a past backlog has needed. */
+    void trim() {
+        if (queue.isEmpty() && entries.capacity() > FrameFormat.MAX_FRAME_BYTES && peak < entries.capacity() / 16) {
+            entries = ByteBuffer.allocate(Math.max(INITIAL_BYTES, 2 * peak));
+            head = 0;
+            tail = 0;
+        }
+        peak = 0;
+    }
+
+    CallQueue queue() {
+        return queue;
+    }
+}

@@ -1,0 +1,30 @@
+package io.quorate.transport.direct.internal.dial;
+
+import io.quorate.transport.internal.packet.PacketReader;
+import io.quorate.transport.internal.packet.Welcome;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A connection on which a node has welcomed this client.
+ *
+ * @param channel the socket, which does not block
+ * @param wire reads and writes it
+ * @param packets has what came behind the welcome
+ * @param welcome the node's limits
+ * @param credentialChanges {@link Dialer#credentialChanges()} when the dial began
+ */
+public record Greeted(SocketChannel channel, Wire wire, PacketReader packets, Welcome welcome, int credentialChanges) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Greeted.class);
+
+    public void close() {
+        try {
+            channel.close();
+        } catch (final IOException e) {
+            LOG.debug("a socket could not be closed", e);
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package io.quorate.transport.direct.internal.loop;
+
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.Capabilities;
+import io.quorate.transport.ReplicaConnection;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.SafeListener;
+import io.quorate.transport.direct.DirectTransportOptions;
+import io.quorate.transport.direct.internal.dial.Causes;
+import io.quorate.transport.direct.internal.dial.Dialer;
+import io.quorate.transport.direct.internal.dial.Greeted;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connection to one node: dials on request, and holds the current {@link Link}. It replaces an encrypted link when
+ * that is old or its credentials have changed; requests on the old one end there.
+ *
+ * <p><b>Threads.</b> Thread-safe. Every change of state runs on the event loop, so the listener gets them in order. Each
+ * dial has a thread of its own.
+ */
+public final class DirectConnection implements ReplicaConnection {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DirectConnection.class);
+    private static final long RENEWAL_GAP_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final NodeDescriptor node;
+    private final ReplicaListener listener;
+    private final EventLoop loop;
+    private final Dialer dialer;
+    private final DirectTransportOptions options;
+    private volatile @Nullable Link current;
+    private volatile boolean isClosing;
+
+    // Only for the event loop.
+    /** The current link, and those whose last requests have not ended. */
+    private final List<Link> links = new ArrayList<>();
+
+    private @Nullable Thread dial;
+    private long dialDeadlineNs;
+    private long nextRenewalNs = System.nanoTime();
+    private boolean isClosed;
+
+    private DirectConnection(
+            final NodeDescriptor node,
+            final ReplicaListener listener,
+            final EventLoop loop,
+            final Dialer dialer,
+            final DirectTransportOptions options) {
+        this.node = node;
+        this.listener = new SafeListener(listener);
+        this.loop = loop;
+        this.dialer = dialer;
+        this.options = options;
+    }
+
+    public static DirectConnection open(
+            final NodeDescriptor node,
+            final ReplicaListener listener,
+            final EventLoop loop,
+            final Dialer dialer,
+            final DirectTransportOptions options) {
+        final DirectConnection connection = new DirectConnection(node, listener, loop, dialer, options);
+        loop.execute(() -> {
+            if (loop.isStopping()) {
+                connection.closeNow();
+            } else {
+                loop.add(connection);
+            }
+        });
+        return connection;
+    }
+
+    @Override
+    public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
+        for (Link link = current; link != null && !isEnding(); link = current) {
+            // A link declines only after it has stopped being the current one.
+            final int result = link.send(correlationId, request, deadlineNs);
+            if (result != NOT_CONNECTED) {
+                return result;
+            }
+        }
+        return isEnding() ? CLOSED : NOT_CONNECTED;
+    }
+
+    private boolean isEnding() {
+        return isClosing || loop.isStopping();
+    }
+
+    @Override
+    public void flush() {
+        final Link link = current;
+        if (link != null) {
+            link.flush();
+        }
+    }
+
+    /** Does nothing: telling the node would cost as much as its answer does. */
+    @Override
+    public void cancel(final long correlationId) {}
+
+    @Override
+    public void connect() {
+        if (current == null && !isEnding()) {
+            loop.execute(() -> {
+                if (current == null && dial == null && !isEnding()) {
+                    startDial();
+                }
+            });
+        }
+    }
+
+    @Override
+    public long capabilities() {
+        return current == null ? 0 : Capabilities.QUORATE_NODE;
+    }
+
+    @Override
+    public void close() {
+        isClosing = true;
+        loop.execute(this::closeNow);
+    }
+
+    // ---- on the event loop
+
+    private void startDial() {
+        final long deadlineNs = System.nanoTime() + options.dialTimeoutNs();
+        final Thread started = new Thread(() -> dial(deadlineNs), "quorate-direct-dial");
+        started.setDaemon(true);
+        started.start();
+        dial = started;
+        dialDeadlineNs = deadlineNs;
+        loop.sweepBy(deadlineNs);
+    }
+
+    /** On the dial's thread. */
+    private void dial(final long deadlineNs) {
+        final Thread self = Thread.currentThread();
+        try {
+            final Greeted socket = dialer.dial(node, deadlineNs);
+            loop.execute(() -> onDialled(self, socket));
+        } catch (final SocketTimeoutException e) {
+            loop.execute(() -> onDialFailed(self, timeoutText()));
+        } catch (final Throwable e) {
+            loop.execute(() -> onDialFailed(self, Causes.of(e)));
+        }
+    }
+
+    private String timeoutText() {
+        return "no answer to the handshake within dialTimeout ("
+                + TimeUnit.NANOSECONDS.toMillis(options.dialTimeoutNs()) + " ms)";
+    }
+
+    private void onDialled(final Thread source, final Greeted socket) {
+        if (source != dial) {
+            socket.close();
+            return;
+        }
+        final Link link;
+        try {
+            link = new Link(socket, loop, this::onLost, listener, options);
+            links.add(link);
+        } catch (final IOException | OutOfMemoryError e) {
+            socket.close();
+            onDialFailed(source, Causes.of(e));
+            return;
+        }
+        final Link before = current;
+        dial = null;
+        current = link;
+        if (before == null) {
+            listener.onState(node, ReplicaListener.CONNECTED, null);
+        } else {
+            before.retire();
+            LOG.debug("replaced the connection to {}", node);
+        }
+        link.start();
+        // The sweep plans its keepalive and its renewal.
+        loop.sweepBy(link.openedNs());
+    }
+
+    private void onDialFailed(final Thread source, final String cause) {
+        if (source != dial) {
+            return;
+        }
+        dial = null;
+        if (current == null) {
+            listener.onState(node, ReplicaListener.DISCONNECTED, cause);
+        } else {
+            nextRenewalNs = System.nanoTime() + RENEWAL_GAP_NS;
+            LOG.warn("the connection to {} keeps its old credentials, because a new one fails: {}", node, cause);
+        }
+    }
+
+    private void onLost(final Link link, final String cause) {
+        if (link == current) {
+            current = null;
+            listener.onState(node, ReplicaListener.DISCONNECTED, cause);
+        }
+    }
+
+    /** Does what is due, and asks for the next sweep. */
+    void sweep(final long nowNs, final boolean trims) {
+        for (int i = links.size() - 1; i >= 0; i--) {
+            if (links.get(i).isClosed()) {
+                links.remove(i);
+            } else {
+                links.get(i).sweep(nowNs, trims);
+            }
+        }
+        final Thread dialling = dial;
+        if (dialling == null) {
+            renewIfDue(nowNs);
+        } else if (nowNs - dialDeadlineNs >= 0) {
+            // A lookup can hold the dial's thread for longer.
+            dialling.interrupt();
+            onDialFailed(dialling, timeoutText());
+        } else {
+            loop.sweepBy(dialDeadlineNs);
+        }
+    }
+
+    private void renewIfDue(final long nowNs) {
+        final Link link = current;
+        if (link == null || options.tls() == null || nowNs - nextRenewalNs < 0 || isEnding()) {
+            return;
+        }
+        final long oldAtNs = link.openedNs() + options.maxConnectionAgeNs();
+        if (nowNs - oldAtNs >= 0 || link.credentialChanges() != dialer.credentialChanges()) {
+            startDial();
+        } else {
+            loop.sweepBy(oldAtNs);
+        }
+    }
+
+    void closeNow() {
+        if (isClosed) {
+            return;
+        }
+        isClosing = true;
+        current = null;
+        if (dial != null) {
+            dial.interrupt();
+            dial = null;
+        }
+        for (int i = 0; i < links.size(); i++) {
+            links.get(i).close(ReplicaListener.CODE_CLOSED, "the connection was closed on this side");
+        }
+        links.clear();
+        loop.remove(this);
+        isClosed = true;
+        listener.onState(node, ReplicaListener.CLOSED, null);
+    }
+}

@@ -1,0 +1,336 @@
+package io.quorate.transport.direct.internal.loop;
+
+import io.quorate.internal.net.PeerText;
+import io.quorate.transport.FaultLog;
+import io.quorate.transport.ReplicaConnection;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.direct.DirectTransportOptions;
+import io.quorate.transport.direct.internal.calls.Calls;
+import io.quorate.transport.direct.internal.dial.Causes;
+import io.quorate.transport.direct.internal.dial.Greeted;
+import io.quorate.transport.frame.FrameFormatException;
+import io.quorate.transport.frame.ReplyFrameReader;
+import io.quorate.transport.internal.packet.Goodbye;
+import io.quorate.transport.internal.packet.PacketReader;
+import io.quorate.transport.internal.packet.Packets;
+import io.quorate.transport.internal.packet.Pieces;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One socket to a node, from its greeting to its end: writes requests, reads answers, and notices silence.
+ *
+ * <p><b>Who writes.</b> Waking the event loop costs about as much as a write. So a caller writes itself if the loop
+ * sleeps and the link is quiet. Otherwise the loop writes, and everything that has collected shares a system call.
+ *
+ * <p><b>Threads.</b> Any thread may send and flush. All else runs on the event loop. <b>Allocation.</b> None in steady
+ * state.
+ */
+final class Link {
+
+    /** Hears, on the event loop, that a link takes no more requests. */
+    interface Owner {
+        void onLost(Link link, String cause);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+    /** So many requests are worth a write of their own: the node works on them while the loop makes more. */
+    private static final int EARLY_WRITE_COUNT = Integer.getInteger("early", 64);
+
+    /** Belongs to the loop's stack of links to flush. */
+    @Nullable
+    Link nextUnflushed;
+
+    private final Greeted socket;
+    private final EventLoop loop;
+    private final Owner owner;
+    private final DirectTransportOptions options;
+    private final Calls calls;
+    private final SelectionKey key;
+    private final AtomicBoolean willFlush = new AtomicBoolean();
+    /** What a write has thrown. That may be on any thread or inside a callback, so the next sweep ends the link. */
+    private volatile @Nullable Throwable writeFault;
+
+    private final long openedNs = System.nanoTime();
+    private final ReplyFrameReader answers = new ReplyFrameReader();
+    private final Pieces pieces = new Pieces();
+    private long heardNs = openedNs;
+    private boolean awaitsPong;
+    private long pingedNs;
+    private boolean isRetired;
+    private boolean isClosed;
+
+    Link(
+            final Greeted socket,
+            final EventLoop loop,
+            final Owner owner,
+            final ReplicaListener listener,
+            final DirectTransportOptions options)
+            throws IOException {
+        this.socket = socket;
+        this.loop = loop;
+        this.owner = owner;
+        this.options = options;
+        this.calls = new Calls(
+                new Calls.Limits(
+                        options.maxInFlightPerNode(),
+                        options.maxValueBytesInFlightPerNode(),
+                        socket.welcome().maxRequests(),
+                        Math.min(options.maxMessageBytes(), socket.welcome().maxFrameBytes())),
+                listener);
+        this.key = loop.register(socket.channel());
+        key.attach(this);
+    }
+
+    // ---- requests, on any thread
+
+    int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
+        final int result = calls.send(correlationId, request, deadlineNs);
+        if (result == ReplicaConnection.ACCEPTED) {
+            loop.sweepBy(deadlineNs);
+        } else if (result == Calls.REFUSED) {
+            loop.sweepBy(System.nanoTime());
+            return ReplicaConnection.ACCEPTED;
+        } else if (result == ReplicaConnection.BACK_PRESSURED) {
+            // A burst that fills the link before its flush must not wait for itself.
+            flushSoon();
+        }
+        return result;
+    }
+
+    void flush() {
+        final boolean writesNow =
+                loop.isCurrent() ? calls.queuedCount() >= EARLY_WRITE_COUNT : loop.isAsleep() && calls.isQuiet();
+        if (writesNow) {
+            write();
+        } else {
+            flushSoon();
+        }
+    }
+
+    private void flushSoon() {
+        if (!willFlush.get() && willFlush.compareAndSet(false, true)) {
+            loop.flushSoon(this);
+        }
+    }
+
+    /** For the loop. Never throws. */
+    void onFlush() {
+        // First, so that a later send asks for a flush of its own.
+        willFlush.set(false);
+        write();
+    }
+
+    private void write() {
+        try {
+            final ByteBuffer bytes = calls.beginWrite(System.nanoTime());
+            if (bytes != null) {
+                write(bytes);
+            }
+        } catch (final Throwable e) {
+            writeFault = e;
+            loop.sweepBy(System.nanoTime());
+        }
+    }
+
+    private void write(final ByteBuffer bytes) throws IOException {
+        if (!socket.wire().write(bytes)) {
+            // The loop takes the write over.
+            key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+            key.selector().wakeup();
+        } else if (calls.endWrite()) {
+            flushSoon();
+        }
+    }
+
+    // ---- on the loop
+
+    /** The socket has something to read, or room to write. */
+    void onReady() {
+        if (isClosed) {
+            return;
+        }
+        try {
+            final int ready = key.readyOps();
+            if ((ready & SelectionKey.OP_READ) != 0) {
+                read();
+            }
+            if ((ready & SelectionKey.OP_WRITE) != 0 && !isClosed) {
+                key.interestOps(SelectionKey.OP_READ);
+                write(calls.resumeWrite());
+            }
+        } catch (final Throwable e) {
+            breakOff(e);
+        }
+    }
+
+    /** Handles what has arrived together with the greeting. */
+    void start() {
+        try {
+            onPackets();
+        } catch (final Throwable e) {
+            breakOff(e);
+        }
+    }
+
+    private void read() throws IOException {
+        final int bytes = socket.wire().read(socket.packets());
+        if (bytes > 0) {
+            heardNs = System.nanoTime();
+            awaitsPong = false;
+        }
+        onPackets();
+        if (bytes < 0) {
+            close(ReplicaListener.CODE_DISCONNECTED, Causes.CLOSED);
+        }
+    }
+
+    private void onPackets() {
+        final PacketReader packet = socket.packets();
+        while (!isClosed && packet.next()) {
+            if (packet.type() == Packets.FRAME) {
+                onAnswers(answers.wrap(packet.buffer(), packet.offset(), packet.length()));
+            } else {
+                onOther(packet);
+            }
+        }
+        goOn();
+    }
+
+    private void onAnswers(final ReplyFrameReader frame) {
+        while (frame.next()) {
+            calls.onAnswer(frame);
+        }
+    }
+
+    private void onOther(final PacketReader packet) {
+        switch (packet.type()) {
+            case Packets.LARGE -> onLarge(packet);
+            case Packets.PIECE -> onPiece(packet);
+            case Packets.CREDIT -> calls.onCredit(packet);
+            case Packets.PING -> calls.owePong();
+            case Packets.PONG -> awaitsPong = false;
+            case Packets.GOODBYE -> {
+                owner.onLost(
+                        this,
+                        Causes.CLOSED + ": " + PeerText.clean(Goodbye.of(packet).reason()));
+                retire();
+            }
+            default -> packet.skip();
+        }
+    }
+
+    private void onLarge(final PacketReader packet) {
+        pieces.onLarge(packet);
+        if (pieces.length() > options.maxMessageBytes()) {
+            throw new FrameFormatException(
+                    "a large frame of " + pieces.length() + " bytes: maxMessageBytes is " + options.maxMessageBytes());
+        }
+        if (pieces.length() > 0) {
+            pieces.collectIn(loop.buffers().take(pieces.length()));
+        }
+    }
+
+    private void onPiece(final PacketReader packet) {
+        final boolean isWhole = pieces.onPiece(packet);
+        final int credit = pieces.takeCredit();
+        if (credit > 0) {
+            calls.oweCredit(credit);
+        }
+        if (isWhole) {
+            final ByteBuffer frame = Objects.requireNonNull(pieces.takeFrame());
+            onAnswers(answers.wrapLarge(frame, 0, pieces.length()));
+            loop.buffers().give(frame);
+        }
+    }
+
+    /** After calls have ended: others may have waited for them. */
+    private void goOn() {
+        if (isRetired && calls.isEmpty()) {
+            close(ReplicaListener.CODE_DISCONNECTED, Causes.CLOSED);
+        } else if (!willFlush.get() && calls.hasOutput()) {
+            flushSoon();
+        }
+    }
+
+    /** Ends overdue calls, pings a silent node, and asks for the next sweep. */
+    void sweep(final long nowNs, final boolean trims) {
+        final Throwable fault = writeFault;
+        if (fault != null) {
+            breakOff(fault);
+            return;
+        }
+        if (!key.isValid()) {
+            close(ReplicaListener.CODE_DISCONNECTED, "the connection was given up for lack of memory");
+            return;
+        }
+        if (awaitsPong && nowNs - pingedNs >= options.keepAliveTimeoutNs()) {
+            close(
+                    ReplicaListener.CODE_DISCONNECTED,
+                    "no sign of life for " + TimeUnit.NANOSECONDS.toMillis(nowNs - heardNs) + " ms");
+            return;
+        }
+        if (!awaitsPong && nowNs - heardNs >= options.keepAliveTimeNs()) {
+            awaitsPong = true;
+            pingedNs = nowNs;
+            calls.owePing();
+        }
+        final long keepAliveNs =
+                awaitsPong ? pingedNs + options.keepAliveTimeoutNs() : heardNs + options.keepAliveTimeNs();
+        loop.sweepBy(calls.expire(nowNs, heardNs, keepAliveNs));
+        if (trims) {
+            calls.trim();
+        }
+        goOn();
+    }
+
+    /** Takes no more requests, and closes once the last one has ended. */
+    void retire() {
+        isRetired = true;
+        calls.stopAccepting();
+        // Also for senders whose flush reaches the link that replaces this one.
+        goOn();
+    }
+
+    private void breakOff(final Throwable cause) {
+        if (!(cause instanceof IOException || cause instanceof FrameFormatException || isClosed)) {
+            FaultLog.error(LOG, "a connection is given up after a fault", cause);
+        }
+        close(
+                cause instanceof FrameFormatException
+                        ? ReplicaListener.CODE_PROTOCOL
+                        : ReplicaListener.CODE_DISCONNECTED,
+                Causes.of(cause));
+    }
+
+    /** Closes the socket, and fails all calls. If this throws for lack of memory, the next sweep repeats it. */
+    void close(final int code, final String cause) {
+        if (isClosed) {
+            return;
+        }
+        socket.close();
+        owner.onLost(this, cause);
+        calls.abandon(code, cause);
+        isClosed = true;
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    long openedNs() {
+        return openedNs;
+    }
+
+    int credentialChanges() {
+        return socket.credentialChanges();
+    }
+}
