@@ -50,6 +50,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-grpc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-transport-direct</artifactId>
+    </dependency>
     <!-- On the class path of the comparison with other clusters, as the program's jar. -->
     <dependency>
       <groupId>io.quorate</groupId>

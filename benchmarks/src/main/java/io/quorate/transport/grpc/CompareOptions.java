@@ -8,21 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The command line of {@link Compare}: names with values, each once. */
 final class CompareOptions {
 
-    static final String USAGE = """
+    static final String USAGE =
+            """
             usage: benchmarks/compare [options]
               --rounds N              measured rounds (default: 5)
               --warm-up-rounds N      warm-up rounds before them (default: 2)
+              --warm-up-seconds S     before all rounds of a closed loop, warm up until steady, but at most so long
               --seconds S             length of each measurement (default: 2)
               --in-flight LIST        operations in flight (default: 1,16,128)
-              --sides LIST            sides to compare (default: quorate-stream,quorate-unary,tuned-unary,node-tcp); others are
-                                      tuned-unary-no-deadline, default-unary, minimal-tcp and minimal-tcp-polling, which need
-                                      values of 100 bytes, quorate-durable, and quorate-redis, lettuce-fan-out and lettuce-durable,
-                                      which need redis-server; durable ones sync every write to java.io.tmpdir
+              --sides LIST            sides to compare (default: quorate-stream,quorate-unary,tuned-unary,node-tcp); all are listed
+                                      below. Minimal ones need values of 100 bytes; quorate-redis and those with Lettuce need
+                                      redis-server; durable ones sync every write to java.io.tmpdir
               --reference SIDE        side that ratios refer to (default: tuned-unary, otherwise the last side)
               --ops LIST              operations (default: get,put)
               --value-bytes LIST      value sizes, up to 1048576 (default: 100)
@@ -31,17 +33,23 @@ final class CompareOptions {
                                       what tuned-unary reaches with 128 in flight
               --arrivals NAME         arrivals of the open loop: poisson (fixed seed) or constant (default: poisson)
               --mixed-large           measure response times of small operations, alone and next to large puts
-              --rate R                small operations per second with --mixed-large (default: 2000)
+              --faults                measure response times while one node is healthy, slow and paused
+              --memory LIST           measure the heap of the nodes with so many keys, in rising order
+              --rate R                operations per second with --mixed-large and --faults (default: 2000)
               --large-per-second R    large puts per second with --mixed-large (default: 10)
               --large-bytes N         size of large puts with --mixed-large (default: 1048576)
               --label TEXT            text for the results, for example machine and commit
               --json FILE             file for the results
-            """;
+            sides:
+            """ + Arrays.stream(Side.values()).map(side -> "  " + side + "\n").collect(Collectors.joining());
 
-    private static final Set<String> FLAGS = Set.of("--mixed-large");
+    private static final Set<String> FLAGS = Set.of("--mixed-large", "--faults");
+    private static final List<String> MODES = List.of("--open-loop", "--mixed-large", "--faults", "--memory");
     private static final Set<String> NAMES = Set.of(
             "--rounds",
             "--warm-up-rounds",
+            "--warm-up-seconds",
+            "--memory",
             "--seconds",
             "--in-flight",
             "--sides",
@@ -62,6 +70,7 @@ final class CompareOptions {
     private static final int MAX_VALUE_BYTES = 1 << 20;
     private static final int MAX_REPLICAS = 7;
     private static final int MAX_IN_FLIGHT = 1 << 12;
+    private static final int MAX_KEYS = 1 << 19;
     private static final int MAX_ROUNDS = 1_000;
 
     private final Map<String, String> given = new LinkedHashMap<>();
@@ -96,6 +105,11 @@ final class CompareOptions {
 
     int warmUpRounds() {
         return number("--warm-up-rounds", text("--warm-up-rounds", "2"), 0, MAX_ROUNDS);
+    }
+
+    /** The bound of a warm-up that lasts until all is steady; 0 for none. */
+    long longestWarmUpNs() {
+        return given.containsKey("--warm-up-seconds") ? (long) (positive("--warm-up-seconds", "") * NS_PER_SECOND) : 0;
     }
 
     /** How long each measurement takes. */
@@ -166,6 +180,19 @@ final class CompareOptions {
         return given.containsKey("--mixed-large");
     }
 
+    boolean isFaults() {
+        return given.containsKey("--faults");
+    }
+
+    /** The numbers of keys at which to measure memory; none if something else is measured. */
+    List<Integer> memoryKeys() {
+        final List<Integer> counts = given.containsKey("--memory") ? numbers("--memory", "", 1, MAX_KEYS) : List.of();
+        if (!counts.equals(counts.stream().distinct().sorted().toList())) {
+            throw new IllegalArgumentException("--memory=" + text("--memory", "") + " must be in rising order");
+        }
+        return counts;
+    }
+
     double rate() {
         return positive("--rate", "2000");
     }
@@ -191,6 +218,8 @@ final class CompareOptions {
     private void checkAll() {
         rounds();
         warmUpRounds();
+        longestWarmUpNs();
+        memoryKeys();
         measureNs();
         inFlight();
         valueBytes();
@@ -203,12 +232,19 @@ final class CompareOptions {
         if (isOpenLoop()) {
             openLoopRate();
         }
-        if (isOpenLoop() && isMixedLarge()) {
-            throw new IllegalArgumentException("--open-loop and --mixed-large are two runs, not one");
+        final List<String> modes = MODES.stream().filter(given::containsKey).toList();
+        if (modes.size() > 1) {
+            throw new IllegalArgumentException(modes.get(0) + " and " + modes.get(1) + " are two runs, not one");
         }
-        if (isMixedLarge() && !sides().stream().allMatch(Side::isLibrary)) {
+        if ((isMixedLarge() || isFaults()) && !sides().stream().allMatch(Side::isLibrary)) {
             throw new IllegalArgumentException(
-                    "--mixed-large compares the library's own sides: --sides quorate-stream,quorate-unary");
+                    modes.get(0) + " compares the library's own sides: --sides quorate-direct,quorate-stream");
+        }
+        for (final Side side : sides()) {
+            if (isFaults() && side.nodes() != NodeKind.MEMORY) {
+                throw new IllegalArgumentException(
+                        "--faults with " + side + ", which needs nodes of its own kind: use --sides quorate-direct");
+            }
         }
         if (!valueBytes().equals(List.of(MinimalTcpLoop.VALUE_BYTES))
                 && sides().stream().anyMatch(Side::isMinimal)) {

@@ -58,6 +58,7 @@ public class GrpcQuorumBenchmark {
     @Param({"1", "16", "128"})
     public int inFlight;
 
+    private NodesProcess nodes;
     private Loops loops;
     private ClosedLoop loop;
 
@@ -65,7 +66,8 @@ public class GrpcQuorumBenchmark {
     @Setup
     public void connect() throws IOException, InterruptedException {
         Logs.onlyWarnings();
-        loops = new Loops(Load.of(NODES, VALUE_BYTES, false), inFlight);
+        nodes = NodesProcess.start();
+        loops = new Loops(nodes, Load.of(NODES, VALUE_BYTES, false), inFlight);
         loop = loops.get(Side.parse(side), op);
     }
 
@@ -85,6 +87,7 @@ public class GrpcQuorumBenchmark {
     @TearDown
     public void close() throws IOException {
         loops.close();
+        nodes.close();
     }
 
     /** Waits until the client has done so many operations. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Compares response times of all sides under the same open-loop load. */
-final class LatencyComparison {
+final class LatencyComparison implements Comparison {
 
     /** In-flight cap; more operations would only wait elsewhere. */
     static final int LANES = 512;
@@ -25,17 +25,19 @@ final class LatencyComparison {
     private static final long SEED = 0x5eed;
 
     private final CompareOptions options;
+    private final NodesProcess process;
     private final Map<String, Map<Side, LatencyRow>> rows = new LinkedHashMap<>();
 
-    LatencyComparison(final CompareOptions options) {
+    LatencyComparison(final CompareOptions options, final NodesProcess process) {
+        this.process = process;
         this.options = options;
     }
 
-    /** Measures and prints; returns whether every operation succeeded. */
-    boolean run() throws IOException, InterruptedException {
+    @Override
+    public boolean run() throws IOException, InterruptedException {
         final Load load =
                 Load.of(options.replicas().get(0), options.valueBytes().get(0), false);
-        try (Loops loops = new Loops(load, LANES)) {
+        try (Loops loops = new Loops(process, load, LANES)) {
             for (final String op : options.ops()) {
                 run(op, loops);
             }
@@ -51,8 +53,13 @@ final class LatencyComparison {
         return well;
     }
 
-    /** The measurements for the results file. */
-    List<Map<String, Object>> rows() {
+    @Override
+    public String section() {
+        return "latency";
+    }
+
+    @Override
+    public List<Map<String, Object>> rows() {
         final List<Map<String, Object>> all = new ArrayList<>();
         rows.values().forEach(sides -> sides.values().forEach(row -> all.add(row.toMap(reference(sides)))));
         return all;
@@ -87,7 +94,11 @@ final class LatencyComparison {
         }
     }
 
-    /** The same arrivals for all sides of a round. */
+    /** The same for all sides of a round. */
+    static Arrivals arrivals(final CompareOptions options, final double rate, final int round) {
+        return options.isPoisson() ? Arrivals.poisson(rate, SEED + round) : Arrivals.constant(rate);
+    }
+
     static OpenLoop.Result measure(
             final Loops loops,
             final Side side,
@@ -96,13 +107,13 @@ final class LatencyComparison {
             final double rate,
             final int round)
             throws IOException, InterruptedException {
-        final Arrivals arrivals = options.isPoisson() ? Arrivals.poisson(rate, SEED + round) : Arrivals.constant(rate);
         final long measureNs = options.measureNs();
-        final OpenLoop.Result result = new OpenLoop(loops.get(side, op), arrivals)
+        final OpenLoop.Result result = new OpenLoop(loops.get(side, op), arrivals(options, rate, round))
                 .run(Math.min(LONGEST_WARM_UP_NS, measureNs / WARM_UP_PART), measureNs);
         if (result.failedCount() + result.unfinishedCount() > 0) {
             loops.discard(side, op);
         }
+        loops.release(side, op);
         return result;
     }
 

@@ -17,7 +17,7 @@ final class LatencyRow {
 
     static final double P99 = 99;
 
-    private static final String LINE = "%-4s %-32s %10s %10s %10s %10s %10s  %-24s %8s %10s %8s %8s %8s%n";
+    private static final String LINE = "%-4s %-40s %10s %10s %10s %10s %10s  %-24s %8s %10s %8s %8s %8s%n";
     private static final double[] PERCENTILES = {50, 75, 90, 95, 99, 99.5, 99.9, 99.95, 99.99, 100};
     private static final double P50 = 50;
     private static final double P999 = 99.9;

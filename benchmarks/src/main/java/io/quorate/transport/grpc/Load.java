@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/** The keys, values and clients of a comparison. Every node holds every key; R and W are a majority. */
-final class Load {
+/** The keys, values and clients of a comparison. R and W are a majority. */
+public final class Load {
 
     private static final int KEY_BYTES = 16;
     private static final int MAX_KEYS = 1 << 12;
@@ -37,7 +37,7 @@ final class Load {
     /**
      * Creates a load.
      *
-     * @param replicas nodes
+     * @param replicas copies of each key
      * @param keys what is asked for
      * @param value of every key; not copied
      * @param binary whether values are larger than what clients take unless told otherwise, now or later
@@ -49,8 +49,15 @@ final class Load {
         this.binary = binary;
     }
 
-    /** As many keys as the nodes have room for, up to 2^12. */
-    static Load of(final int replicas, final int valueBytes, final boolean large) {
+    /**
+     * Creates a load with as many keys as the nodes have room for, up to 2^12.
+     *
+     * @param replicas copies of each key
+     * @param valueBytes length of each value
+     * @param large whether the client also puts large values
+     * @return the load
+     */
+    public static Load of(final int replicas, final int valueBytes, final boolean large) {
         int count = MAX_KEYS;
         while (count > MIN_KEYS && (long) count * valueBytes * replicas > STORE_BYTES) {
             count /= 2;
@@ -64,16 +71,22 @@ final class Load {
                 large || valueBytes > KeyValuePolicy.ORIGINAL_MAX_VALUE_BYTES);
     }
 
+    /** The same with at least so many keys. */
+    Load withKeys(final int count) {
+        return new Load(replicas, new Keys(Integer.highestOneBit(2 * count - 1), KEY_BYTES), value, binary);
+    }
+
     int replicas() {
         return replicas;
     }
 
-    Keys keys() {
+    /** {@return the keys} */
+    public Keys keys() {
         return keys;
     }
 
-    /** The value of every key; not a copy. */
-    byte[] value() {
+    /** {@return the value of every key; not a copy} */
+    public byte[] value() {
         return value;
     }
 
@@ -82,8 +95,18 @@ final class Load {
         return Clients.connect(builder(addresses).transport(transport), addresses.size());
     }
 
-    /** Puts every key, with patience, since the nodes' JVM is cold. Closes the transport. */
-    void preload(final List<String> addresses, final Transport transport) {
+    /**
+     * Puts every key, with patience, since the nodes' JVM may be cold.
+     *
+     * @param addresses of the nodes
+     * @param transport to them; closed afterwards
+     */
+    public void preload(final List<String> addresses, final Transport transport) {
+        preload(addresses, transport, 0, keys.count());
+    }
+
+    /** Puts the keys from one number to below another. */
+    void preload(final List<String> addresses, final Transport transport, final int from, final int to) {
         final int concurrency = Math.max(1, Math.min(MAX_CONCURRENCY, CONCURRENT_BYTES / Math.max(1, value.length)));
         try (QuorateClient client = builder(addresses)
                 .transport(transport)
@@ -93,7 +116,7 @@ final class Load {
                 .batchConcurrency(concurrency)
                 .connect()) {
             final List<byte[]> all = new ArrayList<>();
-            for (int i = 0; i < keys.count(); i++) {
+            for (int i = from; i < to; i++) {
                 all.add(keys.copy(i));
             }
             for (final KeyResult<PutResult> result :

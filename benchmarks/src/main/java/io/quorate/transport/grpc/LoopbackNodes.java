@@ -1,6 +1,5 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.bench.Logs;
 import io.quorate.bench.tcp.TcpServer;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
@@ -16,89 +15,78 @@ import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
+import io.quorate.transport.IdleStrategy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage nodes on loopback gRPC and, the same nodes again, on {@linkplain TcpServer plain TCP}, in this process, all in memory or with every write synced to disk; and a hash map for {@link Side#MINIMAL_TCP}. Every node holds
- * every key. Ports are free ones; names are always the same, so that keys
- * are placed alike in every run.
- *
- * <p>As a program it serves until its standard input ends, which it does at the latest with the process that started it.
+ * Storage nodes in this process, on loopback. The same nodes are also served by {@linkplain TcpServer plain TCP}, and
+ * there is a hash map for {@link Side#MINIMAL_TCP}. Ports are free ones; names are always the same, so that keys are
+ * placed alike in every run.
  */
-final class LoopbackNodes implements AutoCloseable {
-
-    /** What the program prints before the addresses, once it serves: those of gRPC, of plain TCP, and of the hash map, with spaces between them. */
-    static final String READY = "serving ";
+public final class LoopbackNodes implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1";
     private static final String NAME = "bench-";
     private static final int NAME_PORT = 7_000;
 
-    /**
-     * A thread for each node: a client has one connection to each, which belongs to one thread anyway, and plain TCP has one thread for
-     * all. The same for every side that is compared.
-     */
-    private static final GrpcNodeServerOptions OPTIONS = GrpcNodeServerOptions.builder()
-            .listen(HOST + ":0")
-            .eventLoopThreads(1)
-            .build();
-
     private final Env env = new SystemEnv("benchmark-nodes");
     private final List<StorageNode> nodes = new ArrayList<>();
     private final List<GrpcNodeServer> servers = new ArrayList<>();
+    private final List<FaultyEngine> faulty = new ArrayList<>();
     private @Nullable TcpServer tcp;
     private @Nullable TcpServer map;
 
     private LoopbackNodes() {}
 
     /**
-     * Serves until standard input ends.
+     * Starts nodes that keep their data in memory. Every node holds every key.
      *
-     * @param args how many nodes, their {@link NodeKind}, and a folder for their files
+     * @param count how many
+     * @return the nodes, to be closed by the caller
      */
-    public static void main(final String[] args) throws IOException, InterruptedException {
-        Logs.onlyWarnings();
-        final NodeKind kind = NodeKind.valueOf(args[1]);
-        final Path folder = Path.of(args[2]);
-        final int count = Integer.parseInt(args[0]);
-        try (LoopbackNodes nodes = start(
-                count,
-                kind == NodeKind.DURABLE ? folder : null,
-                kind == NodeKind.ENCRYPTED ? encrypted(count, folder) : OPTIONS)) {
-            System.out.println(READY
-                    + Stream.of(nodes.addresses(), nodes.tcpAddresses(), nodes.mapAddresses())
-                            .map(list -> String.join(",", list))
-                            .collect(Collectors.joining(" ")));
-            while (System.in.read() >= 0) {
-                // Whatever is said, only the end counts.
-            }
+    public static LoopbackNodes start(final int count) throws IOException, InterruptedException {
+        return start(NodeKind.MEMORY, count, Path.of(""));
+    }
+
+    /** The folder is for the files of durable and encrypting nodes. */
+    static LoopbackNodes start(final NodeKind kind, final int replicas, final Path folder)
+            throws IOException, InterruptedException {
+        final LoopbackNodes started = new LoopbackNodes();
+        try {
+            started.startAll(kind, replicas, folder);
+            return started;
+        } catch (final IOException | InterruptedException | RuntimeException e) {
+            started.close();
+            throw e;
         }
     }
 
-    static LoopbackNodes start(final int count) throws IOException {
-        return start(count, null, OPTIONS);
+    private static GrpcNodeServerOptions options(final NodeKind kind, final int count, final Path folder)
+            throws IOException, InterruptedException {
+        // A client has one connection to each node, which belongs to one thread anyway.
+        final GrpcNodeServerOptions.Builder options =
+                GrpcNodeServerOptions.builder().listen(HOST + ":0").eventLoopThreads(1);
+        if (kind == NodeKind.POLLING) {
+            options.idleStrategy(IdleStrategy.POLL);
+        } else if (kind == NodeKind.ENCRYPTED) {
+            options.tls(certificate(count, folder));
+        }
+        return options.build();
     }
 
-    private static GrpcNodeServerOptions encrypted(final int count, final Path folder)
-            throws IOException, InterruptedException {
+    private static GrpcTls certificate(final int count, final Path folder) throws IOException, InterruptedException {
         final List<String> names = new ArrayList<>(List.of(HOST));
         for (int i = 0; i < count; i++) {
             names.add(NAME + i);
         }
-        final TestCertificate own = TestAuthority.in(folder).issue(Duration.ofDays(1), names.toArray(String[]::new));
-        return GrpcNodeServerOptions.builder()
-                .listen(OPTIONS.listen())
-                .eventLoopThreads(1)
-                .tls(new GrpcTls(null, own.certificate(), own.key()))
-                .build();
+        final TestCertificate own = TestAuthority.in(folder).issue(Duration.ofDays(90), names.toArray(String[]::new));
+        return new GrpcTls(null, own.certificate(), own.key());
     }
 
     /** The authority that clients of {@linkplain NodeKind#ENCRYPTED encrypting} nodes trust. */
@@ -106,19 +94,13 @@ final class LoopbackNodes implements AutoCloseable {
         return folder.resolve("ca.crt");
     }
 
-    private static LoopbackNodes start(final int count, final @Nullable Path data, final GrpcNodeServerOptions options)
-            throws IOException {
-        final LoopbackNodes started = new LoopbackNodes();
-        try {
-            started.startAll(count, data, options);
-            return started;
-        } catch (final IOException | RuntimeException e) {
-            started.close();
-            throw e;
-        }
+    /** For {@link NodeKind#FAULTY} nodes. */
+    void set(final int node, final Fault fault) {
+        faulty.get(node).set(fault);
     }
 
-    List<String> addresses() {
+    /** {@return where the nodes serve gRPC and the direct transport} */
+    public List<String> addresses() {
         return servers.stream().map(server -> HOST + ":" + server.port()).toList();
     }
 
@@ -132,6 +114,7 @@ final class LoopbackNodes implements AutoCloseable {
 
     @Override
     public void close() {
+        faulty.forEach(engine -> engine.set(Fault.HEALTHY));
         if (tcp != null) {
             tcp.close();
         }
@@ -140,10 +123,16 @@ final class LoopbackNodes implements AutoCloseable {
         }
         servers.forEach(GrpcNodeServer::close);
         nodes.forEach(StorageNode::close);
+        env.close();
     }
 
-    private StorageEngine engine(final NodeConfig config, final @Nullable Path data) throws IOException {
-        if (data == null) {
+    private StorageEngine engine(final NodeKind kind, final NodeConfig config, final Path data) throws IOException {
+        if (kind == NodeKind.FAULTY) {
+            final FaultyEngine engine = new FaultyEngine(new MemoryEngine(env));
+            faulty.add(engine);
+            return engine;
+        }
+        if (kind != NodeKind.DURABLE) {
             return new MemoryEngine(env);
         }
         final DiskOptions options = new DiskOptions(SyncMode.ALWAYS, DiskOptions.DEFAULT_MEMORY_BYTES, problem -> {
@@ -153,17 +142,19 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     /** A ring names addresses, which are known only once all nodes listen: so they learn it in a second epoch. */
-    private void startAll(final int count, final @Nullable Path data, final GrpcNodeServerOptions options)
-            throws IOException {
+    private void startAll(final NodeKind kind, final int replicas, final Path folder)
+            throws IOException, InterruptedException {
+        final int count = kind.count(replicas);
+        final GrpcNodeServerOptions options = options(kind, count, folder);
         final RingConfig placement =
-                new RingConfig(RingConfig.DEFAULT.hash(), RingConfig.DEFAULT_VNODES_PER_WEIGHT, count);
+                new RingConfig(RingConfig.DEFAULT.hash(), RingConfig.DEFAULT_VNODES_PER_WEIGHT, replicas);
         final List<NodeDescriptor> unnamed = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             unnamed.add(NodeDescriptor.of(NAME + i + ":" + NAME_PORT));
         }
         for (final NodeDescriptor self : unnamed) {
             final NodeConfig config = NodeConfig.of(self.name(), unnamed).withPlacement(placement, false);
-            final StorageNode node = new StorageNode(config, engine(config, data), env);
+            final StorageNode node = new StorageNode(config, engine(kind, config, folder), env);
             nodes.add(node);
             servers.add(GrpcNodeServer.start(node, options));
         }

@@ -7,29 +7,31 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The servers of a comparison, in processes of their own, filled, and the loops of all sides to them. Each is started or opened when it is first
+ * The servers of a comparison, in other processes, filled, and the loops of all sides to them. Each is started or opened when it is first
  * used, and kept, so that it stays warm.
  */
 final class Loops implements AutoCloseable {
 
+    private final NodesProcess process;
     private final Load load;
     private final int laneCount;
     private final Map<String, ClosedLoop> open = new HashMap<>();
-    private final Map<NodeKind, NodesProcess> nodes = new EnumMap<>(NodeKind.class);
+    private final Map<NodeKind, Cluster> nodes = new EnumMap<>(NodeKind.class);
     /** By whether they sync every write to disk. */
     private final Map<Boolean, RedisProcesses> redis = new HashMap<>();
 
-    Loops(final Load load, final int laneCount) {
+    Loops(final NodesProcess process, final Load load, final int laneCount) {
+        this.process = process;
         this.load = load;
         this.laneCount = laneCount;
     }
 
-    private NodesProcess nodesOf(final Side side) throws IOException, InterruptedException {
-        NodesProcess started = nodes.get(side.nodes());
+    private Cluster nodesOf(final Side side) throws IOException, InterruptedException {
+        Cluster started = nodes.get(side.nodes());
         if (started == null) {
-            started = NodesProcess.start(load.replicas(), side.nodes());
+            started = Cluster.start(process, side.nodes(), load.replicas());
             nodes.put(side.nodes(), started);
-            load.preload(started.addresses(), started.transport(GrpcWire.STREAM));
+            load.preload(started.addresses(), side.transport(started));
         }
         return started;
     }
@@ -46,7 +48,7 @@ final class Loops implements AutoCloseable {
 
     /** Processor time that a side's servers have used so far. */
     long serversCpuNs(final Side side) throws IOException, InterruptedException {
-        return side.isRedis() ? redisOf(side).cpuNs() : nodesOf(side).cpuNs();
+        return side.isRedis() ? redisOf(side).cpuNs() : process.cpuNs();
     }
 
     ClosedLoop get(final Side side, final String op) throws IOException, InterruptedException {
@@ -60,6 +62,13 @@ final class Loops implements AutoCloseable {
             open.put(name, loop);
         }
         return loop;
+    }
+
+    /** Ends a measurement. */
+    void release(final Side side, final String op) {
+        if (side.spins()) {
+            discard(side, op);
+        }
     }
 
     /** Closes a loop in which something failed; the next one to ask gets a new one. */
@@ -76,7 +85,7 @@ final class Loops implements AutoCloseable {
             open.values().forEach(ClosedLoop::close);
         } finally {
             redis.values().forEach(RedisProcesses::close);
-            for (final NodesProcess started : nodes.values()) {
+            for (final Cluster started : nodes.values()) {
                 started.close();
             }
         }

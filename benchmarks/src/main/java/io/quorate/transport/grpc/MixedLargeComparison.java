@@ -12,18 +12,20 @@ import java.util.Map;
  * Compares response times of small operations alone and next to large puts by the same client, to show the effect of large values on a
  * shared connection.
  */
-final class MixedLargeComparison {
+final class MixedLargeComparison implements Comparison {
 
     private final CompareOptions options;
+    private final NodesProcess process;
     private final List<LatencyRow> alone = new ArrayList<>();
     private final List<LatencyRow> beside = new ArrayList<>();
 
-    MixedLargeComparison(final CompareOptions options) {
+    MixedLargeComparison(final CompareOptions options, final NodesProcess process) {
+        this.process = process;
         this.options = options;
     }
 
-    /** Measures and prints; returns whether every operation succeeded. */
-    boolean run() throws IOException, InterruptedException {
+    @Override
+    public boolean run() throws IOException, InterruptedException {
         for (final String op : options.ops()) {
             for (final Side side : options.sides()) {
                 alone.add(new LatencyRow(op, side + " alone", options.rate()));
@@ -33,7 +35,7 @@ final class MixedLargeComparison {
         long failedCount = 0;
         final Load load =
                 Load.of(options.replicas().get(0), options.valueBytes().get(0), true);
-        try (Loops loops = new Loops(load, LatencyComparison.LANES)) {
+        try (Loops loops = new Loops(process, load, LatencyComparison.LANES)) {
             for (int round = 1 - options.warmUpRounds(); round <= options.rounds(); round++) {
                 System.out.printf(
                         Locale.ROOT,
@@ -58,8 +60,13 @@ final class MixedLargeComparison {
         return well;
     }
 
-    /** The measurements for the results file. */
-    List<Map<String, Object>> rows() {
+    @Override
+    public String section() {
+        return "mixedLarge";
+    }
+
+    @Override
+    public List<Map<String, Object>> rows() {
         final List<Map<String, Object>> all = new ArrayList<>();
         for (int i = 0; i < alone.size(); i++) {
             all.add(described(alone.get(i).toMap(null), 0));

@@ -10,24 +10,48 @@ import io.quorate.engine.OperationView;
 import io.quorate.error.QuorateException;
 import java.util.List;
 
-/** The library's client by its callback API, every node a replica, R and W a majority, over {@link GrpcTransport}. */
-final class QuorateLoop extends ClosedLoop {
+/** The library's client by its callback API, every node a replica, R and W a majority, over any transport. */
+public final class QuorateLoop extends ClosedLoop {
 
     private static final CallOptions OPTIONS = CallOptions.DEFAULT.withWantPrevious(false);
 
     private final QuorateClient client;
     private final Keys keys;
     private final byte[] value;
-    private final boolean puts;
+    private final Mix mix;
     private final Lane[] lanes;
+
+    /** The operations of a loop. */
+    public enum Mix {
+        /** Only gets. */
+        GET,
+        /** Only puts. */
+        PUT,
+        /** A put, then a get, in each lane. */
+        MIXED
+    }
 
     QuorateLoop(
             final QuorateClient client, final Keys keys, final byte[] value, final boolean puts, final int laneCount) {
+        this(client, keys, value, puts ? Mix.PUT : Mix.GET, laneCount);
+    }
+
+    /**
+     * Creates a loop that stands still.
+     *
+     * @param client closed with the loop
+     * @param keys all of which have the value
+     * @param value of every key
+     * @param mix its operations
+     * @param laneCount operations in flight
+     */
+    public QuorateLoop(
+            final QuorateClient client, final Keys keys, final byte[] value, final Mix mix, final int laneCount) {
         super(laneCount);
         this.client = client;
         this.keys = keys;
         this.value = value;
-        this.puts = puts;
+        this.mix = mix;
         this.lanes = new Lane[laneCount];
         for (int i = 0; i < laneCount; i++) {
             lanes[i] = new Lane(i);
@@ -62,6 +86,7 @@ final class QuorateLoop extends ClosedLoop {
 
         private final int number;
         private int key;
+        private boolean puts;
 
         Lane(final int number) {
             this.number = number;
@@ -71,6 +96,7 @@ final class QuorateLoop extends ClosedLoop {
         void begin() {
             final int offset = keys.offset(key);
             key += lanes.length;
+            puts = mix == Mix.MIXED ? !puts : mix == Mix.PUT;
             if (puts) {
                 client.callbacks().put(keys.bytes(), offset, keys.lengthBytes(), value, 0, value.length, OPTIONS, this);
             } else {

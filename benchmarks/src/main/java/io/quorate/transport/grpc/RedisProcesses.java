@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.bench.TemporaryFolder;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;

@@ -1,8 +1,11 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.QuorateClient;
 import io.quorate.bench.ClosedLoop;
 import io.quorate.bench.tcp.MinimalTcpLoop;
 import io.quorate.bench.tcp.NodeTcpLoop;
+import io.quorate.transport.IdleStrategy;
+import io.quorate.transport.Transport;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +13,20 @@ import java.util.stream.Collectors;
 
 /** The compared sides: different clients for the same quorum operations and nodes. */
 enum Side {
+    /** The library over its direct transport. */
+    QUORATE_DIRECT("quorate-direct"),
+    /** The same, encrypted. */
+    QUORATE_DIRECT_TLS("quorate-direct-tls"),
+    /** The same; client and nodes poll briefly before they sleep. */
+    QUORATE_DIRECT_POLLING("quorate-direct-polling"),
+    /** The same; only the client polls. */
+    QUORATE_DIRECT_CLIENT_POLLING("quorate-direct-client-polling"),
+    /** The same; the client never sleeps, but the nodes do. */
+    QUORATE_DIRECT_CLIENT_SPINNING("quorate-direct-client-spinning"),
+    /** The same, to nodes that sync every write to disk before they answer. */
+    QUORATE_DIRECT_DURABLE("quorate-direct-durable"),
+    /** The same, to thirty nodes. */
+    QUORATE_DIRECT_30_NODES("quorate-direct-30-nodes"),
     /** The library over its stream. */
     QUORATE_STREAM("quorate-stream"),
     /** The library over its stream, encrypted. */
@@ -53,8 +70,14 @@ enum Side {
                 + Arrays.stream(values()).map(Side::toString).collect(Collectors.joining(", ")));
     }
 
+    /** Whether it is the library's client of storage nodes. */
     boolean isLibrary() {
-        return this == QUORATE_STREAM || this == QUORATE_TLS || this == QUORATE_UNARY || this == QUORATE_DURABLE;
+        return text.startsWith("quorate-") && !isRedis();
+    }
+
+    /** Whether it uses a processor while it has nothing to do, and so has to be closed while others are measured. */
+    boolean spins() {
+        return this == QUORATE_DIRECT_CLIENT_SPINNING;
     }
 
     /** Whether it is a hand-written client on generated stubs, which supports only three nodes. */
@@ -74,34 +97,42 @@ enum Side {
 
     /** Whether its servers sync every write to disk. */
     boolean isDurable() {
-        return this == QUORATE_DURABLE || this == LETTUCE_DURABLE;
+        return nodes() == NodeKind.DURABLE || this == LETTUCE_DURABLE;
     }
 
     /** Which nodes it needs. */
     NodeKind nodes() {
         return switch (this) {
-            case QUORATE_DURABLE -> NodeKind.DURABLE;
-            case QUORATE_TLS -> NodeKind.ENCRYPTED;
+            case QUORATE_DURABLE, QUORATE_DIRECT_DURABLE -> NodeKind.DURABLE;
+            case QUORATE_TLS, QUORATE_DIRECT_TLS -> NodeKind.ENCRYPTED;
+            case QUORATE_DIRECT_POLLING -> NodeKind.POLLING;
+            case QUORATE_DIRECT_30_NODES -> NodeKind.THIRTY;
             default -> NodeKind.MEMORY;
         };
     }
 
-    /** How the library reaches the nodes when it is this side. */
-    GrpcWire wire() {
-        return this == QUORATE_UNARY ? GrpcWire.UNARY : GrpcWire.STREAM;
+    /** Connects the library's client. */
+    QuorateClient connect(final Cluster nodes, final Load load) {
+        return load.connect(nodes.addresses(), transport(nodes));
+    }
+
+    /** How the library reaches the nodes of this side. */
+    Transport transport(final Cluster nodes) {
+        return switch (this) {
+            case QUORATE_STREAM, QUORATE_TLS, QUORATE_DURABLE -> nodes.grpc(GrpcWire.STREAM);
+            case QUORATE_UNARY -> nodes.grpc(GrpcWire.UNARY);
+            case QUORATE_DIRECT_POLLING, QUORATE_DIRECT_CLIENT_POLLING -> nodes.direct(IdleStrategy.POLL);
+            case QUORATE_DIRECT_CLIENT_SPINNING -> nodes.direct(IdleStrategy.SPIN);
+            default -> nodes.direct(IdleStrategy.SLEEP);
+        };
     }
 
     /** Connects; the loop stands still. */
-    ClosedLoop open(final NodesProcess nodes, final Load load, final boolean puts, final int laneCount)
-            throws IOException {
+    ClosedLoop open(final Cluster nodes, final Load load, final boolean puts, final int laneCount) throws IOException {
+        if (isLibrary()) {
+            return new QuorateLoop(connect(nodes, load), load.keys(), load.value(), puts, laneCount);
+        }
         return switch (this) {
-            case QUORATE_STREAM, QUORATE_TLS, QUORATE_UNARY, QUORATE_DURABLE ->
-                new QuorateLoop(
-                        load.connect(nodes.addresses(), nodes.transport(wire())),
-                        load.keys(),
-                        load.value(),
-                        puts,
-                        laneCount);
             case TUNED_UNARY, TUNED_UNARY_NO_DEADLINE -> {
                 final List<String> addresses = nodes.addresses();
                 final boolean deadlines = this == TUNED_UNARY;
@@ -113,8 +144,7 @@ enum Side {
             case NODE_TCP -> new NodeTcpLoop(nodes.tcpAddresses(), load.keys(), load.value(), puts, laneCount);
             case MINIMAL_TCP, MINIMAL_TCP_POLLING ->
                 new MinimalTcpLoop(nodes.mapAddresses(), puts, this == MINIMAL_TCP_POLLING, laneCount);
-            case QUORATE_REDIS, LETTUCE_FAN_OUT, LETTUCE_DURABLE ->
-                throw new IllegalArgumentException(this + " needs Redis servers");
+            default -> throw new IllegalArgumentException(this + " needs Redis servers");
         };
     }
 

@@ -3,6 +3,8 @@ package io.quorate.transport.grpc;
 import io.quorate.bench.ClosedLoop;
 import io.quorate.bench.Spread;
 import io.quorate.bench.Usage;
+import io.quorate.bench.WarmUp;
+import io.quorate.error.QuorateException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,17 +16,20 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Compares throughput with a fixed number of operations in flight, and processor time and allocation per operation. */
-final class ThroughputComparison {
+final class ThroughputComparison implements Comparison {
 
     private static final long LONGEST_SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long WARM_UP_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int SETTLE_PART = 4;
     private static final double NS_PER_US = 1_000;
-    private static final String LINE = "%-4s %9s %9s %2s  %-24s %12s  %-24s %10s %10s %7s %10s %7s%n";
+    private static final String LINE = "%-4s %9s %9s %2s  %-30s %12s  %-24s %10s %10s %7s %10s %7s%n";
 
     private final CompareOptions options;
+    private final NodesProcess process;
     private final List<Cell> cells = new ArrayList<>();
 
-    ThroughputComparison(final CompareOptions options) {
+    ThroughputComparison(final CompareOptions options, final NodesProcess process) {
+        this.process = process;
         this.options = options;
     }
 
@@ -52,6 +57,7 @@ final class ThroughputComparison {
         private final List<Sample> samples = new ArrayList<>();
         private int repeatCount;
         private boolean isFaulty;
+        private @Nullable WarmUp warmUp;
 
         Cell(final int replicas, final int valueBytes, final int inFlight, final String op, final Side side) {
             this.replicas = replicas;
@@ -77,8 +83,8 @@ final class ThroughputComparison {
         }
     }
 
-    /** Measures and prints; returns whether all sides succeeded. */
-    boolean run() throws IOException, InterruptedException {
+    @Override
+    public boolean run() throws IOException, InterruptedException {
         for (final int valueBytes : options.valueBytes()) {
             for (final int replicas : options.replicas()) {
                 runAgainst(replicas, valueBytes);
@@ -88,8 +94,13 @@ final class ThroughputComparison {
         return cells.stream().allMatch(cell -> !cell.isFaulty);
     }
 
-    /** The measurements for the results file. */
-    List<Map<String, Object>> rows() {
+    @Override
+    public String section() {
+        return "throughput";
+    }
+
+    @Override
+    public List<Map<String, Object>> rows() {
         final List<Map<String, Object>> rows = new ArrayList<>();
         for (final Cell cell : cells) {
             final Map<String, Object> row = new LinkedHashMap<>();
@@ -99,6 +110,9 @@ final class ThroughputComparison {
             row.put("valueBytes", cell.valueBytes);
             row.put("replicas", cell.replicas);
             row.put("repeated", cell.repeatCount);
+            if (cell.warmUp != null) {
+                row.put("warmUp", cell.warmUp);
+            }
             if (!cell.isFaulty) {
                 final Sample median = new Sample(
                         cell.median(Sample::opsPerSecond),
@@ -135,7 +149,12 @@ final class ThroughputComparison {
         cells.addAll(turn);
         final int lanes =
                 options.inFlight().stream().mapToInt(Integer::intValue).max().orElseThrow();
-        try (Loops loops = new Loops(Load.of(replicas, valueBytes, false), lanes)) {
+        try (Loops loops = new Loops(process, Load.of(replicas, valueBytes, false), lanes)) {
+            if (options.longestWarmUpNs() > 0) {
+                final WarmUp warmUp = WarmUp.untilSteady(options.longestWarmUpNs(), () -> warmUpRound(turn, loops));
+                System.out.printf("%d nodes, values of %d bytes: %s%n", replicas, valueBytes, warmUp);
+                turn.forEach(cell -> cell.warmUp = warmUp);
+            }
             for (int round = 1 - options.warmUpRounds(); round <= options.rounds(); round++) {
                 System.out.printf(
                         Locale.ROOT,
@@ -152,13 +171,23 @@ final class ThroughputComparison {
         }
     }
 
+    /** Runs every cell briefly, and returns their throughputs. */
+    private double[] warmUpRound(final List<Cell> turn, final Loops loops) throws IOException, InterruptedException {
+        final double[] rates = new double[turn.size()];
+        for (int i = 0; i < rates.length; i++) {
+            final Sample sample = tryMeasure(turn.get(i), loops, Math.min(WARM_UP_NS, options.measureNs()), false);
+            rates[i] = sample == null ? 0 : sample.opsPerSecond();
+        }
+        return rates;
+    }
+
     /** Repeats a failed measurement once on new connections, and reports that. Failures during the warm-up are ignored. */
     private void measure(final Cell cell, final Loops loops, final boolean counts)
             throws IOException, InterruptedException {
-        Sample sample = tryMeasure(cell, loops, counts);
+        Sample sample = tryMeasure(cell, loops, options.measureNs(), counts);
         if (sample == null && counts) {
             cell.repeatCount++;
-            sample = tryMeasure(cell, loops, true);
+            sample = tryMeasure(cell, loops, options.measureNs(), true);
         }
         if (sample == null && counts) {
             cell.isFaulty = true;
@@ -167,11 +196,11 @@ final class ThroughputComparison {
         }
     }
 
-    private @Nullable Sample tryMeasure(final Cell cell, final Loops loops, final boolean counts)
+    private @Nullable Sample tryMeasure(final Cell cell, final Loops loops, final long measureNs, final boolean counts)
             throws IOException, InterruptedException {
         try {
-            return measure(loops, cell.side, cell.op, cell.inFlight, options.measureNs());
-        } catch (final IllegalStateException e) {
+            return measure(loops, cell.side, cell.op, cell.inFlight, measureNs);
+        } catch (final IllegalStateException | QuorateException e) {
             System.out.printf(
                     "%s: %s of %s with %d in flight: %s%n",
                     counts ? "FAILED" : "failed while warming up", cell.op, cell.side, cell.inFlight, e.getMessage());
@@ -199,6 +228,7 @@ final class ThroughputComparison {
         final double usedBytes = Usage.allocatedBytes() - bytes;
         final double usedNodesCpuNs = loops.serversCpuNs(side) - nodesCpuNs;
         loop.stop();
+        loops.release(side, op);
         return new Sample(
                 count / passedNs * TimeUnit.SECONDS.toNanos(1),
                 usedCpuNs / count,

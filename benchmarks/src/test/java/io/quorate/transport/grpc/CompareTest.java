@@ -28,8 +28,9 @@ class CompareTest {
         final List<Map<String, Object>> rows = run(
                 "throughput",
                 "--rounds 2 --warm-up-rounds 0 --seconds 0.05 --in-flight 4 --ops get,put --sides"
-                        + " quorate-stream,quorate-tls,quorate-unary,tuned-unary,tuned-unary-no-deadline,default-unary,node-tcp,minimal-tcp,minimal-tcp-polling");
-        assertEquals(2 * 9, rows.size());
+                        + " quorate-direct,quorate-direct-tls,quorate-direct-polling,quorate-direct-client-spinning,"
+                        + "quorate-stream,quorate-tls,quorate-unary,tuned-unary,tuned-unary-no-deadline,default-unary,node-tcp,minimal-tcp,minimal-tcp-polling");
+        assertEquals(2 * 13, rows.size());
         // It is counted in steps, which are longer than some of these measurements.
         assertTrue(
                 rows.stream()
@@ -102,6 +103,11 @@ class CompareTest {
         checkRefused("--value-bytes 100,10 --sides minimal-tcp", "--value-bytes=100,10 with minimal-tcp");
         checkRefused("--open-loop 0%", "--open-loop=0%");
         checkRefused("--mixed-large", "--mixed-large compares");
+        checkRefused("--faults", "--faults compares");
+        checkRefused("--faults --sides quorate-tls", "--faults with quorate-tls");
+        checkRefused("--faults --memory 10", "--faults and --memory are two runs");
+        checkRefused("--memory 10,5", "--memory=10,5 must be in rising order");
+        checkRefused("--warm-up-seconds 0", "--warm-up-seconds=0");
         checkRefused("--arrivals never", "--arrivals=never");
     }
 

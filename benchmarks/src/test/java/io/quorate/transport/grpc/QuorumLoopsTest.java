@@ -166,11 +166,12 @@ class QuorumLoopsTest {
 
     @Test
     void shouldEndTheProcessOfTheNodesWhenClosed() throws Exception {
-        final NodesProcess process = NodesProcess.start(3);
-        try (process) {
-            assertEquals(3, process.addresses().size());
+        final NodesProcess process = NodesProcess.start();
+        try (process;
+                Cluster cluster = Cluster.start(process, NodeKind.MEMORY, 3)) {
+            assertEquals(3, cluster.addresses().size());
             assertTrue(process.isAlive());
-            new Load(3, KEYS, VALUE, false).preload(process.addresses(), process.transport(GrpcWire.STREAM));
+            new Load(3, KEYS, VALUE, false).preload(cluster.addresses(), cluster.grpc(GrpcWire.STREAM));
         }
         assertFalse(process.isAlive());
     }

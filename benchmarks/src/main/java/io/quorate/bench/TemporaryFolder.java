@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.bench;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,15 +7,25 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A folder in {@code java.io.tmpdir} for the data of servers, deleted when it is closed. */
-record TemporaryFolder(Path path) implements AutoCloseable {
+/**
+ * A folder in {@code java.io.tmpdir} for the data of servers, deleted when it is closed.
+ *
+ * @param path where it is
+ */
+public record TemporaryFolder(Path path) implements AutoCloseable {
 
-    static TemporaryFolder create() throws IOException {
+    /** {@return a new, empty folder} */
+    public static TemporaryFolder create() throws IOException {
         return new TemporaryFolder(Files.createTempDirectory("quorate-compare"));
     }
 
-    /** Creates a folder in it. */
-    Path add(final String name) throws IOException {
+    /**
+     * Creates a folder in it.
+     *
+     * @param name of the folder
+     * @return its path
+     */
+    public Path add(final String name) throws IOException {
         return Files.createDirectory(path.resolve(name));
     }
 

@@ -1,0 +1,95 @@
+package io.quorate.bench.results;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a comparison has measured, and where: the object {@code about}, then sections of rows. {@link Row} reads it. */
+public final class Results {
+
+    private static final Gson GSON =
+            new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+
+    /** An object or array without others in it. */
+    private static final Pattern INNERMOST = Pattern.compile("[{\\[][^{}\\[\\]]*[}\\]]");
+
+    private static final Pattern PROCESSOR = Pattern.compile("(?m)^model name\\s*: (.+)$");
+
+    private final Map<String, Object> about = new LinkedHashMap<>();
+    private final Map<String, Object> root = new LinkedHashMap<>(Map.of("about", about));
+    private boolean isComplete = true;
+
+    /** Describes the time, the machine and the JDK. */
+    public Results() {
+        about.put("when", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+        about.put("jdk", System.getProperty("java.vm.name") + " " + System.getProperty("java.runtime.version"));
+        about.put("os", System.getProperty("os.name") + " " + System.getProperty("os.version"));
+        about.put("processors", Runtime.getRuntime().availableProcessors());
+        about.put("processor", processor());
+    }
+
+    private static String processor() {
+        final String architecture = System.getProperty("os.arch");
+        try {
+            final Matcher model = PROCESSOR.matcher(Files.readString(Path.of("/proc/cpuinfo")));
+            return model.find() ? model.group(1) : architecture;
+        } catch (final IOException e) {
+            return architecture; // Not Linux.
+        }
+    }
+
+    /**
+     * Adds a fact about all rows.
+     *
+     * @param name of the fact
+     * @param value text or a number
+     * @return this
+     */
+    public Results about(final String name, final Object value) {
+        about.put(name, value);
+        return this;
+    }
+
+    /**
+     * Adds rows.
+     *
+     * @param name of the section
+     * @param rows maps or records
+     * @param succeeded false if a measurement or an operation has failed
+     * @return this
+     */
+    public Results section(final String name, final List<?> rows, final boolean succeeded) {
+        root.put(name, rows);
+        isComplete &= succeeded;
+        return this;
+    }
+
+    /** {@return whether nothing has failed} */
+    public boolean isComplete() {
+        return isComplete;
+    }
+
+    /**
+     * Writes JSON, with each sample on one line, since there are many.
+     *
+     * @param file is replaced
+     */
+    public void write(final Path file) throws IOException {
+        Files.writeString(
+                file,
+                INNERMOST
+                                .matcher(GSON.toJson(root))
+                                .replaceAll(flat ->
+                                        Matcher.quoteReplacement(flat.group().replaceAll("\n *", " ")))
+                        + "\n");
+    }
+}

@@ -1,0 +1,92 @@
+package io.quorate.transport.direct;
+
+import io.quorate.bench.Clients;
+import io.quorate.bench.ClosedLoop;
+import io.quorate.bench.Logs;
+import io.quorate.bench.ShortOperation;
+import io.quorate.transport.grpc.Load;
+import io.quorate.transport.grpc.LoopbackNodes;
+import io.quorate.transport.grpc.QuorateLoop;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+
+/**
+ * Whole quorum operations over the direct transport on loopback, with a fixed number of them in flight.
+ *
+ * <pre>java -jar benchmarks/target/benchmarks.jar DirectQuorumBenchmark -foe true -prof gc</pre>
+ *
+ * <p>Measured: the time from one completion to the next, for 2^12 keys of 16 bytes with values of 100 bytes, N = 3,
+ * R = W = 2. The three nodes have memory engines and run in this JVM, so {@code gc.alloc.rate.norm} counts the client
+ * and the nodes. The next operation begins on the thread that brought the answer.
+ *
+ * <p>Not measured: response times under load; see {@code quorate run}. {@code benchmarks/compare} has the alternatives.
+ */
+@State(Scope.Benchmark)
+public class DirectQuorumBenchmark extends ShortOperation {
+
+    private static final int BATCH = 64;
+    private static final int NODES = 3;
+    private static final int VALUE_BYTES = 100;
+
+    /** The allocation gate warms up for only a second, and the JDK's sockets allocate until they are compiled. */
+    private static final long RUN_IN_NS = TimeUnit.SECONDS.toNanos(4);
+
+    /** What the client does. */
+    @Param
+    public QuorateLoop.Mix mix = QuorateLoop.Mix.GET;
+
+    /** Operations in flight. */
+    @Param({"1", "16", "128"})
+    public int inFlight;
+
+    private LoopbackNodes nodes;
+    private ClosedLoop loop;
+
+    /** Starts the nodes, puts every key, and connects. */
+    @Setup
+    public void connect() throws IOException, InterruptedException {
+        Logs.onlyWarnings();
+        nodes = LoopbackNodes.start(NODES);
+        final Load load = Load.of(NODES, VALUE_BYTES, false);
+        load.preload(nodes.addresses(), DirectTransport.create());
+        loop = new QuorateLoop(
+                Clients.connect(nodes.addresses(), DirectTransport.create()), load.keys(), load.value(), mix, inFlight);
+        loop.start();
+        loop.runFor(RUN_IN_NS);
+        loop.stop();
+    }
+
+    /** Starts the operations. */
+    @Setup(Level.Iteration)
+    public void start() {
+        loop.start();
+    }
+
+    /** Lets the operations in flight end. */
+    @TearDown(Level.Iteration)
+    public void stop() {
+        loop.stop();
+    }
+
+    /** Disconnects, and stops the nodes. */
+    @TearDown
+    public void close() {
+        loop.close();
+        nodes.close();
+    }
+
+    /** Waits until the client has done so many operations. */
+    @Benchmark
+    @OperationsPerInvocation(BATCH)
+    public void operations() {
+        loop.await(BATCH);
+    }
+}
