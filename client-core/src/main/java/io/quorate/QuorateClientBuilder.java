@@ -5,6 +5,7 @@ import io.quorate.call.Startup;
 import io.quorate.engine.EngineConfig;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.Seeds;
@@ -36,6 +37,7 @@ public final class QuorateClientBuilder {
 
     private static final EngineConfig.Timing TIMING = EngineConfig.Timing.DEFAULT;
     private static final EngineConfig.Limits LIMITS = EngineConfig.Limits.DEFAULT;
+    private static final EngineConfig.Reads READS = EngineConfig.Reads.DEFAULT;
     private static final int DEFAULT_QUORUM = 2;
     private static final int DEFAULT_BATCH_CONCURRENCY = 128;
 
@@ -52,6 +54,10 @@ public final class QuorateClientBuilder {
     private KeyHash keyHash = KeyHash.XXH3_64;
     private int vnodesPerWeight = RingConfig.DEFAULT_VNODES_PER_WEIGHT;
     private KeyValuePolicy policy = KeyValuePolicy.original();
+
+    private ReadFanOut readFanOut = READS.fanOut();
+    private String zone = READS.zone();
+    private int largeValueBytes = READS.largeValueBytes();
 
     private Duration dialTimeout = Duration.ofNanos(TIMING.dialTimeoutNs());
     private Duration requestTimeout = Duration.ofNanos(TIMING.requestTimeoutNs());
@@ -183,6 +189,41 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder consistency(final Consistency newConsistency) {
         consistency = Objects.requireNonNull(newConsistency, "consistency");
+        return this;
+    }
+
+    /**
+     * Sets how many replicas a get asks. Default: {@link ReadFanOut#ALL}. The guarantees of a get do not depend on it.
+     *
+     * @param fanOut applies to all gets of the client
+     * @return this
+     */
+    public QuorateClientBuilder readFanOut(final ReadFanOut fanOut) {
+        readFanOut = Objects.requireNonNull(fanOut, "readFanOut");
+        return this;
+    }
+
+    /**
+     * Sets the zone that this client runs in. Default: none. Where a get chooses among replicas, it prefers those of
+     * this zone: with {@link ReadFanOut#QUORUM}, and for a {@link #largeValueBytes large value}.
+     *
+     * @param name as the zones of the ring's members are named; empty for none
+     * @return this
+     */
+    public QuorateClientBuilder zone(final String name) {
+        zone = Objects.requireNonNull(name, "zone");
+        return this;
+    }
+
+    /**
+     * Sets from which size a value is large. Default: 4 KiB. A get that expects a large value asks one replica for it,
+     * and the others for their version. The client learns sizes from its own gets and puts.
+     *
+     * @param bytes at least 1; with {@link Integer#MAX_VALUE}, every replica that is asked sends its value
+     * @return this
+     */
+    public QuorateClientBuilder largeValueBytes(final int bytes) {
+        largeValueBytes = bytes;
         return this;
     }
 
@@ -444,7 +485,8 @@ public final class QuorateClientBuilder {
                 consistency,
                 policy,
                 timing,
-                limits);
+                limits,
+                new EngineConfig.Reads(readFanOut, zone, largeValueBytes));
         return new ClientConfig(engine, transport, closeTransport, env, listener, batchConcurrency);
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.call.ClientConfig;
 import io.quorate.engine.EngineConfig;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.validation.KeyValuePolicy;
@@ -81,6 +82,9 @@ class QuorateClientBuilderTest {
                 .repairsPerSecond(35)
                 .failuresUntilSick(36)
                 .batchConcurrency(30)
+                .readFanOut(ReadFanOut.QUORUM)
+                .zone("eu-1a")
+                .largeValueBytes(37)
                 .check();
         assertEquals(
                 new EngineConfig(
@@ -91,7 +95,8 @@ class QuorateClientBuilderTest {
                         Consistency.EVENTUAL,
                         policy,
                         new EngineConfig.Timing(11, 13, 12, 14, 15, 16, 18, 17, 19, 20),
-                        new EngineConfig.Limits(31, 3_200, 33, 34, 35, 36)),
+                        new EngineConfig.Limits(31, 3_200, 33, 34, 35, 36),
+                        new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37)),
                 config.engine());
         assertSame(env, config.env());
         assertSame(listener, config.listener());
@@ -130,6 +135,10 @@ class QuorateClientBuilderTest {
                         "readQuorum=2 > replicationFactor=1: lower readQuorum or raise replicationFactor"),
                 mistake(b -> b.replicationFactor(8), "replicationFactor=8 must be 1 to 7"),
                 mistake(b -> b.replicationFactor(0), "replicationFactor=0 must be 1 to 7"),
+                mistake(b -> b.largeValueBytes(0), "largeValueBytes=0 must be 1 to 2147483647"),
+                mistake(
+                        b -> b.zone("eu 1"),
+                        "node zone \"eu 1\" has a character at index 2 that is not printable ASCII without space"),
                 mistake(b -> b.readQuorum(0), "readQuorum=0 must be 1 to 7"),
                 mistake(b -> b.writeQuorum(-1), "writeQuorum=-1 must be 1 to 7"),
                 mistake(b -> b.vnodesPerWeight(0), "vnodesPerWeight=0 must be 1 to 65536"),

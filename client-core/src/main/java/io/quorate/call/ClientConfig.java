@@ -3,6 +3,7 @@ package io.quorate.call;
 import io.quorate.engine.EngineConfig;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
 import io.quorate.transport.Transport;
@@ -40,6 +41,8 @@ public record ClientConfig(
     public ClientConfig {
         checkQuorums(engine);
         checkTiming(engine.timing());
+        NodeDescriptor.checkZone(engine.reads().zone());
+        OptionChecks.range("largeValueBytes", engine.reads().largeValueBytes(), 1, Integer.MAX_VALUE);
         checkLimits(engine.limits(), engine.policy(), batchConcurrency);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.engine;
 
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.RingConfig;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.List;
  * @param policy which keys and values are valid
  * @param timing deadlines and intervals
  * @param limits limits on memory and concurrency
+ * @param reads which replicas a get asks, and for what
  */
 public record EngineConfig(
         List<String> seeds,
@@ -27,7 +29,45 @@ public record EngineConfig(
         Consistency consistency,
         KeyValuePolicy policy,
         Timing timing,
-        Limits limits) {
+        Limits limits,
+        Reads reads) {
+
+    /**
+     * Creates a configuration with {@link Reads#DEFAULT}.
+     *
+     * @param seeds addresses to dial, {@code host:port}
+     * @param ring hash, virtual nodes and N
+     * @param readQuorum R
+     * @param writeQuorum W
+     * @param consistency consistency level
+     * @param policy which keys and values are valid
+     * @param timing deadlines and intervals
+     * @param limits limits on memory and concurrency
+     */
+    public EngineConfig(
+            final List<String> seeds,
+            final RingConfig ring,
+            final int readQuorum,
+            final int writeQuorum,
+            final Consistency consistency,
+            final KeyValuePolicy policy,
+            final Timing timing,
+            final Limits limits) {
+        this(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, Reads.DEFAULT);
+    }
+
+    /**
+     * Which replicas a get asks, and for what.
+     *
+     * @param fanOut how many replicas it asks
+     * @param zone the client's zone, whose replicas it prefers; empty if there is none
+     * @param largeValueBytes size from which only one replica sends the value
+     */
+    public record Reads(ReadFanOut fanOut, String zone, int largeValueBytes) {
+
+        /** The defaults. */
+        public static final Reads DEFAULT = new Reads(ReadFanOut.ALL, "", 4_096);
+    }
 
     /**
      * Deadlines and intervals, in nanoseconds.

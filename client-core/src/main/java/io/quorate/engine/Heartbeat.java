@@ -3,6 +3,7 @@ package io.quorate.engine;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.OperationSlot;
 import io.quorate.engine.internal.operation.ReadRepairer;
+import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.Turns;
@@ -10,7 +11,7 @@ import io.quorate.time.Env;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The periodic work of the timer thread: deadlines and retries of operations, dials and probes of nodes, read repairs, and callbacks handed over
+ * The periodic work of the timer thread: deadlines, retries and hedges of operations, dials and probes of nodes, read repairs, and callbacks handed over
  * by other threads.
  *
  * <p><b>Threads.</b> {@link #beat} runs on the timer thread, {@link #isCurrent} on any. <b>Allocation.</b> None for operations.
@@ -23,6 +24,7 @@ final class Heartbeat {
     private final SlotPool<OperationSlot> slots;
     private final RingManager rings;
     private final ReadRepairer repairer;
+    private final ReadPlanner reads;
     private final Turns turns;
     private final GuardedListener listener;
     private final Env env;
@@ -32,12 +34,14 @@ final class Heartbeat {
             final SlotPool<OperationSlot> slots,
             final RingManager rings,
             final ReadRepairer repairer,
+            final ReadPlanner reads,
             final Turns turns,
             final GuardedListener listener,
             final Env env) {
         this.slots = slots;
         this.rings = rings;
         this.repairer = repairer;
+        this.reads = reads;
         this.turns = turns;
         this.listener = listener;
         this.env = env;
@@ -59,6 +63,7 @@ final class Heartbeat {
         try {
             rings.tick(nowNs);
             repairer.run(nowNs);
+            reads.tick(nowNs);
         } catch (final Throwable fault) {
             faultless = false;
             listener.onFault(TIMER, fault);

@@ -17,6 +17,7 @@ import io.quorate.engine.internal.operation.RepairQueue;
 import io.quorate.engine.internal.operation.ReplyRouter;
 import io.quorate.engine.internal.operation.RetryBudget;
 import io.quorate.engine.internal.operation.Stamps;
+import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.Lingering;
@@ -126,6 +127,7 @@ public final class QuorumEngine implements Engine {
         // Operations.
         final long attemptTimeoutNs = config.timing().attemptTimeoutNs();
         final RetryBudget retryBudget = new RetryBudget(metrics, env.nowNs());
+        final ReadPlanner reads = new ReadPlanner(config, env, metrics);
         final Admission admission = new Admission(config);
         final Stamps stamps = new Stamps(env);
         final OperationAccounting accounting =
@@ -143,6 +145,7 @@ public final class QuorumEngine implements Engine {
                 inFlight,
                 slots,
                 setup,
+                reads,
                 stamps,
                 accounting,
                 turns,
@@ -160,7 +163,7 @@ public final class QuorumEngine implements Engine {
                         new Node(descriptor, config, env, transport, metrics, listener, watcher, replies),
                 start::longestTimeoutNs,
                 () -> slots.forEach(OperationSlot::ringChanged));
-        this.heartbeat = new Heartbeat(slots, rings, repairer, turns, listener, env);
+        this.heartbeat = new Heartbeat(slots, rings, repairer, reads, turns, listener, env);
 
         slots.makeSlotsWith(index -> new OperationSlot(
                 index,
@@ -171,6 +174,7 @@ public final class QuorumEngine implements Engine {
                 topology,
                 setup,
                 retryBudget,
+                reads,
                 burst,
                 repairer,
                 accounting,

@@ -111,5 +111,12 @@ public enum Counter {
     /** Exceptions thrown by listeners. */
     LISTENER_FAULTS,
     /** Transport calls that broke the SPI's contract, for example by throwing. */
-    TRANSPORT_FAULTS
+    TRANSPORT_FAULTS,
+
+    /** Gets that asked the remaining replicas, or for further values, because a reply was late. */
+    HEDGES,
+    /** Times that the hedge budget made a late get wait. */
+    HEDGES_DENIED,
+    /** Values that gets asked a replica for after it had sent only its version. */
+    VALUE_FETCHES
 }

@@ -28,6 +28,17 @@ public interface Effects {
     }
 
     /**
+     * Tells that the replicas which a get has asked are late, and asks whether it may hedge: ask the others too. A
+     * budget limits the hedges of all gets together, because replicas are also late when all of them are overloaded.
+     *
+     * @param isLastChance whether the get hedges whatever the answer is, because it would risk its deadline otherwise
+     * @return false if the hedge has to wait
+     */
+    default boolean mayHedge(final boolean isLastChance) {
+        return true;
+    }
+
+    /**
      * Requests a tick. The earliest request wins, and every tick clears all earlier requests.
      *
      * @param atNs instant on the driver's clock

@@ -166,6 +166,28 @@ final class Findings {
         newest.clear();
     }
 
+    /** Bit mask of the replicas that have reported the candidate or something older. */
+    int votes(final int n) {
+        int mask = 0;
+        for (int i = 0; i < n; i++) {
+            if (held[i].isKnown() && held[i].compareTo(candidate, ignoreWriters) <= 0) {
+                mask |= 1 << i;
+            }
+        }
+        return mask;
+    }
+
+    /** Bit mask of the replicas that have reported something newer than the candidate. */
+    int ahead(final int n) {
+        int mask = 0;
+        for (int i = 0; i < n; i++) {
+            if (held[i].compareTo(candidate, ignoreWriters) > 0) {
+                mask |= 1 << i;
+            }
+        }
+        return mask;
+    }
+
     /** Bit mask of the replicas that have reported or acknowledged the candidate or something newer. */
     int holders(final int n) {
         int mask = 0;

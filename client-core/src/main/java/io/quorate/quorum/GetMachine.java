@@ -9,6 +9,20 @@ import io.quorate.transport.ReplicaRequest;
  * <p>Phase 1 asks all replicas. The R-th reply fixes the candidate: the newest version so far. Phase 2 makes sure that C = max(R, n−R+1)
  * replicas hold the candidate or something newer. It writes it back to replicas that lack it, so that no later quorum read can miss it.
  *
+ * <p>With a {@link ReadPlan}, phase 1 asks fewer replicas at first, or some of them for their version alone. That is as
+ * safe, because the plan only chooses requests, and this class counts replies by the same two rules:
+ *
+ * <ol>
+ *   <li>Only a whole state becomes the candidate: a value with its version, a tombstone, or "absent".
+ *   <li>A reply is a vote only while the candidate is at least as new as the version in it. A newer version without
+ *       its value is no vote until that value, or a newer state, has arrived.
+ * </ol>
+ *
+ * <p>So the candidate is at least as new as what R different replicas held at some time after the get began. One of
+ * them has every write that was acknowledged, and every result that was confirmed, before that. A replica that was not
+ * asked, or whose reply is no vote, is like one whose reply is late. Phase 2 is the same with and without a plan: a
+ * version alone proves what a replica holds, and a replica that has said nothing never counts.
+ *
  * <p><b>Threads, allocation.</b> As {@link QuorumMachine}.
  *
  * <p>Source: H. Attiya, A. Bar-Noy, D. Dolev, "Sharing Memory Robustly in Message-Passing Systems", JACM 42(1), 1995.
@@ -34,8 +48,12 @@ public final class GetMachine implements QuorumMachine {
 
     @Override
     public void begin(final OperationState op, final Effects out) {
-        out.wakeAt(op.sender.deadlineNs);
-        onRing(op, out);
+        if (op.planned) {
+            op.plan.begin(op, out);
+        } else {
+            out.wakeAt(op.sender.deadlineNs);
+            onRing(op, out);
+        }
     }
 
     @Override
@@ -50,27 +68,31 @@ public final class GetMachine implements QuorumMachine {
             final int attempt,
             final ReplicaReply reply,
             final Effects out) {
-        final Round round = op.sender.attempts.roundOf(replica, attempt);
-        if (round == op.read) {
-            onRead(op, replica, reply);
-        } else if (round == op.store) {
-            onWrittenBack(op, replica, reply);
+        final Attempts attempts = op.sender.attempts;
+        if (!attempts.isFormer(replica, attempt)) {
+            if (attempts.isStore(replica, attempt)) {
+                onWrittenBack(op, replica, reply);
+            } else {
+                onRead(op, replica, reply);
+            }
         }
-        op.sender.attempts.end(replica, attempt);
+        attempts.end(replica, attempt);
         proceed(op, out);
     }
 
     @Override
     public void onFailure(
             final OperationState op, final int replica, final int attempt, final int fate, final Effects out) {
-        final Round round = op.sender.attempts.end(replica, attempt);
-        op.sender.failed(round, replica, fate);
+        op.failed(replica, attempt, fate);
         proceed(op, out);
     }
 
     @Override
     public void onTick(final OperationState op, final Effects out) {
         op.checkDeadline(op.candidateFixed ? Decision.CONFIRM : Decision.DEADLINE, out);
+        if (op.planned && !op.candidateFixed && op.decision == Decision.NONE) {
+            op.plan.onTick(op, out);
+        }
         proceed(op, out);
     }
 
@@ -79,6 +101,17 @@ public final class GetMachine implements QuorumMachine {
         final int result = reply.result();
         final long timestamp = reply.timestamp();
         final long writerId = reply.writerId();
+        if (op.planned) {
+            if (!op.candidateFixed) {
+                // A replica that is asked for the value of its version votes with what it holds by then.
+                found.held[replica].clear();
+            }
+            if (result == ReplicaReply.VALUE && op.read.asksVersion(replica)) {
+                found.learn(replica, result, timestamp, writerId);
+                op.read.set(replica, Round.ANSWERED);
+                return;
+            }
+        }
         if (found.ownTimestamps) {
             found.keepValue(replica, reply);
         }
@@ -92,7 +125,7 @@ public final class GetMachine implements QuorumMachine {
             found.nominate(replica, result, timestamp, writerId, reply);
         }
         found.learn(replica, result, timestamp, writerId);
-        op.read.status[replica] = Round.ANSWERED;
+        op.read.set(replica, Round.ANSWERED);
     }
 
     private static void onWrittenBack(final OperationState op, final int replica, final ReplicaReply reply) {
@@ -101,7 +134,7 @@ public final class GetMachine implements QuorumMachine {
         } else {
             op.found.learn(replica, op.found.fixed.result, op.found.fixed.timestamp, op.found.fixed.writerId);
         }
-        op.store.status[replica] = Round.ANSWERED;
+        op.store.set(replica, Round.ANSWERED);
     }
 
     private static void proceed(final OperationState op, final Effects out) {
@@ -116,9 +149,27 @@ public final class GetMachine implements QuorumMachine {
     }
 
     private static void collect(final OperationState op, final Effects out) {
-        if (op.awaitAnswers(op.read, ReplicaRequest.READ, out)) {
+        if (op.planned ? awaitVotes(op, out) : op.awaitAnswers(op.read, ReplicaRequest.READ, out)) {
             fixCandidate(op, out);
         }
+    }
+
+    /** Returns true once a planned get has enough votes. Until then, asks for more, or fails if none can come. */
+    private static boolean awaitVotes(final OperationState op, final Effects out) {
+        final Quorums quorums = op.sender.quorums;
+        final int votes = op.found.votes(op.n);
+        if (quorums.areMet(votes, op.required)) {
+            return true;
+        }
+        final int ahead = op.found.ahead(op.n);
+        op.plan.askEnough(op, votes, ahead, out);
+        op.sender.resend(op.read, ReplicaRequest.READ, votes | (ahead & op.read.versionMask), op.required, out);
+        final int open = op.read.openMask();
+        // Any replica that may still answer may bring the value that makes votes of those that are ahead.
+        if (open == 0 || !quorums.areMet(votes | ahead | open, op.required)) {
+            op.decideImpossible(out);
+        }
+        return false;
     }
 
     private static void fixCandidate(final OperationState op, final Effects out) {
@@ -133,6 +184,10 @@ public final class GetMachine implements QuorumMachine {
         if (op.confirmed || op.eventual || op.found.ownTimestamps) {
             op.decide(Decision.OK, out);
             return;
+        }
+        if (op.planned) {
+            // They may hold the candidate already, which is the only hope of a client that may not write.
+            op.plan.askRest(op, out);
         }
         op.silentAtNs = op.nowNs() + op.medianReplyNs;
         out.wakeAt(op.silentAtNs);
@@ -155,8 +210,8 @@ public final class GetMachine implements QuorumMachine {
                 op.store.settle(i);
                 continue;
             }
-            final boolean silent = op.read.status[i] == Round.ASKED;
-            if (op.store.status[i] == Round.IDLE && (!silent || patienceOver)) {
+            final boolean silent = op.read.is(i, Round.ASKED);
+            if (op.store.isIdle(i) && (!silent || patienceOver)) {
                 op.sender.ask(op.store, i, ReplicaRequest.REPAIR, out);
             }
             if (op.store.isOpen(i)) {
@@ -165,7 +220,7 @@ public final class GetMachine implements QuorumMachine {
                 silentOnly |= 1 << i;
             }
         }
-        op.sender.resend(op.store, op.n, ReplicaRequest.REPAIR, holders | silentOnly, op.confirmCount, out);
+        op.sender.resend(op.store, ReplicaRequest.REPAIR, holders | silentOnly, op.confirmCount, out);
         if (!op.isHeldByEnough(holders | written | silentOnly)) {
             op.decide(Decision.CONFIRM, out);
         }

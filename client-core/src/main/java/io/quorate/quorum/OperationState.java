@@ -20,10 +20,10 @@ public final class OperationState {
 
     final Round read = new Round(false);
     final Round store = new Round(true);
-    /** Rounds for sends that were outstanding when the operation moved to another ring. Their ends are awaited but do not count as votes. */
-    private final Round formerRead = new Round(false);
 
-    private final Round formerStore = new Round(true);
+    final ReadPlan plan = new ReadPlan();
+    /** Whether a get follows {@link #plan}; otherwise it asks every replica for its value. */
+    boolean planned;
 
     int n;
     int required;
@@ -80,8 +80,7 @@ public final class OperationState {
      * @param confirmReplicaCount as for {@link #reset}
      */
     public void restart(final int replicaCount, final int requiredCount, final int confirmReplicaCount) {
-        sender.attempts.move(read, formerRead);
-        sender.attempts.move(store, formerStore);
+        sender.attempts.leaveRing();
         sender.clearReplicas();
         beginPhases(replicaCount, needsAll ? replicaCount : requiredCount, confirmReplicaCount);
     }
@@ -94,6 +93,7 @@ public final class OperationState {
         store.clear();
         found.clear(replicaCount);
         votes.clear();
+        planned = false;
         candidateFixed = false;
         write.superseded = false;
         // The previous state is now unknown: replicas may report what this operation itself has written.
@@ -105,7 +105,7 @@ public final class OperationState {
      *
      * @param operationDeadlineNs instant at which the operation fails
      * @param attemptNs limit of one send, except for the last one to a replica
-     * @param sendsPerReplica how often the same request may be sent to one replica, at least 1
+     * @param sendsPerReplica how often the same request may be sent to one replica, 1 to 255
      * @param baseNs bound of the first retry's backoff
      * @param capNs largest bound of the backoff
      * @param medianNs median reply time; how long a get waits for silent replicas before it writes back to them
@@ -158,6 +158,27 @@ public final class OperationState {
      */
     public void changing(final int present, final int former) {
         sender.quorums.changing(present, former);
+    }
+
+    /**
+     * Makes a get ask for less than every replica's value, until it {@link #restart restarts}. Only if members do not
+     * change, and all replicas keep writer ids and answer {@link ReplicaRequest#READ_VERSION}.
+     *
+     * @return the plan, which the driver must fill before the get begins
+     */
+    public ReadPlan planRead() {
+        planned = true;
+        return plan;
+    }
+
+    /** {@return whether this is a get that follows a {@link ReadPlan}} */
+    public boolean isPlanned() {
+        return planned;
+    }
+
+    /** {@return bit mask of the replicas that have told a get of a newer version than any whose value it has} */
+    public int replicasAhead() {
+        return planned ? found.ahead(n) : 0;
     }
 
     /** Marks this write as a retry of an in-doubt one: whatever its outcome, it may already have been applied. */
@@ -326,13 +347,14 @@ public final class OperationState {
 
     /** {@return the number of replies or acks so far; for a get with a fixed candidate, of replicas that hold it} */
     public int got() {
-        final int counted = candidateFixed ? found.holders(n) : (write.storing ? store : read).mask(n, Round.ANSWERED);
+        final int answered = planned ? found.votes(n) : (write.storing ? store : read).mask(Round.ANSWERED);
+        final int counted = candidateFixed ? found.holders(n) : answered;
         return needed() - sender.quorums.missing(counted, needed());
     }
 
     /** {@return whether a get had to write back} */
     public boolean wroteBack() {
-        return store.hasSent(n);
+        return store.hasSent();
     }
 
     /**
@@ -341,7 +363,7 @@ public final class OperationState {
      * @param replica index in the preference list
      */
     public int sends(final int replica) {
-        return read.sends[replica] + store.sends[replica];
+        return read.sends(replica) + store.sends(replica);
     }
 
     /**
@@ -352,7 +374,7 @@ public final class OperationState {
      */
     public boolean isRepeated(final int replica, final byte kind) {
         final boolean reads = kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION;
-        return (reads ? read : store).sends[replica] > 1;
+        return (reads ? read : store).sends(replica) > 1;
     }
 
     /**
@@ -386,11 +408,9 @@ public final class OperationState {
         }
     }
 
-    /** Handles an answer to a send from before a {@link #restart}. It is not a vote, but an acknowledged store has been applied. */
-    void answeredFormer(final Round round) {
-        if (round.stores) {
-            sender.noteApplied();
-        }
+    /** Handles a send that ended without an answer. */
+    void failed(final int replica, final int attempt, final int fate) {
+        sender.failed(sender.attempts.isStore(replica, attempt) ? store : read, replica, attempt, fate);
     }
 
     /**
@@ -398,7 +418,7 @@ public final class OperationState {
      * that it was surely not applied. Their sends end soon, by their own deadlines.
      */
     boolean awaitsOtherRefusals() {
-        return sender.mayOnlyBeApplied() && store.mask(n, Round.REFUSED) != 0;
+        return sender.mayOnlyBeApplied() && store.mask(Round.REFUSED) != 0;
     }
 
     /**
@@ -407,12 +427,12 @@ public final class OperationState {
      * @return true once there are enough replies
      */
     boolean awaitAnswers(final Round round, final byte kind, final Effects out) {
-        final int answered = round.mask(n, Round.ANSWERED);
+        final int answered = round.mask(Round.ANSWERED);
         if (sender.quorums.areMet(answered, required)) {
             return true;
         }
-        sender.resend(round, n, kind, answered, required, out);
-        if (!sender.quorums.areMet(answered | round.openMask(n), required)) {
+        sender.resend(round, kind, answered, required, out);
+        if (!sender.quorums.areMet(answered | round.openMask(), required)) {
             decideImpossible(out);
         }
         return false;

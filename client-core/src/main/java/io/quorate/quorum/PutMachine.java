@@ -52,22 +52,27 @@ public final class PutMachine implements QuorumMachine {
             final int attempt,
             final ReplicaReply reply,
             final Effects out) {
-        final Round round = op.sender.attempts.roundOf(replica, attempt);
-        if (round == op.read) {
-            onVersion(op, replica, reply);
-        } else if (round == op.store) {
-            onStored(op, replica, reply);
-        } else {
-            op.answeredFormer(round);
+        final Attempts attempts = op.sender.attempts;
+        final boolean isStore = attempts.isStore(replica, attempt);
+        if (isStore) {
+            // Also if it was sent before the operation moved to another ring, and is no vote.
+            op.sender.noteApplied();
         }
-        op.sender.attempts.end(replica, attempt);
+        if (!attempts.isFormer(replica, attempt)) {
+            if (isStore) {
+                onStored(op, replica, reply);
+            } else {
+                onVersion(op, replica, reply);
+            }
+        }
+        attempts.end(replica, attempt);
         proceed(op, out);
     }
 
     @Override
     public void onFailure(
             final OperationState op, final int replica, final int attempt, final int fate, final Effects out) {
-        op.sender.failed(op.sender.attempts.end(replica, attempt), replica, fate);
+        op.failed(replica, attempt, fate);
         proceed(op, out);
     }
 
@@ -88,16 +93,15 @@ public final class PutMachine implements QuorumMachine {
             op.write.seenTimestamp = reply.timestamp();
         }
         op.write.nodeWallMs = Math.max(op.write.nodeWallMs, reply.nodeWallMs());
-        op.read.status[replica] = Round.ANSWERED;
+        op.read.set(replica, Round.ANSWERED);
     }
 
     private static void onStored(final OperationState op, final int replica, final ReplicaReply reply) {
-        op.sender.noteApplied();
-        if (op.store.status[replica] != Round.ANSWERED) {
+        if (!op.store.is(replica, Round.ANSWERED)) {
             if (op.decision == Decision.NONE) {
                 count(op, replica, reply);
             }
-            op.store.status[replica] = Round.ANSWERED;
+            op.store.set(replica, Round.ANSWERED);
         }
     }
 
@@ -144,15 +148,15 @@ public final class PutMachine implements QuorumMachine {
     /** Decides the operation once enough replicas have acknowledged, or too few still can. */
     private static void awaitAcks(final OperationState op, final Effects out) {
         final Quorums quorums = op.sender.quorums;
-        final int acks = op.store.mask(op.n, Round.ANSWERED);
+        final int acks = op.store.mask(Round.ANSWERED);
         if (quorums.areMet(acks, op.required)) {
             op.decide(Decision.OK, out);
             return;
         }
-        if (quorums.areMet(acks | op.store.openMask(op.n), op.required)) {
-            op.sender.resend(op.store, op.n, ReplicaRequest.STORE, acks, op.required, out);
+        if (quorums.areMet(acks | op.store.openMask(), op.required)) {
+            op.sender.resend(op.store, ReplicaRequest.STORE, acks, op.required, out);
         }
-        if (!quorums.areMet(acks | op.store.openMask(op.n), op.required) && !op.awaitsOtherRefusals()) {
+        if (!quorums.areMet(acks | op.store.openMask(), op.required) && !op.awaitsOtherRefusals()) {
             op.decideImpossible(out);
         }
     }

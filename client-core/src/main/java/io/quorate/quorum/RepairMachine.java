@@ -43,14 +43,15 @@ public final class RepairMachine implements QuorumMachine {
             final int attempt,
             final ReplicaReply reply,
             final Effects out) {
-        op.sender.attempts.end(replica, attempt).status[replica] = Round.ANSWERED;
+        op.sender.attempts.end(replica, attempt);
+        op.store.set(replica, Round.ANSWERED);
         op.retireIfDone(out);
     }
 
     @Override
     public void onFailure(
             final OperationState op, final int replica, final int attempt, final int fate, final Effects out) {
-        op.sender.failed(op.sender.attempts.end(replica, attempt), replica, fate);
+        op.failed(replica, attempt, fate);
         op.retireIfDone(out);
     }
 

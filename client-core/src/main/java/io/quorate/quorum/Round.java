@@ -7,34 +7,47 @@ package io.quorate.quorum;
  */
 final class Round {
 
-    /** Nothing sent. */
-    static final byte IDLE = 0;
-
     /** A send is outstanding. */
-    static final byte ASKED = 1;
+    static final int ASKED = 0;
 
     /** The last send failed; a retry is due at {@link #retryAtNs}. */
-    static final byte WAITING = 2;
+    static final int WAITING = 1;
 
     /** Answered. */
-    static final byte ANSWERED = 3;
+    static final int ANSWERED = 2;
 
     /** No retries or no time left. */
-    static final byte EXHAUSTED = 4;
+    static final int EXHAUSTED = 3;
 
     /** Refused for good. */
-    static final byte REFUSED = 5;
+    static final int REFUSED = 4;
 
     /** Refused for a stale epoch; the replica may answer once the operation has moved to a newer ring. */
-    static final byte STALE = 6;
+    static final int STALE = 5;
+
+    /** Most sends to one replica that can be counted. */
+    static final int MAX_SENDS = 0xFF;
+
+    private static final int ONE_BYTE = 0xFF;
+    private static final long IN_EVERY_BYTE = 0x0101_0101_0101_0101L;
 
     /** Whether this round sends stores. */
     final boolean stores;
 
-    final byte[] status = new byte[OperationLimits.MAX_REPLICAS];
-    final int[] sends = new int[OperationLimits.MAX_REPLICAS];
+    /** A byte per status, with a bit per replica: every reply asks which replicas have a status. */
+    private long statusMasks;
+    /** A byte per replica: its number of sends. */
+    private long sendBytes;
+    /** Replicas that have a status. The others are idle: nothing was sent to them. */
+    private int begunMask;
+    /** Replicas with a send that failed or was held back. */
+    private int troubledMask;
+
+    /** Replicas that a get asks for their version alone. A bit never changes while its send is outstanding. */
+    int versionMask;
+
     final long[] retryAtNs = new long[OperationLimits.MAX_REPLICAS];
-    /** How often in a row backpressure or the retry budget held back a send; the backoff grows with it. Unused while a replica is idle. */
+    /** How often in a row backpressure or the retry budget held back a send. Valid after {@link #noteTrouble}. */
     final int[] heldBack = new int[OperationLimits.MAX_REPLICAS];
 
     Round(final boolean stores) {
@@ -42,64 +55,90 @@ final class Round {
     }
 
     void clear() {
-        // Unrolled because of its constant bound; filling such small arrays would take a call each.
-        for (int i = 0; i < OperationLimits.MAX_REPLICAS; i++) {
-            status[i] = IDLE;
-            sends[i] = 0;
-        }
+        statusMasks = 0;
+        sendBytes = 0;
+        begunMask = 0;
+        troubledMask = 0;
+        versionMask = 0;
+    }
+
+    /** Makes a replica idle again, for another request. */
+    void clear(final int replica) {
+        final int others = ~(1 << replica);
+        statusMasks &= ~(IN_EVERY_BYTE << replica);
+        sendBytes &= ~((long) ONE_BYTE << (replica * Byte.SIZE));
+        begunMask &= others;
+        troubledMask &= others;
+        versionMask &= others;
+    }
+
+    void set(final int replica, final int status) {
+        statusMasks = (statusMasks & ~(IN_EVERY_BYTE << replica)) | 1L << (status * Byte.SIZE + replica);
+        begunMask |= 1 << replica;
+    }
+
+    boolean is(final int replica, final int status) {
+        return (mask(status) & 1 << replica) != 0;
     }
 
     /** Bit mask of the replicas with a status. */
-    int mask(final int n, final byte wanted) {
-        int mask = 0;
-        for (int i = 0; i < n; i++) {
-            if (status[i] == wanted) {
-                mask |= 1 << i;
-            }
-        }
-        return mask;
+    int mask(final int status) {
+        return (int) (statusMasks >>> (status * Byte.SIZE)) & ONE_BYTE;
+    }
+
+    /** Bit mask of those among n replicas to which nothing was sent. */
+    int idleMask(final int n) {
+        return ((1 << n) - 1) & ~begunMask;
+    }
+
+    boolean isIdle(final int replica) {
+        return (begunMask & 1 << replica) == 0;
     }
 
     /** Bit mask of the replicas that have been asked, and have not failed in this round. */
-    int firstAttemptMask(final int n) {
-        int mask = 0;
-        for (int i = 0; i < n; i++) {
-            if (status[i] == ASKED && sends[i] == 1 && heldBack[i] == 0) {
-                mask |= 1 << i;
-            }
-        }
-        return mask;
-    }
-
-    boolean hasSent(final int n) {
-        for (int i = 0; i < n; i++) {
-            if (sends[i] > 0) {
-                return true;
-            }
-        }
-        return false;
+    int firstAttemptMask() {
+        return mask(ASKED) & ~troubledMask;
     }
 
     /** Bit mask of the replicas that may still answer in this round. */
-    int openMask(final int n) {
-        int mask = 0;
-        for (int i = 0; i < n; i++) {
-            if (isOpen(i)) {
-                mask |= 1 << i;
-            }
-        }
-        return mask;
+    int openMask() {
+        return mask(ASKED) | mask(WAITING) | mask(STALE);
     }
 
     /** Whether this replica may still answer in this round. */
     boolean isOpen(final int replica) {
-        return status[replica] == ASKED || status[replica] == WAITING || status[replica] == STALE;
+        return (openMask() & 1 << replica) != 0;
+    }
+
+    boolean asksVersion(final int replica) {
+        return (versionMask & 1 << replica) != 0;
+    }
+
+    int sends(final int replica) {
+        return (int) (sendBytes >>> (replica * Byte.SIZE)) & ONE_BYTE;
+    }
+
+    /** Counts one send more, or with -1 one less. */
+    void addSends(final int replica, final int count) {
+        sendBytes += (long) count << (replica * Byte.SIZE);
+    }
+
+    boolean hasSent() {
+        return sendBytes != 0;
+    }
+
+    /** Notes that a send failed or was held back. */
+    void noteTrouble(final int replica) {
+        if ((troubledMask & 1 << replica) == 0) {
+            troubledMask |= 1 << replica;
+            heldBack[replica] = 0;
+        }
     }
 
     /** Cancels retries to a replica that needs none. */
     void settle(final int replica) {
-        if (status[replica] == WAITING) {
-            status[replica] = ANSWERED;
+        if (is(replica, WAITING)) {
+            set(replica, ANSWERED);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.quorum;
 
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
 
 /**
  * Sends an operation's requests, and retries failed ones: decides how often, with which backoff, and until when.
@@ -50,7 +51,7 @@ final class Sender {
 
     void limits(final long newAttemptTimeoutNs, final int sendsPerReplica, final long baseNs, final long capNs) {
         attemptTimeoutNs = newAttemptTimeoutNs;
-        maxSends = sendsPerReplica;
+        maxSends = Math.min(sendsPerReplica, Round.MAX_SENDS);
         backoffBaseNs = baseNs;
         backoffCapNs = capNs;
     }
@@ -94,50 +95,51 @@ final class Sender {
     /** Sends one request of a round to a replica. */
     void ask(final Round round, final int replica, final byte kind, final Effects out) {
         if (!attempts.hasRoom(replica)) {
-            round.status[replica] = Round.EXHAUSTED;
+            round.set(replica, Round.EXHAUSTED);
             return;
         }
         final int attempt = attempts.begin(round, replica);
-        if (round.status[replica] == Round.IDLE) {
-            round.heldBack[replica] = 0;
-        }
-        round.status[replica] = Round.ASKED;
-        round.sends[replica]++;
+        round.set(replica, Round.ASKED);
+        round.addSends(replica, 1);
         final long attemptEndNs = nowNs + attemptTimeoutNs;
         // No retry follows the last attempt, so it may use all the time that is left.
-        final boolean isCut = round.sends[replica] < maxSends && attemptEndNs - deadlineNs < 0;
-        out.send(replica, attempt, kind, isCut ? attemptEndNs : deadlineNs);
+        final boolean isCut = round.sends(replica) < maxSends && attemptEndNs - deadlineNs < 0;
+        final byte asked = round.asksVersion(replica) ? ReplicaRequest.READ_VERSION : kind;
+        out.send(replica, attempt, asked, isCut ? attemptEndNs : deadlineNs);
     }
 
     /** Handles a failed send of a round, and plans a retry if that can help; {@link #resend} must follow. */
-    void failed(final Round round, final int replica, final int fate) {
+    void failed(final Round round, final int replica, final int attempt, final int fate) {
+        final boolean isFormer = attempts.isFormer(replica, attempt);
+        attempts.end(replica, attempt);
         if (round.stores && fate == ReplicaListener.MAYBE_APPLIED) {
             applied = true;
         }
-        if (round.status[replica] != Round.ASKED) {
+        if (isFormer || !round.is(replica, Round.ASKED)) {
             return;
         }
+        round.noteTrouble(replica);
         if (fate == ReplicaListener.REFUSED) {
-            round.status[replica] = Round.REFUSED;
+            round.set(replica, Round.REFUSED);
             return;
         }
         if (fate == ReplicaListener.STALE_EPOCH) {
-            round.status[replica] = Round.STALE;
+            round.set(replica, Round.STALE);
             refusedForEpoch = true;
             return;
         }
         if (fate == QuorumMachine.NOT_YET) {
-            round.sends[replica]--;
+            round.addSends(replica, -1);
             holdBack(round, replica);
             return;
         }
         final boolean secondStoreHarms = round.stores && stampsItself(replica) && fate != ReplicaListener.NOT_SENT;
-        if (secondStoreHarms || round.sends[replica] >= maxSends) {
-            round.status[replica] = Round.EXHAUSTED;
+        if (secondStoreHarms || round.sends(replica) >= maxSends) {
+            round.set(replica, Round.EXHAUSTED);
             return;
         }
         round.heldBack[replica] = 0;
-        waitFor(round, replica, round.sends[replica], backoffCapNs);
+        waitFor(round, replica, round.sends(replica), backoffCapNs);
     }
 
     /** Postpones a send that backpressure or the retry budget does not allow now. */
@@ -152,10 +154,10 @@ final class Sender {
     private void waitFor(final Round round, final int replica, final int failures, final long capNs) {
         final long atNs = nowNs + Backoff.fullJitterNs(failures, backoffBaseNs, capNs, nextRandom());
         if (stopped || atNs - deadlineNs >= 0) {
-            round.status[replica] = Round.EXHAUSTED;
+            round.set(replica, Round.EXHAUSTED);
             return;
         }
-        round.status[replica] = Round.WAITING;
+        round.set(replica, Round.WAITING);
         round.retryAtNs[replica] = atNs;
     }
 
@@ -174,11 +176,18 @@ final class Sender {
      * @param counted bit mask of the replicas that count already, or will without a retry
      * @param size of the quorum
      */
-    void resend(final Round round, final int n, final byte kind, final int counted, final int size, final Effects out) {
-        for (int rest = worthARetry(round, n, counted, size); rest != 0; rest &= rest - 1) {
+    void resend(final Round round, final byte kind, final int counted, final int size, final Effects out) {
+        if (round.mask(Round.WAITING) != 0) {
+            resendWaiting(round, kind, counted, size, out);
+        }
+    }
+
+    private void resendWaiting(
+            final Round round, final byte kind, final int counted, final int size, final Effects out) {
+        for (int rest = worthARetry(round, counted, size); rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
             if (round.retryAtNs[replica] - nowNs <= 0) {
-                if (round.sends[replica] == 0 || out.mayRepeat()) {
+                if (round.sends(replica) == 0 || out.mayRepeat()) {
                     ask(round, replica, kind, out);
                 } else {
                     holdBack(round, replica);
@@ -186,23 +195,23 @@ final class Sender {
             }
         }
         // Anew, because a replica may just have run out of time or attempts.
-        for (int rest = worthARetry(round, n, counted, size); rest != 0; rest &= rest - 1) {
+        for (int rest = worthARetry(round, counted, size); rest != 0; rest &= rest - 1) {
             out.wakeAt(round.retryAtNs[Integer.numberOfTrailingZeros(rest)]);
         }
     }
 
     /** Bit mask of the replicas that wait for a retry, without those that are out and that the quorum does not need. */
-    private int worthARetry(final Round round, final int n, final int counted, final int size) {
-        final int waiting = round.mask(n, Round.WAITING);
+    private int worthARetry(final Round round, final int counted, final int size) {
+        final int waiting = round.mask(Round.WAITING);
         if ((waiting & (sickMask | noVoteMask)) == 0) {
             return waiting;
         }
         // One that lacks data may have it any moment, so it is a better hope than one that has failed.
-        if (quorums.areMet(counted | round.firstAttemptMask(n), size)) {
+        if (quorums.areMet(counted | round.firstAttemptMask(), size)) {
             return waiting & ~(sickMask | noVoteMask);
         }
         final int healthy = waiting & ~sickMask;
-        return quorums.areMet(counted | round.mask(n, Round.ASKED) | healthy, size) ? healthy : waiting;
+        return quorums.areMet(counted | round.mask(Round.ASKED) | healthy, size) ? healthy : waiting;
     }
 
     boolean stampsItself(final int replica) {

@@ -83,6 +83,16 @@ public record NodeDescriptor(String name, String address, int weight, String zon
         return weight == other.weight && zone.equals(other.zone);
     }
 
+    /**
+     * Checks that a member could be in a zone.
+     *
+     * @param zone the zone's name, or empty for none
+     * @throws IllegalArgumentException if it is too long, or not printable ASCII without space
+     */
+    public static void checkZone(final String zone) {
+        checkText("zone", zone, 0);
+    }
+
     private static void checkText(final String part, final String text, final int minLength) {
         if (text.length() < minLength || text.length() > MAX_TEXT_BYTES) {
             throw new IllegalArgumentException("node " + part + " \"" + HostPort.shown(text) + "\" has " + text.length()

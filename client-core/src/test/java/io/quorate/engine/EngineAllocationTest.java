@@ -8,6 +8,7 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.metrics.ReplyListener;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingMember;
@@ -37,6 +38,7 @@ class EngineAllocationTest {
     private final ManualEnv env = new ManualEnv();
     private final InlineTransport transport = new InlineTransport();
     private QuorumEngine engine;
+    private EngineConfig.Reads reads = EngineConfig.Reads.DEFAULT;
     private long decided;
     private long failed;
     private final DecisionHandler handler = (view, attachment) -> {
@@ -128,6 +130,14 @@ class EngineAllocationTest {
     }
 
     @Test
+    void shouldNotAllocateForGetsThatAskAQuorumForOneValue() {
+        reads = new EngineConfig.Reads(ReadFanOut.QUORUM, "near", 1);
+        start(Consistency.QUORUM, ClientListener.NONE);
+        assertNothingAllocated(OperationKind.GET);
+        assertEquals(2.0, (double) engine.metrics().value(Counter.SENDS) / decided, 0.1);
+    }
+
+    @Test
     void shouldNotAllocateForTheTimer() {
         start(Consistency.QUORUM, ClientListener.NONE);
         transport.hold = true;
@@ -173,7 +183,8 @@ class EngineAllocationTest {
                         consistency,
                         KeyValuePolicy.original(),
                         EngineConfig.Timing.DEFAULT,
-                        EngineConfig.Limits.DEFAULT),
+                        EngineConfig.Limits.DEFAULT,
+                        reads),
                 env,
                 transport,
                 listener);

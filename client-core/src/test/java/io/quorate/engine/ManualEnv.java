@@ -25,6 +25,10 @@ final class ManualEnv implements Env {
     final AtomicInteger nowReads = new AtomicInteger();
 
     final AtomicInteger wallReads = new AtomicInteger();
+    /** How often a real timer thread would have woken up: to run, or to learn of an earlier instant. */
+    final AtomicInteger timerWakes = new AtomicInteger();
+
+    private volatile boolean isWaking;
 
     @Override
     public long nowNs() {
@@ -55,6 +59,9 @@ final class ManualEnv implements Env {
         long current = dueNs.get();
         while (atNs < current && !dueNs.compareAndSet(current, atNs)) {
             current = dueNs.get();
+        }
+        if (atNs < current && !isWaking) {
+            timerWakes.incrementAndGet();
         }
     }
 
@@ -94,6 +101,12 @@ final class ManualEnv implements Env {
     /** A wake-up, due or for nothing. */
     void wake() {
         dueNs.set(NOTHING_DUE);
-        onWake.run();
+        timerWakes.incrementAndGet();
+        isWaking = true;
+        try {
+            onWake.run();
+        } finally {
+            isWaking = false;
+        }
     }
 }

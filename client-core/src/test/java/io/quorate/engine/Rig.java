@@ -48,6 +48,7 @@ final class Rig implements AutoCloseable {
     private KeyValuePolicy policy = KeyValuePolicy.original();
     private EngineConfig.Timing timing = EngineConfig.Timing.DEFAULT;
     private EngineConfig.Limits limits = EngineConfig.Limits.DEFAULT;
+    private EngineConfig.Reads reads = EngineConfig.Reads.DEFAULT;
     private ClientListener listener = events;
 
     // ---- settings, before start
@@ -80,6 +81,11 @@ final class Rig implements AutoCloseable {
 
     Rig policy(final KeyValuePolicy newPolicy) {
         policy = newPolicy;
+        return this;
+    }
+
+    Rig reads(final EngineConfig.Reads newReads) {
+        reads = newReads;
         return this;
     }
 
@@ -168,7 +174,7 @@ final class Rig implements AutoCloseable {
 
     Rig begin(final StartHandler handler) {
         final EngineConfig config =
-                new EngineConfig(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits);
+                new EngineConfig(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, reads);
         engine = new QuorumEngine(config, env, transport, listener);
         if (!scripted) {
             capabilities(Capabilities.QUORATE_NODE);

@@ -27,6 +27,7 @@ final class MachineRun implements Effects {
     static final long BACKOFF_BASE_NS = 10 * MS;
     static final long BACKOFF_CAP_NS = 250 * MS;
     static final long MEDIAN_NS = MS;
+    static final long HEDGE_NS = 4 * MS;
     static final int MAX_SENDS = 4;
 
     /** A send that has not ended. */
@@ -65,6 +66,7 @@ final class MachineRun implements Effects {
     private long medianNs = MEDIAN_NS;
     private long timeoutNs = TIMEOUT_NS;
     boolean mayRepeat = true;
+    boolean mayHedge = true;
     private final long seed = 42;
     private long nowNs = BEGIN_NS;
     private long wakeNs;
@@ -138,6 +140,17 @@ final class MachineRun implements Effects {
     MachineRun sick(final int... replicas) {
         for (final int replica : replicas) {
             sick[replica] = true;
+        }
+        return this;
+    }
+
+    /** Gives a get a plan that prefers the first replicas. */
+    MachineRun planned(final ReadFanOut fanOut, final ReadPlan.Values values) {
+        final ReadPlan plan = op.planRead();
+        plan.ask(fanOut, values);
+        plan.hedgeAt(BEGIN_NS + HEDGE_NS, MS);
+        for (int i = 0; i < n; i++) {
+            plan.cost(i, i);
         }
         return this;
     }
@@ -360,13 +373,18 @@ final class MachineRun implements Effects {
     }
 
     @Override
+    public boolean mayHedge(final boolean isLastChance) {
+        return mayHedge;
+    }
+
+    @Override
     public void send(final int replica, final int attempt, final byte kind, final long deadlineNs) {
         assertTrue(inside, "sent from outside an event");
         assertTrue(decision == Decision.NONE || machine == RepairMachine.INSTANCE, "sent after the decision");
         assertFalse(retired, "sent after the end");
         assertTrue(deadlineNs - (BEGIN_NS + timeoutNs) <= 0, "a send outlasts the operation");
         final int sends = (kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION ? op.read : op.store)
-                .sends[replica];
+                .sends(replica);
         final long endNs =
                 sends < op.sender.maxSends ? Math.min(nowNs + ATTEMPT_NS, BEGIN_NS + timeoutNs) : BEGIN_NS + timeoutNs;
         assertEquals(endNs, deadlineNs, "a send ends after the attempt timeout, the last one with the operation");

@@ -62,6 +62,7 @@ final class MachineWalk {
     private final boolean[] stamps = new boolean[OperationLimits.MAX_REPLICAS];
     private final State[] replicas = new State[OperationLimits.MAX_REPLICAS];
     private final State[] reported = new State[OperationLimits.MAX_REPLICAS];
+    private final boolean[] lacksValue = new boolean[OperationLimits.MAX_REPLICAS];
     private final boolean[] storedMaybe = new boolean[OperationLimits.MAX_REPLICAS];
     private final boolean[] writtenBack = new boolean[OperationLimits.MAX_REPLICAS];
     private final boolean[] acked = new boolean[OperationLimits.MAX_REPLICAS];
@@ -103,6 +104,12 @@ final class MachineWalk {
             }
         }
         run.maxSends(1 + random.nextInt(5)).medianNs(random.nextInt(3) * MS);
+        if (operation != Operation.PUT && servers == Servers.QUORATE && random.nextBoolean()) {
+            run.planned(
+                    random.nextBoolean() ? ReadFanOut.ALL : ReadFanOut.QUORUM,
+                    random.nextBoolean() ? ReadPlan.Values.FROM_EACH : ReadPlan.Values.FROM_ONE);
+            run.mayHedge = random.nextBoolean();
+        }
         this.floor = floor();
     }
 
@@ -180,7 +187,7 @@ final class MachineWalk {
     }
 
     private void lose(final MachineRun.Send send) {
-        if (send.kind() == ReplicaRequest.READ) {
+        if (isRead(send)) {
             return;
         }
         storedMaybe[send.replica()] = true;
@@ -194,11 +201,14 @@ final class MachineWalk {
 
     private void answer(final MachineRun.Send send) {
         final int replica = send.replica();
-        if (send.kind() == ReplicaRequest.READ) {
+        if (isRead(send)) {
             final State held = replicas[replica];
             reported[replica] = held;
+            lacksValue[replica] = send.kind() == ReplicaRequest.READ_VERSION && held.result() == ReplicaReply.VALUE;
             reads++;
-            run.reply(send, read(replica, held));
+            run.reply(
+                    send,
+                    lacksValue[replica] ? FakeReply.value(held.timestamp(), held.writerId(), "") : read(replica, held));
             return;
         }
         final State before = replicas[replica];
@@ -210,6 +220,10 @@ final class MachineWalk {
             acked[replica] = true;
         }
         run.reply(send, written(replica, before, payload));
+    }
+
+    private static boolean isRead(final MachineRun.Send send) {
+        return send.kind() == ReplicaRequest.READ || send.kind() == ReplicaRequest.READ_VERSION;
     }
 
     private ReplicaReply read(final int replica, final State held) {
@@ -314,7 +328,7 @@ final class MachineWalk {
 
     private void checkSends() {
         for (final MachineRun.Send send : run.outstanding) {
-            if (send.kind() == ReplicaRequest.READ) {
+            if (isRead(send)) {
                 continue;
             }
             if (servers == Servers.STAMPING) {
@@ -346,7 +360,9 @@ final class MachineWalk {
     private int answeredOrAsked() {
         int count = 0;
         for (int i = 0; i < n; i++) {
-            count += acked[i] || reported[i] != null || run.op.isOutstanding(i) ? 1 : 0;
+            final boolean wasSpared = run.op.isPlanned() && run.op.read.isIdle(i);
+            final boolean hasVoted = reported[i] != null && (run.op.replicasAhead() & 1 << i) == 0;
+            count += acked[i] || hasVoted || wasSpared || run.op.isOutstanding(i) ? 1 : 0;
         }
         return count;
     }
@@ -426,7 +442,7 @@ final class MachineWalk {
                 "");
         for (int i = 0; i < n; i++) {
             final State said = reported[i];
-            if (said != null && newest.isBelow(said, ignoreWriters())) {
+            if (said != null && !lacksValue[i] && newest.isBelow(said, ignoreWriters())) {
                 throw new AssertionError("repair would spread " + newest + ", though " + i + " said " + said);
             }
             final boolean knownStale = said != null && said.isBelow(newest, ignoreWriters()) && !storedMaybe[i];

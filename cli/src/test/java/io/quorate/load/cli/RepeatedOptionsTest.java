@@ -56,6 +56,7 @@ class RepeatedOptionsTest {
             "ops",
             "closed",
             "shard",
+            "client-zone",
             "hash-key-file",
             "workload",
             "slo",
@@ -103,6 +104,8 @@ class RepeatedOptionsTest {
         values.put("write-quorum", List.of("1", "3"));
         values.put("timeout", List.of("0.5h", "1500us"));
         values.put("attempt-timeout", List.of("1s"));
+        values.put("read-fan-out", List.of("quorum"));
+        values.put("client-zone", List.of("eu-1a"));
         values.put("target", List.of("a:1,b:2", "127.0.0.1:1"));
         values.put("data", List.of("data --target=local", "data --target=inprocess"));
         values.put("rate", List.of("0.5", "20k"));

@@ -22,7 +22,7 @@ public final class LaterOptions {
 
     /** A new option of run or load that has a default belongs here. ReleasedCommandsTest fails without it. */
     private static final Map<String, String> IMPLIED =
-            Map.of("tls", "false", "transport", "grpc", "redis-prefix", "q:", "pacers", "auto");
+            Map.of("tls", "false", "transport", "grpc", "redis-prefix", "q:", "pacers", "auto", "read-fan-out", "all");
 
     private LaterOptions() {}
 

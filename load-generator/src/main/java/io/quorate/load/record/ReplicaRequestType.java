@@ -13,7 +13,7 @@ public enum ReplicaRequestType {
     /** To store that a key is gone. */
     DELETE,
 
-    /** The version of a key: the first round of a linearizable put or delete. */
+    /** The version of a key: the first round of a linearizable put or delete, or a get of a large value. */
     VERSION,
 
     /** To store what a get has found elsewhere, before the get answers. */

@@ -93,6 +93,10 @@ final class ChangeSearch {
 
     /** With N = 3 and R = W = 2. */
     ChangeSearch(final Bug bug, final Kind... kinds) {
+        this(bug, ModelReads.ALL_VALUES, kinds);
+    }
+
+    ChangeSearch(final Bug bug, final ModelReads reads, final Kind... kinds) {
         this.bug = bug;
         this.operations = new ModelOperation[kinds.length];
         // Ranks in the changing ring: A, B, D, C.
@@ -104,7 +108,9 @@ final class ChangeSearch {
         for (int i = 0; i < kinds.length; i++) {
             final int writer = kinds[i] == Kind.GET ? 0 : 1;
             operations[i] = new ModelOperation(
-                    new ModelOperation.Setting(kinds[i], writer, 3, QUORUM, QUORUM, false, versions), rings);
+                    new ModelOperation.Setting(kinds[i], writer, 3, QUORUM, QUORUM, false, versions)
+                            .reading(reads, GetMachine.INSTANCE),
+                    rings);
         }
     }
 
@@ -235,7 +241,9 @@ final class ChangeSearch {
         }
         for (int ring = 0; ring <= published(a); ring++) {
             final long known = withOperationRing(a, i, ring);
-            step(i, ModelOperation.beginIn(ring), known, order, depth, "begins in " + RING_NAMES[ring]);
+            for (final int event : operations[i].begins(ModelOperation.beginIn(ring))) {
+                step(i, event, known, order, depth, "begins in " + RING_NAMES[ring]);
+            }
         }
     }
 

@@ -8,11 +8,13 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * One operation as a table: every state that the real machine reaches gets a number, and every event is brought to it once per state.
  *
- * <p>Time is 0 until a get's patience with the silent is over, and 1 from then on; no deadline ever comes.
+ * <p>Time passes by ticks alone, one unit each: for a get's hedge, and for its patience with the silent. No deadline
+ * ever comes.
  */
 final class ModelOperation {
 
@@ -20,7 +22,8 @@ final class ModelOperation {
      * Two states count as one only where no later event can tell them apart:
      * - a decided operation sends nothing any more, so that what it was decided with is all that is left of it;
      * - a put in its second phase looks at acknowledgements alone, so that what it read before is forgotten but for its version;
-     * - which of several replicas with the same version was first is used only with servers that know no writer ids.
+     * - which of several replicas with the same version was first is used only with servers that know no writer ids;
+     * - a get in its second phase has asked all replicas, so that its plan chooses nothing any more.
      * LateEventsTest brings the late events, too, and checks that nothing comes of them.
      */
     enum Kind {
@@ -37,8 +40,37 @@ final class ModelOperation {
      * @param writer whose puts these are, 1 or 2
      * @param required replies that end the first phase
      * @param confirm holders or acknowledgements that end the second
+     * @param get the machine of a get
      */
-    record Setting(Kind kind, int writer, int n, int required, int confirm, boolean eventual, ModelVersions versions) {}
+    record Setting(
+            Kind kind,
+            int writer,
+            int n,
+            int required,
+            int confirm,
+            boolean eventual,
+            ModelVersions versions,
+            ModelReads reads,
+            QuorumMachine get) {
+
+        Setting(
+                final Kind kind,
+                final int writer,
+                final int n,
+                final int required,
+                final int confirm,
+                final boolean eventual,
+                final ModelVersions versions) {
+            this(kind, writer, n, required, confirm, eventual, versions, ModelReads.ALL_VALUES, GetMachine.INSTANCE);
+        }
+
+        /** A get reads in that way; a put stays as it is. */
+        Setting reading(final ModelReads newReads, final QuorumMachine machine) {
+            return kind == Kind.GET
+                    ? new Setting(kind, writer, n, required, confirm, eventual, versions, newReads, machine)
+                    : this;
+        }
+    }
 
     /**
      * The replicas of the key in one ring. While members change, two bit masks tell which of them it has after and before the change; else both are 0.
@@ -59,10 +91,15 @@ final class ModelOperation {
     /** The operation has learnt the numbers of its replicas again, and starts its phases again. */
     static final int RESTART = REFUSE + MOST_REPLICAS * 2;
 
-    private static final int EVENTS = RESTART + TICK;
+    /** The costs of three replicas, in every order. */
+    private static final int[][] RANKINGS = {{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}};
+    /** The begins of a get with a plan, for each ranking. */
+    private static final int RANKED = RESTART + TICK;
+
+    private static final int EVENTS = RANKED + RANKINGS.length * TICK;
     private static final int SENDS_SHIFT = 24;
     private static final long BEGIN_NS = 0;
-    private static final long PATIENCE_OVER_NS = 1;
+    private static final long PATIENCE_NS = 1;
     private static final long NEVER_NS = 1_000;
     private static final int NOT_COMPUTED = -1;
     private static final int DECIDED_MARK = -1;
@@ -117,6 +154,16 @@ final class ModelOperation {
         return 1 + ring;
     }
 
+    /** The ways in which a begin can happen: a get with a plan may rank its replicas in any order. */
+    int[] begins(final int begin) {
+        if (!setting.reads().hasPlan() || placementOf(begin).former() != 0) {
+            return new int[] {begin};
+        }
+        return IntStream.range(0, RANKINGS.length)
+                .map(ranking -> RANKED + ranking * TICK + begin)
+                .toArray();
+    }
+
     static int restartIn(final int ring) {
         return RESTART + ring;
     }
@@ -149,7 +196,7 @@ final class ModelOperation {
         return stored.get(state);
     }
 
-    /** Whether a get waits for the silent before it writes to them. */
+    /** Whether a get waits for the silent before it hedges, or before it writes to them. */
     boolean isPatient(final int state) {
         return impatient.get(state);
     }
@@ -230,6 +277,17 @@ final class ModelOperation {
     }
 
     private static int renumberedEvent(final int event, final int[] to) {
+        if (event >= RANKED) {
+            final int[] costs = new int[to.length];
+            for (int i = 0; i < to.length; i++) {
+                costs[to[i]] = RANKINGS[(event - RANKED) / TICK][i];
+            }
+            int ranking = 0;
+            while (!Arrays.equals(RANKINGS[ranking], costs)) {
+                ranking++;
+            }
+            return RANKED + ranking * TICK + (event - RANKED) % TICK;
+        }
         if (event >= REFUSE) {
             throw new AssertionError("replicas are not alike where one of them is rebuilt");
         }
@@ -256,7 +314,7 @@ final class ModelOperation {
 
     private QuorumMachine machine() {
         return switch (setting.kind()) {
-            case GET -> GetMachine.INSTANCE;
+            case GET -> setting.get();
             case PUT -> PutMachine.LINEARIZABLE;
             case STAMPED_PUT -> PutMachine.STAMPED;
         };
@@ -267,33 +325,46 @@ final class ModelOperation {
         if (event < TICK) {
             reset(event);
             machine().begin(op, out);
+        } else if (event >= RANKED) {
+            reset((event - RANKED) % TICK);
+            setting.reads().plan(op, RANKINGS[(event - RANKED) / TICK]);
+            machine().begin(op, out);
         } else {
             images.get(state).restore(op, IN_PLACE);
+            out.versionMask = op.read.versionMask;
             if (event == TICK) {
-                op.nowNs(PATIENCE_OVER_NS);
+                op.nowNs(op.nowNs() + PATIENCE_NS);
                 machine().onTick(op, out);
             } else if (event >= RESTART) {
                 restart(rings.get(event - RESTART), out);
             } else if (event >= REFUSE) {
                 final int which = event - REFUSE;
-                machine().onFailure(op, which / 2, attempt(which % 2), ReplicaListener.STALE_EPOCH, out);
+                machine().onFailure(op, which / 2, outstanding(which), ReplicaListener.STALE_EPOCH, out);
             } else if (event >= FAIL) {
                 final int which = event - FAIL;
-                machine().onFailure(op, which / 2, attempt(which % 2), ReplicaListener.MAYBE_APPLIED, out);
+                machine().onFailure(op, which / 2, outstanding(which), ReplicaListener.MAYBE_APPLIED, out);
             } else {
                 final int which = (event - REPLY) / ModelVersions.COUNT;
                 final int content = (event - REPLY) % ModelVersions.COUNT;
-                machine().onReply(op, which / 2, attempt(which % 2), answer(which % 2, content), out);
+                machine().onReply(op, which / 2, outstanding(which), answer(which / 2, which % 2, content), out);
             }
+        }
+        final int asked = op.read.mask(Round.ASKED);
+        if (op.planned && (op.read.versionMask & asked) != (out.versionMask & asked)) {
+            throw new AssertionError("a get is wrong about which of its reads ask for a value");
         }
         return number() | out.sends << SENDS_SHIFT;
     }
 
+    private Placement placementOf(final int begin) {
+        return rings.get(rings.size() == 1 ? 0 : begin - 1);
+    }
+
     private void reset(final int begin) {
-        final Placement placement = rings.get(rings.size() == 1 ? 0 : begin - 1);
+        final Placement placement = placementOf(begin);
         final int timestamp = rings.size() == 1 ? begin : 1;
         op.reset(placement.n(), setting.required(), setting.confirm(), setting.eventual(), 0);
-        op.limits(NEVER_NS, NEVER_NS, 1, 1, 1, PATIENCE_OVER_NS - BEGIN_NS);
+        op.limits(NEVER_NS, NEVER_NS, 1, 1, 1, PATIENCE_NS);
         op.nowNs(BEGIN_NS);
         place(placement);
         if (setting.kind() == Kind.STAMPED_PUT) {
@@ -311,10 +382,6 @@ final class ModelOperation {
         final boolean isSecondPhase = setting.kind() == Kind.PUT && op.write.storing;
         op.restart(placement.n(), isSecondPhase ? setting.confirm() : setting.required(), setting.confirm());
         place(placement);
-        for (int i = 0; isSecondPhase && i < placement.n(); i++) {
-            // Its stores keep the number that they had.
-            op.sender.attempts.end(i, op.sender.attempts.begin(op.read, i));
-        }
         machine().onRing(op, out);
     }
 
@@ -327,17 +394,26 @@ final class ModelOperation {
         }
     }
 
-    private ReplicaReply answer(final int round, final int content) {
+    private ReplicaReply answer(final int replica, final int round, final int content) {
         final ModelVersions versions = setting.versions();
         if (round == STORE) {
             return ModelReply.stored(storedVersion(), content, versions);
         }
-        return ModelReply.read(content, setting.kind() == Kind.GET, versions);
+        return ModelReply.read(content, setting.kind() == Kind.GET && !op.read.asksVersion(replica), versions);
     }
 
-    /** Every replica is asked once per phase, in the order of the phases. */
-    private int attempt(final int round) {
-        return setting.kind() == Kind.STAMPED_PUT ? 0 : round;
+    /** The attempt number of a replica's one outstanding send in a phase; both are given as in events. */
+    private int outstanding(final int replicaAndRound) {
+        final int replica = replicaAndRound / 2;
+        final Attempts attempts = op.sender.attempts;
+        final int[] open = IntStream.range(0, OperationLimits.MAX_OUTSTANDING)
+                .filter(attempt -> attempts.isOutstanding(replica, attempt)
+                        && attempts.isStore(replica, attempt) == (replicaAndRound % 2 == STORE))
+                .toArray();
+        if (open.length != 1) {
+            throw new AssertionError(open.length + " sends of one phase are outstanding at replica " + replica);
+        }
+        return open[0];
     }
 
     private int storedVersion() {
@@ -359,15 +435,20 @@ final class ModelOperation {
         if (!op.found.ignoreWriters) {
             op.found.candidateReplica = 0;
         }
+        if (op.planned && op.candidateFixed) {
+            op.plan.ask(ReadFanOut.ALL, ReadPlan.Values.FROM_EACH);
+            for (int i = 0; i < op.n; i++) {
+                op.plan.cost(i, 0);
+            }
+        }
         final Decided end = op.decision == Decision.NONE ? null : decidedNow;
         final Object key;
         if (end != null) {
             key = List.of(DECIDED_MARK, end);
         } else if (op.write.storing) {
-            final List<Integer> acks = new ArrayList<>();
-            for (int i = 0; i < op.n; i++) {
-                acks.add((int) op.store.status[i]);
-            }
+            final List<Integer> acks = IntStream.rangeClosed(Round.ASKED, Round.STALE)
+                    .mapToObj(op.store::mask)
+                    .toList();
             key = List.of(STORING_MARK, storedVersion(), acks, op.awaitsRing());
         } else {
             key = StateImage.of(op);
@@ -385,10 +466,14 @@ final class ModelOperation {
         images.add(image);
         decided.add(end);
         stored.add(image == null ? ModelVersions.ABSENT : storedVersion());
-        impatient.add(image != null && end == null && op.candidateFixed && op.silentAtNs - op.nowNs() > 0);
+        impatient.add(image != null && end == null && awaitsTick());
         storing.add(image != null && end == null && op.write.storing);
         refused.add(image != null && end == null && op.awaitsRing());
         return number;
+    }
+
+    private boolean awaitsTick() {
+        return op.candidateFixed ? op.silentAtNs - op.nowNs() > 0 : op.planned && op.plan.awaitsHedge();
     }
 
     /** Taken at the decision, because an operation that retires at once goes on to what read repair may spread. */
@@ -410,15 +495,22 @@ final class ModelOperation {
 
         private int sends;
         private int decisions;
+        /** The replicas whose last read asked for the version alone. */
+        private int versionMask;
 
         @Override
         public void send(final int replica, final int attempt, final byte kind, final long deadlineNs) {
             final int round = kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION ? READ : STORE;
             final int bit = 1 << (replica * 2 + round);
-            if (attempt != attempt(round) || (sends & bit) != 0 || decisions > 0) {
+            if ((sends & bit) != 0 || decisions > 0) {
                 throw new AssertionError("an unexpected send: attempt " + attempt + " of round " + round);
             }
             sends |= bit;
+            if (kind == ReplicaRequest.READ_VERSION) {
+                versionMask |= 1 << replica;
+            } else if (kind == ReplicaRequest.READ) {
+                versionMask &= ~(1 << replica);
+            }
         }
 
         @Override

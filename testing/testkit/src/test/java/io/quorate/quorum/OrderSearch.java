@@ -196,6 +196,9 @@ final class OrderSearch {
         }
         final long before = transitions;
         for (int i = 0; i < operations.length; i++) {
+            if (isStuck(i, a, b)) {
+                throw found(depth, name(i) + " waits for the replica that has stopped, although it does not need it");
+            }
             eventsOf(i, a, b, depth);
         }
         if (transitions == before) {
@@ -264,7 +267,9 @@ final class OrderSearch {
         final int timestamp = clocks == Clocks.PERFECT
                 ? puts + 1
                 : ModelVersions.WRITERS + 1 - operations[i].setting().writer();
-        step(i, ModelOperation.begin(timestamp), begun, b, depth, "begins");
+        for (final int event : operations[i].begins(ModelOperation.begin(timestamp))) {
+            step(i, event, begun, b, depth, "begins");
+        }
     }
 
     /** A replica handles a request: that is one indivisible moment. */
@@ -354,6 +359,9 @@ final class OrderSearch {
     private void checkDecision(final ModelOperation operation, final Decided decided, final long b, final int depth) {
         final ModelOperation.Setting setting = operation.setting();
         if (decided.decision() != Decision.OK) {
+            if (canSpareAReplica(setting)) {
+                throw found(depth + 1, setting.kind() + " failed, although it needs only replicas that answer");
+            }
             return;
         }
         final boolean isGet = setting.kind() == Kind.GET;
@@ -374,6 +382,28 @@ final class OrderSearch {
                     depth + 1,
                     setting.kind() + " was answered while " + holders + " replicas held its version, not " + needed);
         }
+    }
+
+    private boolean canSpareAReplica(final ModelOperation.Setting setting) {
+        return !mayGiveUp && Math.max(setting.required(), setting.confirm()) < N;
+    }
+
+    /** Whether an operation could go on only by a timeout, which it should not need. */
+    private boolean isStuck(final int i, final long a, final long b) {
+        final ModelOperation operation = operations[i];
+        final int state = state(a, i);
+        if (state == ModelOperation.NOT_BEGUN || operation.isDecided(state) || operation.isPatient(state)) {
+            return false;
+        }
+        for (int replica = 0; replica < N; replica++) {
+            for (int round = 0; round < 2; round++) {
+                final int message = message(b, i, replica, round);
+                if (message == REQUEST ? stopped(a) != replica + 1 : message != NOTHING && message != ORPHAN) {
+                    return false;
+                }
+            }
+        }
+        return canSpareAReplica(operation.setting());
     }
 
     private void checkHistory(final long a, final int depth) {

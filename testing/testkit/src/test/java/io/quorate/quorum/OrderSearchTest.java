@@ -8,12 +8,15 @@ import io.quorate.quorum.ModelOperation.Kind;
 import io.quorate.quorum.ModelOperation.Setting;
 import io.quorate.quorum.OrderSearch.Clocks;
 import io.quorate.quorum.OrderSearch.Found;
+import io.quorate.testkit.simulation.internal.FaultyGet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** All orders of the messages of a few operations, with the real machines. The large ones: {@code mvn -Pexhaustive}. */
 class OrderSearchTest {
@@ -57,7 +60,37 @@ class OrderSearchTest {
         assertTrue(whole.states() > reduced.states(), "nothing was left out");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2,2,ONE_VALUE", "2,2,QUORUM_VALUES", "2,2,QUORUM_ONE_VALUE", "1,3,QUORUM_ONE_VALUE", "3,1,ONE_VALUE"})
+    void shouldBeLinearizableWhenGetsAskForLess(final int r, final int w, final ModelReads reads) {
+        report(search(r, w, VALUES, reads, GetMachine.INSTANCE, Kind.PUT, Kind.GET));
+    }
+
+    @Test
+    void shouldBeLinearizableWhenGetsAskForLessAndMeetDeletesOrFailedSends() {
+        final ModelReads reads = ModelReads.QUORUM_ONE_VALUE;
+        report(search(2, 2, new ModelVersions(1), reads, GetMachine.INSTANCE, Kind.PUT, Kind.GET));
+        report(search(2, 2, VALUES, reads, GetMachine.INSTANCE, Kind.STAMPED_PUT, Kind.GET)
+                .anySendMayBeGivenUp());
+    }
+
     // ---- planted bugs
+
+    @ParameterizedTest
+    @CsvSource({"VERSION_VOTES_WITHOUT_VALUE,ONE_VALUE", "HEDGE_COUNTS_AN_ANSWER_TWICE,QUORUM_VALUES"})
+    void shouldFindAGetThatMissesAPutWhenItMiscountsVotes(final FaultyGet bug, final ModelReads reads) {
+        assertFound(
+                "NOT_LINEARIZABLE",
+                search(2, 2, VALUES, reads, bug, Kind.STAMPED_PUT, Kind.GET).unconfirmedGetsAllowed());
+    }
+
+    @Test
+    void shouldFindAGetThatCountsAnUnaskedReplicaAsAHolder() {
+        final FaultyGet bug = FaultyGet.UNASKED_REPLICA_CONFIRMS;
+        assertFound(
+                "GET was answered while 1 replicas",
+                search(2, 2, VALUES, ModelReads.QUORUM_VALUES, bug, Kind.STAMPED_PUT, Kind.GET));
+    }
 
     @Test
     void shouldFindAGetThatIsContentWithRHolders() {
@@ -141,7 +174,28 @@ class OrderSearchTest {
         report(search(r, w, VALUES, first, second, third).anySendMayBeGivenUp());
     }
 
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ALL_VALUES")
+    void shouldBeLinearizableInAllOrdersOfThreeOperationsWhenGetsAskForLess(final ModelReads reads) {
+        report(search(2, 2, VALUES, reads, GetMachine.INSTANCE, Kind.STAMPED_PUT, Kind.STAMPED_PUT, Kind.GET));
+    }
+
     // ---- helpers
+
+    private static OrderSearch search(
+            final int r,
+            final int w,
+            final ModelVersions versions,
+            final ModelReads reads,
+            final QuorumMachine get,
+            final Kind... kinds) {
+        return new OrderSearch(
+                w,
+                Arrays.stream(settings(r, w, versions, kinds))
+                        .map(setting -> setting.reading(reads, get))
+                        .toArray(Setting[]::new));
+    }
 
     private static void assertFound(final String what, final OrderSearch search) {
         final Found found = assertThrows(Found.class, search.numbered()::run);

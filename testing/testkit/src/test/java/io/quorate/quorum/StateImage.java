@@ -21,13 +21,8 @@ final class StateImage {
     }
 
     private static final class Out {
-        final OperationState op;
         private long[] numbers = new long[512];
         private int length;
-
-        Out(final OperationState op) {
-            this.op = op;
-        }
 
         void add(final long number) {
             if (length == numbers.length) {
@@ -38,13 +33,11 @@ final class StateImage {
     }
 
     private static final class In {
-        final OperationState op;
         final int[] to;
         private final long[] numbers;
         private int next;
 
-        In(final OperationState op, final long[] numbers, final int[] to) {
-            this.op = op;
+        In(final long[] numbers, final int[] to) {
             this.numbers = numbers;
             this.to = to;
         }
@@ -66,9 +59,33 @@ final class StateImage {
             }
             return moved;
         }
+
+        /** Renumbers a bit mask in each byte. */
+        long masks(final long bits) {
+            long moved = 0;
+            for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
+                moved |= mask(bits >>> shift) << shift;
+            }
+            return moved;
+        }
+
+        /** Renumbers a byte per replica. */
+        long bytes(final long bits) {
+            long moved = 0;
+            for (int i = 0; i < OperationLimits.MAX_REPLICAS; i++) {
+                moved |= ((bits >>> (i * Byte.SIZE)) & 0xFF) << (place(i) * Byte.SIZE);
+            }
+            return moved;
+        }
+
+        long renumbered(final String name, final long number) {
+            if (name.endsWith("Mask") || name.endsWith("Masks")) {
+                return masks(number);
+            }
+            return name.endsWith("Bytes") ? bytes(number) : number;
+        }
     }
 
-    private static final List<Field> ROUNDS = new ArrayList<>();
     private static final List<Part> STATE = partsOf(OperationState.class);
 
     private final long[] numbers;
@@ -78,7 +95,7 @@ final class StateImage {
     }
 
     static StateImage of(final OperationState op) {
-        final Out out = new Out(op);
+        final Out out = new Out();
         save(op, STATE, out);
         return new StateImage(Arrays.copyOf(out.numbers, out.length));
     }
@@ -89,7 +106,7 @@ final class StateImage {
      * @param to the new index of each replica
      */
     void restore(final OperationState op, final int[] to) {
-        final In in = new In(op, numbers, to);
+        final In in = new In(numbers, to);
         restore(op, STATE, in);
         if (in.next != numbers.length) {
             throw new AssertionError("read " + in.next + " of " + numbers.length + " numbers");
@@ -131,9 +148,6 @@ final class StateImage {
         for (final Field field : type.getDeclaredFields()) {
             if (!Modifier.isStatic(field.getModifiers())) {
                 field.setAccessible(true);
-                if (field.getType() == Round.class) {
-                    ROUNDS.add(field);
-                }
                 parts.add(partOf(field));
             }
         }
@@ -147,9 +161,6 @@ final class StateImage {
         }
         if (type.isArray() && type.getComponentType().isPrimitive()) {
             return new PrimitiveArray(field);
-        }
-        if (type == Round[].class) {
-            return new RoundReferences(field);
         }
         final Class<?> element = type.isArray() ? type.getComponentType() : type;
         if (element == ValueBuffer.class) {
@@ -182,7 +193,7 @@ final class StateImage {
         throw new AssertionError("no image is defined for numbers of type " + type);
     }
 
-    /** A number, a flag, or a bit per replica if the name says so. */
+    /** A number, a flag, or bits or a byte per replica if the name says so. */
     private record Primitive(Field field) implements Part {
         @Override
         public void save(final Object owner, final Out out) throws IllegalAccessException {
@@ -192,7 +203,7 @@ final class StateImage {
         @Override
         public void restore(final Object owner, final In in) throws IllegalAccessException {
             final long number = in.next();
-            field.set(owner, fromNumber(field.getType(), field.getName().endsWith("Mask") ? in.mask(number) : number));
+            field.set(owner, fromNumber(field.getType(), in.renumbered(field.getName(), number)));
         }
     }
 
@@ -211,40 +222,6 @@ final class StateImage {
             final int length = lengthOf(array, field);
             for (int i = 0; i < length; i++) {
                 Array.set(array, in.place(i), fromNumber(array.getClass().getComponentType(), in.next()));
-            }
-        }
-    }
-
-    /** Which of the rounds of the same operation each element is, or none. */
-    private record RoundReferences(Field field) implements Part {
-        @Override
-        public void save(final Object owner, final Out out) throws IllegalAccessException {
-            final Round[] array = (Round[]) field.get(owner);
-            for (int i = 0; i < lengthOf(array, field); i++) {
-                out.add(numberOf(array[i], out.op));
-            }
-        }
-
-        private static int numberOf(final Round round, final OperationState op) throws IllegalAccessException {
-            if (round == null) {
-                return -1;
-            }
-            for (int i = 0; i < ROUNDS.size(); i++) {
-                if (ROUNDS.get(i).get(op) == round) {
-                    return i;
-                }
-            }
-            throw new AssertionError("a round that is not the operation's own");
-        }
-
-        @Override
-        public void restore(final Object owner, final In in) throws IllegalAccessException {
-            final Round[] array = (Round[]) field.get(owner);
-            final int length = lengthOf(array, field);
-            for (int i = 0; i < length; i++) {
-                final int round = (int) in.next();
-                array[in.place(i)] =
-                        round < 0 ? null : (Round) ROUNDS.get(round).get(in.op);
             }
         }
     }

@@ -39,6 +39,7 @@ public final class Node {
 
     private final NodeHealth health;
     private final NodeTrust trust;
+    private final ReadSpeed readSpeed = new ReadSpeed();
     private final NodeAddresses addresses = new NodeAddresses();
     private volatile NodeDescriptor descriptor;
     /** Replaced only by the timer thread, under this object's lock. */
@@ -196,6 +197,10 @@ public final class Node {
     /** Which peer may take operations, and which store it has. */
     public NodeTrust trust() {
         return trust;
+    }
+
+    public ReadSpeed readSpeed() {
+        return readSpeed;
     }
 
     /** The roster number of the peer that {@link #send} sends to. */

@@ -204,6 +204,7 @@ final class Failures {
             // A replica that answered the read may still have failed the store that followed.
             final boolean showsDetail = kind != NodeAnswer.Kind.ANSWERED
                     || state.decision() == Decision.CONFIRM
+                    || (state.replicasAhead() & 1 << i) != 0
                     || facts.failures().fate(i) == ReplicaListener.REFUSED;
             answers.add(new NodeAnswer(
                     facts.node(i).name(),
@@ -214,9 +215,20 @@ final class Failures {
                             ? new Version(
                                     state.held(i).timestamp(), state.held(i).writerId())
                             : null,
-                    showsDetail ? facts.failures().detail(i) : null));
+                    showsDetail ? detail(facts, state, i) : null));
         }
         return List.copyOf(answers);
+    }
+
+    private static @Nullable String detail(final OperationFacts facts, final OperationState state, final int replica) {
+        final String failure = facts.failures().detail(replica);
+        if (failure != null || !state.isPlanned()) {
+            return failure;
+        }
+        if ((state.replicasAhead() & 1 << replica) != 0) {
+            return "it sent only its version";
+        }
+        return state.sends(replica) == 0 ? "it was not asked" : null;
     }
 
     private static boolean isEnded(final NodeAnswer.Kind kind) {

@@ -9,6 +9,7 @@ import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.ReplyTrace;
 import io.quorate.engine.internal.operation.Repairs.Repair;
+import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.Lingering;
 import io.quorate.engine.internal.slot.SlotEvents;
@@ -29,6 +30,7 @@ import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -101,6 +103,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     private final CurrentTopology topology;
     private final OperationSetup setup;
     private final RetryBudget retryBudget;
+    private final ReadPlanner reads;
     private final Burst burst;
     private final Repairs repairs;
     private final OperationAccounting accounting;
@@ -158,6 +161,8 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     private QuorumMachine machine = GetMachine.INSTANCE;
     private long beginNs;
     private long accountedBytes;
+    /** The hash of a get's key. */
+    private long keyHash;
     /** Number of replies since the last count. */
     private int replyCount;
 
@@ -173,6 +178,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             final CurrentTopology topology,
             final OperationSetup setup,
             final RetryBudget retryBudget,
+            final ReadPlanner reads,
             final Burst burst,
             final Repairs repairs,
             final OperationAccounting accounting,
@@ -186,6 +192,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         this.topology = topology;
         this.setup = setup;
         this.retryBudget = retryBudget;
+        this.reads = reads;
         this.burst = burst;
         this.repairs = repairs;
         this.accounting = accounting;
@@ -239,6 +246,23 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
                     Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS),
                     node.isSick());
         }
+    }
+
+    /** Lets a get ask for less than every replica's value, where that pays; call it after {@link #replicas}. */
+    void planRead(final Topology current, final int ringSlot, final long newKeyHash, final long nowNs) {
+        keyHash = newKeyHash;
+        // A plan knows only one quorum, and a key that moves needs two.
+        if (!reads.isWorthAPlan(keyHash) || current.ring().formerReplicas(ringSlot) != 0) {
+            return;
+        }
+        for (int i = 0; i < replicaCount; i++) {
+            final long capabilities = nodes[i].capabilities(current.quorate());
+            if (!Capabilities.has(capabilities, Capabilities.QUORATE_NODE)
+                    || Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS)) {
+                return;
+            }
+        }
+        reads.plan(state, keyHash, nodes, replicaCount, nowNs);
     }
 
     void answerTo(
@@ -343,6 +367,11 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     private void noteSent(final int replica, final byte kind) {
         try {
             accounting.sent(nodes[replica], kind, operation, state.isRepeated(replica, kind), request);
+            if (state.isPlanned()
+                    && kind == ReplicaRequest.READ
+                    && state.held(replica).isKnown()) {
+                metrics.increment(Counter.VALUE_FETCHES);
+            }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
@@ -387,6 +416,16 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     @Override
     public boolean mayRepeat() {
         return retryBudget.allows(state.nowNs());
+    }
+
+    @Override
+    public boolean mayHedge(final boolean isLastChance) {
+        for (int i = 0; i < replicaCount; i++) {
+            if (state.isOutstanding(i)) {
+                nodes[i].readSpeed().missed();
+            }
+        }
+        return reads.mayHedge(isLastChance);
     }
 
     @Override
@@ -622,6 +661,9 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         }
         final byte kind = kindOf[cell];
         replyCount++;
+        if (state.isPlanned() && kind != ReplicaRequest.REPAIR) {
+            node.readSpeed().replied(state.nowNs() - sentNs[cell]);
+        }
         accounting.replied(node, kind, operation, state, sentNs[cell], reply, state.isRepeated(replica, kind));
         if (trace != null) {
             trace.replied(node.name(), kind, state.nowNs() - sentNs[cell], elapsedNs());
@@ -642,6 +684,9 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             }
         }
         final Node node = formerNodes.of(cell, node(replica));
+        if (state.isPlanned() && kindOf[cell] != ReplicaRequest.REPAIR) {
+            node.readSpeed().missed();
+        }
         accounting.failed(node, operation, sentNs[cell], state.nowNs(), end, code, detail);
         if (trace != null) {
             trace.failed(node.name(), kindOf[cell], state.nowNs() - sentNs[cell], code);
@@ -782,6 +827,9 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             if (answered != null) {
                 accounting.decided(operation, decision, state, view, elapsedNs());
             }
+            if (state.isPlanned() && decision == Decision.OK) {
+                reads.succeeded(keyHash, elapsedNs());
+            }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
@@ -816,6 +864,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             repairs.ended((Repair) Objects.requireNonNull(attachment));
         } else if (operation == OperationCodes.GET) {
             accounting.retired(request, state);
+            reads.retired(keyHash, state);
             final int stale = state.staleReplicas();
             if (stale != 0) {
                 repairs.submit(repairOf(stale));

@@ -7,6 +7,7 @@ import io.quorate.engine.Protocol;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.Turns;
@@ -51,6 +52,7 @@ public final class OperationStart {
     private final InFlight inFlight;
     private final SlotPool<OperationSlot> slots;
     private final OperationSetup setup;
+    private final ReadPlanner reads;
     private final Stamps stamps;
     private final OperationAccounting accounting;
     private final Turns turns;
@@ -69,6 +71,7 @@ public final class OperationStart {
             final InFlight inFlight,
             final SlotPool<OperationSlot> slots,
             final OperationSetup setup,
+            final ReadPlanner reads,
             final Stamps stamps,
             final OperationAccounting accounting,
             final Turns turns,
@@ -82,6 +85,7 @@ public final class OperationStart {
         this.inFlight = inFlight;
         this.slots = slots;
         this.setup = setup;
+        this.reads = reads;
         this.stamps = stamps;
         this.accounting = accounting;
         this.turns = turns;
@@ -122,7 +126,8 @@ public final class OperationStart {
             return refuse(operation, refusal(told, resumed, givenTimestamp, givenWriterId), handler, attachment);
         }
         final RingSnapshot ring = current.ring();
-        final int ringSlot = ring.slotOf(ring.hash(key, keyOffset, keyLength));
+        final long keyHash = ring.hash(key, keyOffset, keyLength);
+        final int ringSlot = ring.slotOf(keyHash);
         error = admission.tooFewMembers(operation, ring, key, keyOffset, keyLength);
         if (error == null) {
             error = admission.incapable(
@@ -184,6 +189,11 @@ public final class OperationStart {
                 }
             }
             slot.replicas(current, ringSlot);
+            if (isGet) {
+                slot.planRead(current, ringSlot, keyHash, nowNs);
+            } else if (operation == OperationCodes.PUT) {
+                reads.wrote(keyHash, valueLength);
+            }
         } catch (final Throwable fault) {
             // Most likely there is no memory for the value. Nothing was sent, so release everything.
             slot.giveUp();

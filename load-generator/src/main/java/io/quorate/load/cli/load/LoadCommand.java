@@ -80,9 +80,11 @@ public final class LoadCommand implements Callable<Integer> {
     /** Options that affect neither the keys and values nor what an acknowledgement means. */
     private static final Set<String> FREE = Set.of(
             "attempt-timeout",
+            "client-zone",
             "dial-timeout",
             "max-in-flight",
             "plugin-path",
+            "read-fan-out",
             "read-quorum",
             "sample",
             "timeout",

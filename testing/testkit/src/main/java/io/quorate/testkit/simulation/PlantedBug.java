@@ -96,7 +96,13 @@ public enum PlantedBug {
     /** A restored store does not learn that tombstones were purged after its backup. */
     PURGE_NOT_REMEMBERED,
     /** A backup cannot be distinguished from the store that it was taken from. */
-    BACKUP_PASSES_FOR_STORE;
+    BACKUP_PASSES_FOR_STORE,
+    /** A get counts a newer version that came without its value as a vote for the older value. */
+    VERSION_VOTES_WITHOUT_VALUE,
+    /** A get that hedges counts the answer that it has once more. */
+    HEDGE_COUNTS_AN_ANSWER_TWICE,
+    /** A get counts a replica that it did not ask as one that holds its result. */
+    UNASKED_REPLICA_CONFIRMS;
 
     private static final int EACH_OF_THREE = 3;
     private static final int OF_FIVE = 5;
@@ -237,6 +243,12 @@ public enum PlantedBug {
                 options.load(FOUR, LANES, 2, MANY_OPERATIONS);
                 faults.add(FaultClass.ROLLBACK);
                 faults.add(FaultClass.RESTART);
+            }
+            case HEDGE_COUNTS_AN_ANSWER_TWICE -> faults.add(FaultClass.SLOW_MESSAGE);
+            case UNASKED_REPLICA_CONFIRMS -> {
+                // Many readers, so that two of them prefer different replicas while a put has reached only one.
+                options.load(MANY_CLIENTS, LANES, 2, OPERATIONS);
+                faults.add(FaultClass.SLOW_MESSAGE);
             }
             case CONFIRMED_BY_R -> options.quorums(OF_FIVE, 2, FOUR);
             case VALUE_BEATS_TOMBSTONE -> {

@@ -4,6 +4,8 @@ import io.quorate.engine.EngineConfig;
 import io.quorate.engine.Protocol;
 import io.quorate.node.NodeConfig;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.QuorumMachine;
+import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
@@ -14,6 +16,7 @@ import io.quorate.testkit.check.LinearizabilityCheck;
 import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Violation;
 import io.quorate.testkit.check.Violation.Rule;
+import io.quorate.testkit.simulation.internal.FaultyGet;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
@@ -65,7 +68,14 @@ public final class Simulation {
     private static final long NS_PER_MS = 1_000_000;
     private static final long TOMBSTONE_GRACE_MS = 4_000;
 
+    /** Of the workload's values, none, about half, or all are large. */
+    private static final int[] LARGE_VALUE_BYTES = {EngineConfig.Reads.DEFAULT.largeValueBytes(), 32, 1};
+
+    /** After such a pause, a get asks all replicas whatever the client's fan-out. */
+    private static final long PAUSE_BEFORE_SURVEY_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final SimulationOptions options;
+    private final EngineConfig.Reads reads;
     private final SimulatedWorld world;
     private final FaultPlan faults;
     private final SimulatedNetwork network;
@@ -119,6 +129,7 @@ public final class Simulation {
         }
         this.ring = new SimulatedRing(world, nodes, Math.max(options.readQuorum(), options.writeQuorum()), bug);
         nodes.forEach(node -> node.follow(ring));
+        this.reads = drawReads();
         final EngineConfig config = engineConfig(members, placement);
         final List<SimulatedProcess> processes = new ArrayList<>();
         final List<SimulatedClock> clocks = new ArrayList<>();
@@ -282,14 +293,35 @@ public final class Simulation {
         for (int round = 0; round < 2; round++) {
             for (final SimulatedClient client : clients) {
                 for (final String key : workload.keys()) {
-                    finalOperations++;
-                    client.get(key, FINAL_TIMEOUT_NS, failed -> finalOperations--);
-                    runUntil("the last gets have returned", STEP_TIMEOUT_NS, () -> finalOperations == 0);
+                    read(client, key);
                 }
             }
             // A get returns before its last replies arrive, and only those may carry the new roster number.
             world.runUntil(world.nowNs() + SETTLE_NS);
         }
+        if (!reads.equals(EngineConfig.Reads.DEFAULT)) {
+            readSlowly(clients.get(0));
+        }
+    }
+
+    /**
+     * Gets that spare replicas repair less. But a get after a pause asks all of them, and one that has seen only the
+     * version of the newest value makes the next get of that key ask for all values.
+     */
+    private void readSlowly(final SimulatedClient client) {
+        for (final String key : workload.keys()) {
+            for (int i = 0; i < 2; i++) {
+                read(client, key);
+                world.runUntil(world.nowNs() + PAUSE_BEFORE_SURVEY_NS);
+            }
+        }
+        world.runUntil(world.nowNs() + SETTLE_NS);
+    }
+
+    private void read(final SimulatedClient client, final String key) {
+        finalOperations++;
+        client.get(key, FINAL_TIMEOUT_NS, failed -> finalOperations--);
+        runUntil("the last gets have returned", STEP_TIMEOUT_NS, () -> finalOperations == 0);
     }
 
     /** Checks that the only remaining activity is the clients' periodic ring refresh. */
@@ -442,7 +474,31 @@ public final class Simulation {
                 new Protocol(right.get(), right.put(), right.linearizablePut(), (replicas, readQuorum) -> readQuorum);
             case RETRY_TAKES_NEW_VERSION ->
                 new Protocol(right.get(), right.put(), new NewVersionPerRetry(), right.confirmCount());
+            case VERSION_VOTES_WITHOUT_VALUE -> withGet(FaultyGet.VERSION_VOTES_WITHOUT_VALUE);
+            case HEDGE_COUNTS_AN_ANSWER_TWICE -> withGet(FaultyGet.HEDGE_COUNTS_AN_ANSWER_TWICE);
+            case UNASKED_REPLICA_CONFIRMS -> withGet(FaultyGet.UNASKED_REPLICA_CONFIRMS);
             default -> right;
+        };
+    }
+
+    private static Protocol withGet(final QuorumMachine get) {
+        final Protocol right = Protocol.QUORATE;
+        return new Protocol(get, right.put(), right.linearizablePut(), right.confirmCount());
+    }
+
+    /** Whom gets ask, and for what. Bugs in other parts are looked for with gets that ask all replicas for values. */
+    private EngineConfig.Reads drawReads() {
+        final SeededRandom random = world.random("reads");
+        return switch (options.plantedBug()) {
+            case NONE ->
+                new EngineConfig.Reads(
+                        random.below(2) == 0 ? ReadFanOut.ALL : ReadFanOut.QUORUM,
+                        "",
+                        LARGE_VALUE_BYTES[random.below(LARGE_VALUE_BYTES.length)]);
+            case VERSION_VOTES_WITHOUT_VALUE -> new EngineConfig.Reads(ReadFanOut.ALL, "", 1);
+            case HEDGE_COUNTS_AN_ANSWER_TWICE, UNASKED_REPLICA_CONFIRMS ->
+                new EngineConfig.Reads(ReadFanOut.QUORUM, "", Integer.MAX_VALUE);
+            default -> EngineConfig.Reads.DEFAULT;
         };
     }
 
@@ -478,6 +534,7 @@ public final class Simulation {
                 options.consistency(),
                 KeyValuePolicy.original(),
                 timing,
-                limits);
+                limits,
+                reads);
     }
 }

@@ -2,8 +2,11 @@ package io.quorate.load.cli.option;
 
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.quorum.ReadFanOut;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -32,6 +35,20 @@ public final class ClientOptions {
             defaultValue = "2",
             description = "Replicas that must acknowledge a put or delete (default: ${DEFAULT-VALUE}).")
     private int writeQuorum;
+
+    @Option(
+            names = "--read-fan-out",
+            paramLabel = "HOW",
+            defaultValue = "all",
+            description = "Replicas that a get asks. all: every one; quorum: only as many as it needs, and the others"
+                    + " if one fails or is late (default: ${DEFAULT-VALUE}).")
+    private ReadFanOut readFanOut;
+
+    @Option(
+            names = "--client-zone",
+            paramLabel = "ZONE",
+            description = "Zone of this client. A get that chooses among replicas prefers those in it.")
+    private @Nullable String zone;
 
     @Option(
             names = "--timeout",
@@ -77,6 +94,15 @@ public final class ClientOptions {
         checkQuorum("--write-quorum", writeQuorum, config.replicationFactor());
         reach.checkTime("--timeout", timeout);
         reach.checkTime("--attempt-timeout", attemptTimeout);
+        try {
+            NodeDescriptor.checkZone(zone());
+        } catch (final IllegalArgumentException e) {
+            throw new UsageError(spec, "--client-zone: " + e.getMessage());
+        }
+    }
+
+    private String zone() {
+        return zone == null ? "" : zone;
     }
 
     private void checkQuorum(final String option, final int quorum, final int replicationFactor) {
@@ -98,6 +124,8 @@ public final class ClientOptions {
         return reach.client()
                 .readQuorum(readQuorum)
                 .writeQuorum(writeQuorum)
+                .readFanOut(readFanOut)
+                .zone(zone())
                 .requestTimeout(timeout)
                 .attemptTimeout(attempt);
     }

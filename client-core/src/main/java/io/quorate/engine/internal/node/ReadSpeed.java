@@ -1,0 +1,47 @@
+package io.quorate.engine.internal.node;
+
+import java.lang.invoke.ConstantBootstraps;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+
+/**
+ * How fast a node has answered recent reads, for gets that choose among replicas.
+ *
+ * <p><b>Threads.</b> Thread-safe. Racing updates may lose a reply, which is harmless. <b>Allocation.</b> None.
+ */
+public final class ReadSpeed {
+
+    private static final VarHandle AVERAGE_NS = ConstantBootstraps.fieldVarHandle(
+            MethodHandles.lookup(), "averageNs", VarHandle.class, ReadSpeed.class, long.class);
+
+    /** A reply weighs a quarter, so that the few which a spared node gives soon show that it has recovered. */
+    private static final int WEIGHT_SHIFT = 2;
+
+    private volatile long averageNs;
+    private volatile boolean missing;
+
+    ReadSpeed() {}
+
+    public void replied(final long replyNs) {
+        final long current = averageNs;
+        AVERAGE_NS.setOpaque(this, current + ((replyNs - current) >> WEIGHT_SHIFT));
+        if (missing) {
+            missing = false;
+        }
+    }
+
+    /** Notes that a read has failed or is late. The average cannot show that: a paused node gives no replies. */
+    public void missed() {
+        missing = true;
+    }
+
+    /** Whether a read has failed or was late, and the node has answered none since. */
+    public boolean isMissing() {
+        return missing;
+    }
+
+    /** The moving average of reply times. It starts at 0, so that a new node is tried. */
+    public long averageNs() {
+        return averageNs;
+    }
+}

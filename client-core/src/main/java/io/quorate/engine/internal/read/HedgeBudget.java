@@ -1,0 +1,34 @@
+package io.quorate.engine.internal.read;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits hedges to a share of all gets. What is not used is saved up to a limit, because a replica that stops makes
+ * all gets in flight late at once.
+ *
+ * <p><b>Threads.</b> Thread-safe and lock-free. <b>Allocation.</b> None.
+ */
+final class HedgeBudget {
+
+    static final int GETS_PER_HEDGE = 10;
+    static final int MAX_SAVED_HEDGES = 1_000;
+
+    private static final long MAX_SAVED_GETS = (long) MAX_SAVED_HEDGES * GETS_PER_HEDGE;
+
+    /** The number of gets whose share is used up. Counting that way, a get that does not hedge does nothing here. */
+    private final AtomicLong spentGets = new AtomicLong(-MAX_SAVED_GETS);
+
+    /** Takes one hedge, given the number of the client's gets so far; false if none is left. */
+    boolean take(final long gets) {
+        while (true) {
+            final long spent = spentGets.get();
+            final long next = Math.max(spent, gets - MAX_SAVED_GETS) + GETS_PER_HEDGE;
+            if (next > gets) {
+                return false;
+            }
+            if (spentGets.compareAndSet(spent, next)) {
+                return true;
+            }
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.engine.internal.read;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.quorum.OperationState;
+import io.quorate.quorum.ReadFanOut;
+import io.quorate.quorum.ReadPlan;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaReply;
+
+/**
+ * Gives a {@link ReadPlan} to the gets that can do with less than every replica's value, and learns from operations
+ * what it needs for that: the sizes of values, and how long gets take.
+ *
+ * <p><b>Threads.</b> Thread-safe and lock-free. <b>Allocation.</b> None.
+ */
+public final class ReadPlanner {
+
+    /** With {@link ReadFanOut#QUORUM}, one get in so many asks all replicas, to measure and repair the spared ones. */
+    private static final int GETS_PER_SURVEY = 32;
+
+    /** So does the first get after this time without such a survey. */
+    private static final long SURVEY_GAP_NS = 100_000_000;
+
+    /** A replica in another zone is chosen only if a near one takes twice as long, and this much more. */
+    private static final long OTHER_ZONE_NS = 1_000_000;
+
+    /** More than any reply time. */
+    private static final long MISSING_COST = 1L << 60;
+
+    private final ReadFanOut fanOut;
+    private final String zone;
+    private final Env env;
+    private final ClientMetrics metrics;
+    private final ValueSizes sizes;
+    private final HedgeBudget budget = new HedgeBudget();
+    private final HedgeDelay smallDelay;
+    private final HedgeDelay largeDelay;
+
+    private volatile long lastSurveyNs;
+    /** Whether a get with a plan has begun since the timer's last beat. */
+    private volatile boolean hasPlannedSmall;
+
+    private volatile boolean hasPlannedLarge;
+
+    public ReadPlanner(final EngineConfig config, final Env env, final ClientMetrics metrics) {
+        this.fanOut = config.reads().fanOut();
+        this.zone = config.reads().zone();
+        this.env = env;
+        this.metrics = metrics;
+        this.sizes = new ValueSizes(config.reads().largeValueBytes());
+        this.smallDelay = new HedgeDelay(config.timing().attemptTimeoutNs());
+        this.largeDelay = new HedgeDelay(config.timing().attemptTimeoutNs());
+        this.lastSurveyNs = env.nowNs() - SURVEY_GAP_NS;
+    }
+
+    /** Whether a get of this key would save anything by a plan. */
+    public boolean isWorthAPlan(final long keyHash) {
+        return fanOut == ReadFanOut.QUORUM || sizes.isLarge(keyHash);
+    }
+
+    /** Plans a get that begins now, with the first n of these nodes as its replicas. */
+    public void plan(
+            final OperationState state, final long keyHash, final Node[] nodes, final int n, final long nowNs) {
+        final boolean isLarge = sizes.isLarge(keyHash);
+        final ReadPlan plan = state.planRead();
+        plan.ask(
+                fanOut == ReadFanOut.QUORUM && isSurveyDue(nowNs) ? ReadFanOut.ALL : fanOut,
+                isLarge ? ReadPlan.Values.FROM_ONE : ReadPlan.Values.FROM_EACH);
+        for (int i = 0; i < n; i++) {
+            plan.cost(i, costOf(nodes[i]));
+        }
+        final HedgeDelay delay = isLarge ? largeDelay : smallDelay;
+        plan.hedgeAt(delay.dueNs(nowNs), delay.gridNs());
+        if (isLarge && !hasPlannedLarge) {
+            hasPlannedLarge = true;
+        } else if (!isLarge && !hasPlannedSmall) {
+            hasPlannedSmall = true;
+        }
+    }
+
+    private boolean isSurveyDue(final long nowNs) {
+        if (nowNs - lastSurveyNs < SURVEY_GAP_NS && env.random() % GETS_PER_SURVEY != 0) {
+            return false;
+        }
+        lastSurveyNs = nowNs;
+        return true;
+    }
+
+    private long costOf(final Node node) {
+        final long averageNs = node.readSpeed().averageNs();
+        final boolean isNear = zone.isEmpty() || zone.equals(node.descriptor().zone());
+        final long cost = isNear ? averageNs : 2 * averageNs + OTHER_ZONE_NS;
+        return node.readSpeed().isMissing() || !node.isConnected() || node.isSick() ? MISSING_COST + cost : cost;
+    }
+
+    /** Whether a late get may hedge; see {@link io.quorate.quorum.Effects#mayHedge}. */
+    public boolean mayHedge(final boolean isLastChance) {
+        final boolean hedges = budget.take(metrics.value(Counter.GETS)) || isLastChance;
+        metrics.increment(hedges ? Counter.HEDGES : Counter.HEDGES_DENIED);
+        return hedges;
+    }
+
+    /** Learns from a put. */
+    public void wrote(final long keyHash, final int valueBytes) {
+        sizes.saw(keyHash, valueBytes);
+    }
+
+    /** Learns how long a planned get took to succeed. */
+    public void succeeded(final long keyHash, final long latencyNs) {
+        (sizes.isLarge(keyHash) ? largeDelay : smallDelay).record(latencyNs);
+    }
+
+    /** Learns from a get whose last reply has arrived. */
+    public void retired(final long keyHash, final OperationState state) {
+        if (state.replicasAhead() != 0) {
+            // Read repair needs the newest value, and this get has seen only its version.
+            sizes.readWholeNext(keyHash);
+        } else if (state.candidate().result() == ReplicaReply.VALUE) {
+            sizes.saw(keyHash, state.candidateValue().length());
+        } else if (state.candidate().isKnown()) {
+            sizes.sawNone(keyHash);
+        }
+    }
+
+    /**
+     * For the timer thread. While planned gets keep coming, requests the tick that the next of them will need, so that
+     * no caller has to wake this thread to tell it.
+     */
+    public void tick(final long nowNs) {
+        if (hasPlannedSmall) {
+            hasPlannedSmall = false;
+            env.wakeAt(smallDelay.dueNs(nowNs));
+        }
+        if (hasPlannedLarge) {
+            hasPlannedLarge = false;
+            env.wakeAt(largeDelay.dueNs(nowNs));
+        }
+    }
+}
