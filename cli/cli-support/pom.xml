@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-transport-direct</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-grpc</artifactId>
     </dependency>
     <!-- Not part of the program, which finds it beside its own jar. -->

@@ -146,7 +146,8 @@ class RepeatedOptionsTest {
         values.put("tls-key", List.of(key + " --tls-cert=" + key + " --target=a:1"));
         values.put("tls-password-file", List.of(key + " --tls-ca=" + key + " --target=a:1"));
         values.put("token-file", List.of(key + " --tls-ca=" + key + " --target=a:1"));
-        values.put("transport", List.of("grpc", "redis --target=a:1"));
+        values.put("transport", List.of("direct --target=a:1", "grpc", "redis --target=a:1"));
+        values.put("idle", List.of("poll --transport=direct", "sleep", "SPIN --transport=direct"));
         values.put("redis-user", List.of("somebody --transport=redis --target=a:1"));
         values.put("redis-password-file", List.of(key + " --transport=redis --target=a:1"));
         values.put("redis-prefix", List.of("q:", "x: --transport=redis --target=a:1"));

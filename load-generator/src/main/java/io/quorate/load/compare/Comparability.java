@@ -202,7 +202,13 @@ public final class Comparability {
 
     /** An option's value in force, or as the run has recorded it if it has no effect. */
     private static String shown(final RecordedRun run, final JsonObject inForce, final String name) {
-        return shown((inForce.has(name) ? inForce : object(run.json(), "config")).get(name));
+        final JsonObject recorded = object(run.json(), "config");
+        final String implied = LaterOptions.implied(name);
+        // A plugin's run lacks the options of Quorate's client, and implies nothing about them.
+        if (implied != null && !recorded.has(name) && recorded.has("replication-factor")) {
+            return implied;
+        }
+        return shown((inForce.has(name) ? inForce : recorded).get(name));
     }
 
     private static String shown(final @Nullable JsonElement value) {

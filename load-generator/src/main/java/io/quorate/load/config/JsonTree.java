@@ -19,6 +19,7 @@ final class JsonTree {
     private static final String RESULTS = "quorate-";
     private static final String KEY_DIST = "key-dist";
 
+    private static final String TRANSPORT = "transport";
     private static final Pattern LINE = Pattern.compile("at line ([0-9]{1,9}) ");
 
     /** Doubles are below this. */
@@ -45,8 +46,13 @@ final class JsonTree {
         return tree(source, root, 0);
     }
 
-    /** A run is repeated with the keys that it had, whatever its workload's name stands for in this release. */
+    /** A run is repeated with the keys and the transport that it had, whatever this release would choose. */
     private static void addUnrecorded(final JsonObject config) {
+        if (config.get("target") instanceof JsonPrimitive target
+                && target.getAsString().equals("local")
+                && !config.has(TRANSPORT)) {
+            config.addProperty(TRANSPORT, LaterOptions.implied(TRANSPORT));
+        }
         if (config.get("workload") instanceof JsonPrimitive workload
                 && !(config.get(KEY_DIST) instanceof JsonPrimitive)) {
             config.addProperty(KEY_DIST, LaterOptions.unrecordedKeyDist(workload.getAsString()));

@@ -21,8 +21,13 @@ public final class LaterOptions {
     private static final Set<String> ZIPF_WORKLOADS = Set.of("ycsb-a", "ycsb-b", "ycsb-c", "ycsb-f");
 
     /** A new option of run or load that has a default belongs here. ReleasedCommandsTest fails without it. */
-    private static final Map<String, String> IMPLIED =
-            Map.of("tls", "false", "transport", "grpc", "redis-prefix", "q:", "pacers", "auto", "read-fan-out", "all");
+    private static final Map<String, String> IMPLIED = Map.ofEntries(
+            Map.entry("tls", "false"),
+            Map.entry("transport", "grpc"),
+            Map.entry("idle", "sleep"),
+            Map.entry("redis-prefix", "q:"),
+            Map.entry("pacers", "auto"),
+            Map.entry("read-fan-out", "all"));
 
     private LaterOptions() {}
 
@@ -46,6 +51,16 @@ public final class LaterOptions {
      */
     public static String plannedWarmup(final String warmup) {
         return warmup.equals(AUTO_WARMUP) ? "5s" : warmup;
+    }
+
+    /**
+     * What a release that did not record an option did.
+     *
+     * @param name the option, without hyphens
+     * @return its value, or null if every release records the option
+     */
+    public static @Nullable String implied(final String name) {
+        return IMPLIED.get(name);
     }
 
     /**

@@ -2,6 +2,8 @@ package io.quorate.load.cli.load;
 
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
+import io.quorate.load.cli.option.OptionNames;
+import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.option.load.ConfigOptions;
 import io.quorate.load.cli.option.load.KeySpaceOptions;
 import io.quorate.load.cli.option.load.PluginOptions;
@@ -82,6 +84,7 @@ public final class LoadCommand implements Callable<Integer> {
             "attempt-timeout",
             "client-zone",
             "dial-timeout",
+            "idle",
             "max-in-flight",
             "plugin-path",
             "read-fan-out",
@@ -195,6 +198,10 @@ public final class LoadCommand implements Callable<Integer> {
         final StringBuilder command = new StringBuilder("quorate run --loaded --target='")
                 .append(resolved.get("target"))
                 .append('\'');
+        final TransportKind transport = client.reach().transportKind();
+        if (transport != TransportKind.GRPC) {
+            command.append(" --transport=").append(OptionNames.value(transport));
+        }
         for (final String option : KEY_OPTIONS) {
             final String value = String.valueOf(resolved.get(option));
             if (!value.equals("false")
@@ -214,6 +221,10 @@ public final class LoadCommand implements Callable<Integer> {
     private LoadCheckpoint state(final Workload workload, final Map<String, Object> resolved) {
         final Map<String, Object> identity = new LinkedHashMap<>(resolved);
         identity.keySet().removeAll(FREE);
+        if (client.reach().transportKind() == TransportKind.DIRECT) {
+            // Both transports reach the same nodes, so one can continue the load of the other.
+            identity.replace("transport", "grpc");
+        }
         final Path folder = out == null ? defaultFolder(identity) : out;
         final String name =
                 shard.isShard() ? "load." + (shard.number() + 1) + "-of-" + shard.of() + ".json" : "load.json";

@@ -383,6 +383,7 @@ final class Run {
         report.finish(summary, exitCode, replicas == null ? Map.of() : replicas.counters())
                 .forEach(stdout::println);
         more.forEach(stdout::println);
+        options.transportLines().forEach(stdout::println);
         stdout.println("seed: " + config.get("seed"));
         stdout.flush();
         return exitCode;

@@ -163,6 +163,7 @@ abstract class ProbeCommand implements Callable<Integer> {
             session.interruption().onRequest(prober::stop);
             final Shown shown = new Shown(spec.commandLine().getOut(), csv);
             final int exitCode = loads.make(prober, shown);
+            options.transportLines().forEach(shown::line);
             shown.line("seed: " + options.workload().seed());
             shown.line("loads: " + file + ", exit code " + exitCode);
             session.warnOfCasualties();

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.session;
 
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.option.IdleOption;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cluster.LocalNodes;
@@ -64,6 +65,7 @@ final class LocalCluster implements QuorateTarget.Cluster {
 
     private List<String> nodeOptions(final @Nullable GrpcTls tls) {
         final List<String> nodeOptions = clients.options().reach().ring().arguments();
+        nodeOptions.add(IdleOption.argument(clients.options().reach().idle()));
         if (clients.options().reach().linearizablePuts()) {
             nodeOptions.add("--linearizable-puts");
         }

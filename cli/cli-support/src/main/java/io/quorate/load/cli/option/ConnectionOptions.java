@@ -6,7 +6,11 @@ import io.quorate.load.cli.program.UsageError;
 import io.quorate.node.NodeConfig;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
+import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.Transport;
+import io.quorate.transport.direct.DirectTls;
+import io.quorate.transport.direct.DirectTransport;
+import io.quorate.transport.direct.DirectTransportOptions;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
@@ -68,9 +72,18 @@ public final class ConnectionOptions {
             names = "--transport",
             paramLabel = "KIND",
             defaultValue = "grpc",
-            description = "Server type. grpc: Quorate nodes, or older servers; redis: Redis or Valkey servers set up"
-                    + " by 'quorate redis init' (default: ${DEFAULT-VALUE}).")
+            description = "How to reach the servers. direct: Quorate nodes, over plain TCP or TLS, the fastest; grpc:"
+                    + " Quorate nodes of any release, or older servers; redis: Redis or Valkey servers set up by"
+                    + " 'quorate redis init' (default: ${DEFAULT-VALUE}; direct for nodes that the command starts).")
     private TransportKind transport;
+
+    @Option(
+            names = IdleOption.NAME,
+            paramLabel = IdleOption.LABEL,
+            defaultValue = IdleOption.DEFAULT,
+            description = "How the direct transport waits for replies, and nodes that the command starts for requests. "
+                    + IdleOption.CHOICES)
+    private IdleStrategy idle;
 
     @Mixin
     private RedisOptions redis;
@@ -144,18 +157,59 @@ public final class ConnectionOptions {
     /** Checks the options before anything is opened. */
     void check() {
         ring.config();
-        if (transport == TransportKind.GRPC) {
-            redis.refuse();
-        } else {
+        if (transport == TransportKind.REDIS) {
             tls.checkForRedis();
+        } else {
+            redis.refuse();
         }
+        checkForDirect();
         tls.check();
         checkTime("--dial-timeout", dialTimeout);
+    }
+
+    /** Defaults are never refused: the options of an earlier run name them too. */
+    private void checkForDirect() {
+        if (transport == TransportKind.DIRECT && needsGrpc()) {
+            throw new UsageError(
+                    spec,
+                    "--legacy=" + OptionNames.value(legacy) + " is for older servers, which --transport=direct cannot"
+                            + " reach: use --transport=grpc, or leave it out");
+        }
+        if (transport != TransportKind.DIRECT && idle != IdleStrategy.SLEEP) {
+            throw new UsageError(
+                    spec,
+                    IdleOption.argument(idle) + " has no effect on the " + OptionNames.value(transport)
+                            + " transport: use --transport=direct, or leave it out");
+        }
+    }
+
+    private boolean needsGrpc() {
+        return legacy != LegacyServers.PROBE;
+    }
+
+    /** Chooses the direct transport, unless an option needs gRPC. */
+    public void preferDirect() {
+        if (!needsGrpc()) {
+            transport = TransportKind.DIRECT;
+        }
+    }
+
+    /** Resets the direct transport's options to their defaults, for a target that does not use a transport. */
+    public void ignoreDirect() {
+        if (transport == TransportKind.DIRECT) {
+            transport = TransportKind.GRPC;
+        }
+        idle = IdleStrategy.SLEEP;
     }
 
     /** {@return the kind of servers} */
     public TransportKind transportKind() {
         return transport;
+    }
+
+    /** {@return how the transport's threads wait} */
+    public IdleStrategy idle() {
+        return idle;
     }
 
     void checkTime(final String option, final Duration time) {
@@ -176,6 +230,30 @@ public final class ConnectionOptions {
             return RedisServers.of(redis, files, maxInFlightPerNode, longestDial)
                     .transport();
         }
+        try {
+            return transport == TransportKind.DIRECT
+                    ? direct(maxInFlightPerNode, longestDial, files)
+                    : grpc(maxInFlightPerNode, longestDial, files);
+        } catch (final IllegalArgumentException e) {
+            throw new UsageError(spec, OptionNames.in(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    private Transport direct(final int maxInFlightPerNode, final Duration longestDial, final @Nullable GrpcTls files) {
+        final DirectTransportOptions.Builder options = DirectTransportOptions.builder()
+                .dialTimeout(longestDial)
+                .maxInFlightPerNode(maxInFlightPerNode)
+                .idleStrategy(idle);
+        if (files != null) {
+            options.tls(new DirectTls(files.ca(), files.certificate(), files.key(), files.passwordFile()));
+        }
+        if (tls.tokenFile() != null) {
+            options.tokenFile(tls.tokenFile());
+        }
+        return DirectTransport.create(options.build());
+    }
+
+    private Transport grpc(final int maxInFlightPerNode, final Duration longestDial, final @Nullable GrpcTls files) {
         final GrpcTransportOptions.Builder options = GrpcTransportOptions.builder()
                 .dialTimeout(longestDial)
                 .maxInFlightPerNode(maxInFlightPerNode)
@@ -186,11 +264,7 @@ public final class ConnectionOptions {
         if (tls.tokenFile() != null) {
             options.tokenFile(tls.tokenFile());
         }
-        try {
-            return GrpcTransport.create(options.build());
-        } catch (final IllegalArgumentException e) {
-            throw new UsageError(spec, OptionNames.in(String.valueOf(e.getMessage())), e);
-        }
+        return GrpcTransport.create(options.build());
     }
 
     /** {@return a client builder with majority quorums, without servers and transport} */

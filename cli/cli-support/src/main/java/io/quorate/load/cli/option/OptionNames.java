@@ -1,6 +1,7 @@
 package io.quorate.load.cli.option;
 
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -29,6 +30,7 @@ public final class OptionNames {
         word("(?<=requires a password: )give one", "give its file with --redis-password-file");
         word("consistency=LINEARIZABLE", "--consistency=linearizable");
         word("linearizablePuts(?=: )", "linearizable puts (--consistency of clients, --linearizable-puts of nodes)");
+        word("use the gRPC transport", "use --transport grpc");
         word("hash(?=: client )", "--hash");
         word("digest of the hash key", "digest of the key in --hash-key-file");
     }
@@ -42,6 +44,11 @@ public final class OptionNames {
             text = option.getKey().matcher(text).replaceAll(option.getValue());
         }
         return text;
+    }
+
+    /** {@return a constant as the command line spells it} */
+    public static String value(final Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 
     private static void word(final String pattern, final String option) {

@@ -4,6 +4,8 @@ package io.quorate.load.cli.option;
 public enum TransportKind {
     /** Quorate nodes, and older servers of the same contract. */
     GRPC,
+    /** Quorate nodes, by their own protocol. */
+    DIRECT,
     /** Redis or Valkey. */
     REDIS
 }

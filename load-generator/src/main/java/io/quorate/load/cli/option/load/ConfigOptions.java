@@ -80,6 +80,7 @@ public final class ConfigOptions {
         common.remove("shard");
         common.remove("pacers");
         common.remove("wait");
+        common.remove("idle");
         common.remove("plugin-path");
         final CRC32C crc = new CRC32C();
         crc.update(ResolvedConfig.yaml(common).getBytes(StandardCharsets.UTF_8));

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.option.load;
 
 import io.quorate.load.cli.option.ClientOptions;
+import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.program.Version;
 import io.quorate.load.engine.LoadPlan;
@@ -11,8 +12,10 @@ import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
+import io.quorate.transport.IdleStrategy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -99,9 +102,20 @@ public final class LoadTestOptions {
 
     /** What the options leave to this program or to the target, by option name. */
     public Map<String, @Nullable Object> decided(final Workload planned) {
-        final Map<String, @Nullable Object> decided = TargetRules.decided(target());
+        final Map<String, @Nullable Object> decided = new HashMap<>(TargetRules.transport(client.reach()));
+        decided.putAll(TargetRules.decided(target()));
         decided.putAll(workload.decided(planned));
         return decided;
+    }
+
+    /** {@return the summary's line about the transport; none for a target that does not use one} */
+    public List<String> transportLines() {
+        if (target().kind() != TargetName.Kind.SERVERS && target().kind() != TargetName.Kind.LOCAL) {
+            return List.of();
+        }
+        final IdleStrategy idle = client.reach().idle();
+        return List.of("transport: " + OptionNames.value(client.reach().transportKind())
+                + (idle == IdleStrategy.SLEEP ? "" : ", idle " + OptionNames.value(idle)));
     }
 
     /** Prints a summary of the load before it starts; {@code keyUse} follows the key distribution. */

@@ -3,12 +3,16 @@ package io.quorate.load.cli.option.load;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.option.IdleOption;
+import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.TlsOptions;
 import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.ResolvedConfig;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
+import io.quorate.transport.IdleStrategy;
 import io.quorate.validation.KeyValuePolicy;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,12 +35,14 @@ public final class TargetRules {
     /** The most that any plugin takes. Each tells its own limit once it is open. */
     private static final int MAX_PLUGIN_VALUE_BYTES = 512 << 20;
 
+    private static final String TRANSPORT = "transport";
     private static final Set<String> OF_ALL_TARGETS = Set.of("--timeout", "--dial-timeout");
 
     private TargetRules() {}
 
-    /** Checks the options for a target of any kind; an option that would be ignored is a usage error. */
+    /** Chooses the transport for a target and checks the options; an option that would be ignored is a usage error. */
     public static void check(final CommandSpec spec, final ClientOptions client, final TargetName target) {
+        chooseTransport(spec.commandLine().getCommandSpec(), client.reach(), target);
         client.check();
         if (client.reach().transportKind() == TransportKind.REDIS && target.kind() != TargetName.Kind.SERVERS) {
             throw new UsageError(
@@ -62,6 +68,40 @@ public final class TargetRules {
             case PLUGIN -> checkForPlugin(spec, target);
             default -> {}
         }
+    }
+
+    private static void chooseTransport(
+            final CommandSpec command, final ConnectionOptions reach, final TargetName target) {
+        switch (target.kind()) {
+            case SERVERS -> {}
+            case LOCAL -> {
+                if (!ResolvedConfig.isSet(command, TRANSPORT)) {
+                    reach.preferDirect();
+                }
+            }
+            case PLUGIN -> reach.ignoreDirect();
+            case IN_PROCESS, NO_OP, SIMULATED -> {
+                if (reach.transportKind() == TransportKind.DIRECT) {
+                    refuseOnCommandLine(command, "--" + TRANSPORT, target);
+                }
+                if (reach.idle() != IdleStrategy.SLEEP) {
+                    refuseOnCommandLine(command, IdleOption.NAME, target);
+                }
+                // The file of a run with its own nodes can be repeated against these targets.
+                reach.ignoreDirect();
+            }
+        }
+    }
+
+    private static void refuseOnCommandLine(final CommandSpec command, final String option, final TargetName target) {
+        if (command.commandLine().getParseResult().hasMatchedOption(option)) {
+            throw new UsageError(command, "--target=" + target.text() + " has no connections: leave out " + option);
+        }
+    }
+
+    /** {@return the transport's options in effect, by name, once {@link #check} has chosen the transport} */
+    static Map<String, String> transport(final ConnectionOptions reach) {
+        return Map.of(TRANSPORT, OptionNames.value(reach.transportKind()), "idle", OptionNames.value(reach.idle()));
     }
 
     private static void checkForPlugin(final CommandSpec spec, final TargetName target) {

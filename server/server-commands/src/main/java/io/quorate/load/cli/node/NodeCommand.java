@@ -1,6 +1,7 @@
 package io.quorate.load.cli.node;
 
 import io.quorate.load.cli.option.DataOptions;
+import io.quorate.load.cli.option.IdleOption;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.RingOptions;
 import io.quorate.load.cli.option.ServerList;
@@ -17,6 +18,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.server.NodeServer;
 import io.quorate.server.NodeServerBuilder;
 import io.quorate.server.NodeStartException;
+import io.quorate.transport.IdleStrategy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -124,6 +126,13 @@ public final class NodeCommand implements Callable<Integer> {
     private @Nullable String metricsListen;
 
     @Option(
+            names = IdleOption.NAME,
+            paramLabel = IdleOption.LABEL,
+            defaultValue = IdleOption.DEFAULT,
+            description = "How the node waits for requests. " + IdleOption.CHOICES)
+    private IdleStrategy idle;
+
+    @Option(
             names = "--stop-with-input",
             hidden = true,
             description = "Stop when standard input ends, and only then: for a parent process.")
@@ -203,6 +212,7 @@ public final class NodeCommand implements Callable<Integer> {
             builder.metricsListen(metricsListen);
         }
         tls.apply(builder);
+        builder.grpc(server -> tls.applyToServer(server.idleStrategy(idle)));
         vote.apply(builder);
         return builder;
     }

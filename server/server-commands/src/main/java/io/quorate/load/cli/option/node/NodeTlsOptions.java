@@ -77,10 +77,10 @@ public final class NodeTlsOptions {
         if (peerCa != null) {
             node.peerCa(peerCa);
         }
-        node.grpc(this::applyToServer);
     }
 
-    private void applyToServer(final GrpcNodeServerOptions.Builder options) {
+    /** Sets what they say of the node's server. */
+    public void applyToServer(final GrpcNodeServerOptions.Builder options) {
         if (certificate != null) {
             options.tls(new GrpcTls(clientCa, certificate, key, passwordFile));
         }
