@@ -42,6 +42,8 @@ public final class RedisConnection {
     private final ArrayDeque<RedisCall> waiting = new ArrayDeque<>();
     private final SentCalls sent = new SentCalls();
     private final RespReader reader;
+    private final ReplyRouter router;
+    private final CommandWriter commands;
     private long sweepNs = Deadlines.NONE;
 
     /** When the server last sent something, or when the first of the commands that it has to answer was sent. */
@@ -58,6 +60,8 @@ public final class RedisConnection {
         this.limits = limits;
         this.listener = listener;
         this.reader = new RespReader(limits.maxReplyBytes());
+        this.router = new ReplyRouter(reader, sent);
+        this.commands = new CommandWriter(router);
         channel.pipeline().addLast(new Handler());
     }
 
@@ -145,10 +149,10 @@ public final class RedisConnection {
                 if (call.deadlineNs - nowNs <= 0) {
                     failLate(call);
                 } else {
-                    batch.writeBytes(call.command.bytes(), 0, call.command.length());
-                    sent.add(call);
+                    commands.add(call, batch);
                 }
             }
+            commands.finish(batch);
             final var unused = channel.write(batch, channel.voidPromise());
             written = true;
         }
@@ -213,12 +217,8 @@ public final class RedisConnection {
         reading = true;
         try {
             reader.append(received);
-            RespReply reply = ended ? null : reader.next();
-            while (reply != null) {
-                if (!sent.answer(reply)) {
-                    end(RedisFailure.UNUSABLE, "the server sent a reply without a command: " + reply.shown());
-                }
-                reply = ended ? null : reader.next();
+            while (!ended && router.routeNext()) {
+                // Until more bytes are needed.
             }
         } catch (final RespException e) {
             end(RedisFailure.UNUSABLE, String.valueOf(e.getMessage()));

@@ -67,6 +67,24 @@ final class RespReader {
         return reply;
     }
 
+    /**
+     * Takes the header of the next reply if that is an array of this size: {@link #next} then returns its elements one by one. Otherwise, or if the
+     * header is not complete, it takes nothing.
+     */
+    boolean enterArray(final int size) throws RespException {
+        if (start == end || bytes[start] != '*') {
+            return false;
+        }
+        at = start + 1;
+        final int lineEnd = lineEnd();
+        if (lineEnd == INCOMPLETE || number(lineEnd) != size) {
+            return false;
+        }
+        start = at;
+        wanted = 1;
+        return true;
+    }
+
     private boolean parse() throws RespException {
         if (bytes[at] != '*') {
             reply.clear(bytes, false);

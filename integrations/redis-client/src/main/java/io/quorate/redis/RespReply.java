@@ -53,6 +53,14 @@ public final class RespReply {
         size++;
     }
 
+    /** Becomes a copy of a single element, which stays valid while the reader goes on. */
+    void copy(final RespReply element) {
+        final int length = element.length(0);
+        clear(buffer.capacity() < length ? new byte[length] : buffer.array(), false);
+        System.arraycopy(element.buffer.array(), element.offset(0), buffer.array(), 0, length);
+        add(element.kind(0), 0, length, element.number(0));
+    }
+
     /** {@return whether the server sent an array, possibly an empty one} */
     public boolean isArray() {
         return array;

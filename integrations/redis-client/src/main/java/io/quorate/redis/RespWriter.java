@@ -109,6 +109,16 @@ public final class RespWriter {
     }
 
     /**
+     * Adds a number as an argument.
+     *
+     * @param value 0 or more
+     * @return this
+     */
+    public RespWriter number(final int value) {
+        return begin(digitsOf(value)).digits(value).end();
+    }
+
+    /**
      * Begins an argument that is made of parts. Add exactly {@code count} bytes, then call {@link #end}.
      *
      * @param count length of the argument in bytes
@@ -189,19 +199,27 @@ public final class RespWriter {
     }
 
     private RespWriter header(final char kind, final int count) {
-        int digits = 1;
-        for (int rest = count / DECIMAL; rest > 0; rest /= DECIMAL) {
-            digits++;
-        }
-        room(1 + digits);
-        bytes[length] = (byte) kind;
-        int rest = count;
-        for (int i = digits; i > 0; i--) {
+        return int8(kind).digits(count).end();
+    }
+
+    private RespWriter digits(final int value) {
+        final int digits = digitsOf(value);
+        room(digits);
+        int rest = value;
+        for (int i = digits - 1; i >= 0; i--) {
             bytes[length + i] = (byte) ('0' + rest % DECIMAL);
             rest /= DECIMAL;
         }
-        length += 1 + digits;
-        return end();
+        length += digits;
+        return this;
+    }
+
+    private static int digitsOf(final int value) {
+        int digits = 1;
+        for (int rest = value / DECIMAL; rest > 0; rest /= DECIMAL) {
+            digits++;
+        }
+        return digits;
     }
 
     private void room(final int count) {

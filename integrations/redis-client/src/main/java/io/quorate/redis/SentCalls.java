@@ -41,20 +41,19 @@ final class SentCalls {
         calls.addLast(call);
     }
 
-    /** Hands a reply to the call that it answers; false if there is none. */
-    boolean answer(final RespReply reply) {
+    /** Counts a reply, and returns the call that it answers; null if there is none. */
+    @Nullable
+    RedisCall answer() {
         final RedisCall first = calls.peekFirst();
         if (first == null) {
-            return false;
+            return null;
         }
         answered++;
         if (answered == first.replies) {
             calls.pollFirst();
             answered = 0;
         }
-        // From here on the call may be in use again.
-        first.reply(reply);
-        return true;
+        return first;
     }
 
     /** Ends overdue calls. Returns the earliest deadline of the others, or {@link Deadlines#NONE}. */

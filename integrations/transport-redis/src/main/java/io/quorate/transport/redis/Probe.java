@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The first question on a connection: learns the server's marker, loads the scripts, and learns the server's time. */
 final class Probe extends RedisCall {
-    static final int REPLIES = 4;
+    static final int REPLIES = 2 + Script.OF_REQUESTS.size();
 
     private final ObjLongConsumer<Marker> answered;
     private final Consumer<String> refused;
@@ -30,8 +30,7 @@ final class Probe extends RedisCall {
         this.refused = refused;
         this.failed = failed;
         MarkerCommands.read().accept(newCommand());
-        Script.STORE.load(lastCommand());
-        Script.PURGE.load(lastCommand());
+        Script.OF_REQUESTS.forEach(script -> script.load(lastCommand()));
         lastCommand().command(1).text("TIME");
     }
 

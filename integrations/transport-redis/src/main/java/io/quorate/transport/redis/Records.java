@@ -30,7 +30,25 @@ final class Records {
     private static final int HAS_PURGED = 2;
     private static final int HOLDS_NONE = 4;
 
+    /** Never stored: only in replies of {@link Script#BURST}. */
+    private static final int PURGED_MARK = 128;
+
     private Records() {}
+
+    /** Index of the last byte of the old record that a store is to return. */
+    static String lastIndex(final boolean wantPrevious) {
+        return wantPrevious ? "-1" : "16";
+    }
+
+    /** Whether a reply of {@link Script#BURST} says that the sent version was purged earlier. Leaves the record as it is stored. */
+    static boolean takePurgedMark(final ByteBuffer buffer, final int offset, final int length) {
+        final int flags = length < HEADER_BYTES ? 0 : buffer.get(offset + FLAGS_OFFSET);
+        if ((flags & PURGED_MARK) == 0) {
+            return false;
+        }
+        buffer.put(offset + FLAGS_OFFSET, (byte) (flags & ~PURGED_MARK));
+        return true;
+    }
 
     /** Writes the header of a record without purged versions. */
     static void writeHeader(

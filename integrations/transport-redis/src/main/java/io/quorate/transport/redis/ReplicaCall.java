@@ -111,11 +111,13 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
 
     /** Encodes a request; returns the number of replies to it, or 0 if it was refused. */
     private int encode(final Session on, final ReplicaRequest request) {
-        final long ringEpoch = on.id().epoch();
+        // Read once: a store must carry the very epoch that has admitted it.
+        final Bursts bursts = on.bursts();
+        final long ringEpoch = bursts.id().epoch();
         switch (kind) {
             case ReplicaRequest.READ -> {
                 if (on.validator().admitsRead(request, this, ringEpoch)) {
-                    key(newCommand().encoded(MGET), request).text(Script.ID_KEY);
+                    encodeRead(bursts, request);
                     return 1;
                 }
             }
@@ -130,7 +132,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
             }
             case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> {
                 if (on.validator().admitsStore(request, this, ringEpoch)) {
-                    encodeStore(on, request);
+                    encodeStore(bursts, request);
                     return 1;
                 }
             }
@@ -143,22 +145,37 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
         return 0;
     }
 
-    private void encodeStore(final Session on, final ReplicaRequest request) {
+    private void encodeRead(final Bursts bursts, final ReplicaRequest request) {
+        final RespWriter writer = newCommand().encoded(MGET);
+        final int keyStart = writer.length();
+        final int keyEnd = key(writer, request).length();
+        writer.text(Script.ID_KEY);
+        offerTo(bursts.reads(), keyStart, keyEnd, keyEnd, keyEnd);
+    }
+
+    private void encodeStore(final Bursts bursts, final ReplicaRequest request) {
         final boolean isPurge = (flags & ReplicaRequest.FLAG_PURGE) != 0;
         final Script script = isPurge ? Script.PURGE : Script.STORE;
-        final RespWriter writer = key(script.call(newCommand()), request).text(Script.ID_KEY);
-        writer.begin(StoreId.BYTES);
+        final RespWriter writer = script.call(newCommand());
+        final int keyStart = writer.length();
+        final int keyEnd = key(writer, request).length();
+        writer.text(Script.ID_KEY).begin(StoreId.BYTES);
         idOffset = writer.length();
-        writer.part(on.id().bytes(), 0, StoreId.BYTES).end();
+        writer.part(bursts.id().bytes(), 0, StoreId.BYTES).end();
         if (isPurge) {
             writer.begin(2 * Long.BYTES).int64(timestamp).int64(writerId).end();
             return;
         }
         final int length = request.valueLength();
+        final int recordStart = writer.length();
         writer.begin(Records.HEADER_BYTES + length);
         Records.writeHeader(writer, timestamp, writerId, (flags & ReplicaRequest.FLAG_TOMBSTONE) != 0);
         writer.part(request.bytes(), request.valueOffset(), length).end();
-        writer.text((flags & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0 ? "-1" : "16");
+        final boolean wantPrevious = (flags & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0;
+        if (Records.HEADER_BYTES + length <= Bursts.MAX_RECORD_BYTES) {
+            offerTo(bursts.stores(wantPrevious), keyStart, keyEnd, recordStart, writer.length());
+        }
+        writer.text(Records.lastIndex(wantPrevious));
     }
 
     private RespWriter key(final RespWriter writer, final ReplicaRequest request) {
@@ -191,7 +208,31 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
                 resend();
             }
         } else {
-            answerStore(current, reply);
+            answerStore(current, reply, reply.isArray());
+        }
+    }
+
+    @Override
+    protected void onBurstReply(final RespReply identity, final RespReply own) {
+        final Session current = current();
+        if (own.isError()) {
+            onError(current, own);
+        } else if (kind != ReplicaRequest.READ) {
+            // The script has checked the identity.
+            answerStore(current, own, Records.takePurgedMark(own.buffer(), own.offset(0), own.length(0)));
+        } else if (isAdmitted(current, identity, 0)) {
+            answerRead(current, own);
+        }
+    }
+
+    @Override
+    protected void onBurstRefused(final RespReply reply) {
+        if (reply.isError() && !reply.isError("NOPERM")) {
+            onError(current(), reply);
+        } else {
+            // Nothing was applied, because of the identity or of the right to one of the keys. Alone, each request
+            // finds its own outcome.
+            sendAgain();
         }
     }
 
@@ -255,8 +296,8 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
         }
     }
 
-    /** Answers a store by what the server held before. An array says that the version was purged earlier. */
-    private void answerStore(final Session current, final RespReply reply) {
+    /** Answers a store by what the server held before, which is the last element of the reply. */
+    private void answerStore(final Session current, final RespReply reply, final boolean wasPurged) {
         current.witness().stored();
         final int index = reply.size() - 1;
         final ByteBuffer buffer = reply.buffer();
@@ -272,7 +313,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
             return;
         }
         final int order = holds ? Versions.compare(timestamp, writerId, heldTimestamp, heldWriterId) : 1;
-        if (order > 0 && !reply.isArray()) {
+        if (order > 0 && !wasPurged) {
             answer.setHeld(ReplicaReply.STORED, timestamp, writerId);
         } else {
             answer.setHeld(order == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER, heldTimestamp, heldWriterId);
@@ -335,7 +376,13 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
                     ReplicaListener.OVERLOADED,
                     ReplicaListener.CODE_OVERLOADED,
                     "the server changes its ring or forgets its scripts again and again");
-        } else if (!connection().send(this, 1, deadlineNs)) {
+        } else {
+            sendAgain();
+        }
+    }
+
+    private void sendAgain() {
+        if (!connection().send(this, 1, deadlineNs)) {
             fail(ReplicaListener.NOT_SENT, ReplicaListener.CODE_DISCONNECTED, "the connection has ended");
         }
     }

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 /** The Lua scripts that servers run, and the keys that they use beside those of the records. */
 enum Script {
     /** Stores a record if it is newer. */
-    STORE(3, "store.lua"),
+    STORE(3, "record.lua", "store.lua"),
+    /** Does the same for several records. */
+    BURST(3, "record.lua", "burst.lua"),
     /** Forgets a version for good. */
     PURGE(2, "purge.lua"),
     /** Reads the marker. */
@@ -45,9 +47,13 @@ enum Script {
     /** The keys of a {@link Marker}. */
     static final List<String> MARKER_KEYS = List.of(ID_KEY, RING_KEY, FACTS_KEY, MARKS_KEY);
 
+    /** The scripts that requests call by hash. */
+    static final List<Script> OF_REQUESTS = List.of(STORE, BURST, PURGE);
+
     private static final int KEYS = 2;
 
     private final String text;
+    private final String hash;
     private final int arguments;
 
     @SuppressWarnings("ImmutableEnumChecker") // nobody changes it
@@ -55,13 +61,22 @@ enum Script {
 
     Script(final int arguments, final String... files) {
         this.text = Arrays.stream(files).map(Script::read).collect(Collectors.joining());
+        this.hash = sha1(text);
         this.arguments = arguments;
-        this.call = RespWriter.encode(3 + KEYS + arguments, "EVALSHA", sha1(text), Integer.toString(KEYS));
+        this.call = RespWriter.encode(3 + KEYS + arguments, "EVALSHA", hash, Integer.toString(KEYS));
     }
 
     /** Begins a call by hash; two keys and the arguments must follow. */
     RespWriter call(final RespWriter writer) {
         return writer.encoded(call);
+    }
+
+    /** Begins a call by hash; so many keys and arguments must follow. */
+    RespWriter call(final RespWriter writer, final int keyCount, final int argumentCount) {
+        return writer.command(3 + keyCount + argumentCount)
+                .text("EVALSHA")
+                .text(hash)
+                .number(keyCount);
     }
 
     /** Begins a call with the script itself and the keys of the marker; the arguments must follow. */

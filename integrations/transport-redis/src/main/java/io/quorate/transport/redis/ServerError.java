@@ -18,8 +18,8 @@ enum ServerError {
     /** Anything else. */
     UNKNOWN(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, false, "");
 
-    /** Servers before 7.0 wrap an error inside a script in another one. */
-    private static final String WRAPPED = "ERR Error running script";
+    /** Servers before 7.0 put the place in a script before an error that arises there. */
+    private static final String PLACE = "@user_script";
 
     private static final String INNER = ": -";
 
@@ -39,7 +39,7 @@ enum ServerError {
 
     static ServerError of(final RespReply reply) {
         final String text = reply.text(0);
-        final int inner = text.startsWith(WRAPPED) ? text.lastIndexOf(INNER) : -1;
+        final int inner = text.contains(PLACE) ? text.lastIndexOf(INNER) : -1;
         final String own = inner < 0 ? text : text.substring(inner + INNER.length());
         final int end = own.indexOf(' ');
         final String error = end < 0 ? own : own.substring(0, end);

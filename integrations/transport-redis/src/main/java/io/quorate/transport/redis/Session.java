@@ -40,7 +40,9 @@ final class Session {
     private final byte[] keyPrefixBytes;
     private final RequestValidator validator;
     private final ReplyFields reply = new ReplyFields();
-    private volatile StoreId id;
+
+    /** With the store's identity. */
+    private volatile Bursts bursts;
 
     /** The server's wall clock minus this process's monotonic clock. */
     private volatile long clockOffsetMs;
@@ -57,7 +59,7 @@ final class Session {
         this.witness = witness;
         this.keyPrefix = keyPrefix;
         this.keyPrefixBytes = keyPrefix.getBytes(StandardCharsets.US_ASCII);
-        this.id = witness.marker().requireStore();
+        this.bursts = new Bursts(witness.marker().requireStore());
         this.validator = new RequestValidator(
                 options.maxKeyBytes(),
                 options.maxValueBytes(),
@@ -102,12 +104,16 @@ final class Session {
     }
 
     StoreId id() {
-        return id;
+        return bursts.id();
+    }
+
+    Bursts bursts() {
+        return bursts;
     }
 
     /** The reply for the next callback, with everything set that does not depend on the request. */
     ReplyFields reply() {
-        final StoreId known = id;
+        final StoreId known = id();
         reply.setNode(known.high(), known.low(), known.epoch());
         reply.setNodeWallMs(serverWallMs());
         reply.setPrevious(ReplyFields.PREVIOUS_UNKNOWN, 0, 0);
@@ -117,14 +123,14 @@ final class Session {
 
     /** Checks the identity that came with a reply, and learns a newer epoch. Gives the connection up if the store is another. */
     Admission admit(final ByteBuffer buffer, final int offset, final int length, final long requestEpoch) {
-        final StoreId known = id;
+        final StoreId known = id();
         if (!known.isSameStore(buffer, offset, length)) {
             connection.abandon(LOST);
             return Admission.OTHER_STORE;
         }
         final long epoch = buffer.getLong(offset);
         if (epoch != known.epoch()) {
-            id = StoreId.read(buffer, offset);
+            bursts = new Bursts(StoreId.read(buffer, offset));
         }
         return requestEpoch != 0 && requestEpoch < epoch ? Admission.STALE_EPOCH : Admission.VALID;
     }
@@ -139,7 +145,7 @@ final class Session {
 
     /** Makes the server know the scripts again. What is sent after this on the same connection finds them. */
     static void loadScripts(final RedisConnection over, final long deadlineNs) {
-        over.send(new ScriptLoader(), 2, deadlineNs);
+        over.send(new ScriptLoader(), Script.OF_REQUESTS.size(), deadlineNs);
     }
 
     /** Asks for the server's time, which also finds dead connections. */
@@ -158,8 +164,7 @@ final class Session {
 
     private static final class ScriptLoader extends RedisCall {
         ScriptLoader() {
-            Script.STORE.load(newCommand());
-            Script.PURGE.load(lastCommand());
+            Script.OF_REQUESTS.forEach(script -> script.load(lastCommand()));
         }
 
         @Override

@@ -158,7 +158,7 @@ final class StoreFiller {
                 final int length = record.limit() - valueOffset;
                 key(Script.STORE.call(writer), id).begin(Records.HEADER_BYTES + length);
                 Records.writeHeader(writer, record.getLong(0), record.getLong(Long.BYTES), Records.isTombstone(record));
-                writer.part(record, valueOffset, length).end().text("16");
+                writer.part(record, valueOffset, length).end().text(Records.lastIndex(false));
             }
         }
 
