@@ -128,9 +128,13 @@ class DamagedBlockTest {
         final Path restarted = temp.resolve("restarted");
         try (Stores store = Stores.open(data)) {
             await(() -> store.engine.hashTree() != null);
+            // RocksDB rewrites the file when the tree's snapshot ends. Damage to the old one might never be met.
+            await(() -> !Files.exists(sorted));
+            sorted = Stores.newest(data, ".sst");
             flipTheMiddle();
 
             for (int round = 1; !store.failure.isDone(); round++) {
+                assertTrue(round <= 20, "no compaction has met the damage");
                 writeMuch(store, outerKeys(), round * 1_000L);
             }
 
