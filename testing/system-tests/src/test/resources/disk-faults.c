@@ -2,7 +2,8 @@
  * Lies between a program and its files, by LD_PRELOAD, and makes them behave like those of a machine whose power or disk can fail.
  *
  *   DISK_FAULTS_JOURNAL  takes a line for each file that is created (inode, 0) and for each sync (inode, synced size). All files of a store
- *                        grow at their end only, so what a power loss may take is what lies behind the synced size.
+ *                        are written from start to end, so what a power loss may take is what lies behind the synced size. A log may have
+ *                        zeros ahead of its writer: its synced size is where the writer was.
  *   DISK_FAULTS_SYNC     fails the n-th sync of a log, and all later ones succeed again, as the kernel does it
  *   DISK_FAULTS_FULL     while a file of this name exists, no store file can grow
  *   DISK_FAULTS_FREEZE   who tries to open a file of this name, which does not exist, makes all others wait who would change anything on the disk,
@@ -91,10 +92,11 @@ static int synced(int fd, int (*real)(int)) {
     }
     /* What is written while the sync runs may not be in it. */
     int known = journal >= 0 && fstat(fd, &before) == 0 && (S_ISREG(before.st_mode) || S_ISDIR(before.st_mode));
+    off_t writer = known && is_store(fd, 1) ? lseek(fd, 0, SEEK_CUR) : 0;
     int result = real(fd);
     if (result == 0 && known) {
         int entered = enter();
-        note(before.st_ino, before.st_size);
+        note(before.st_ino, writer > 0 ? writer : before.st_size);
         leave(entered);
     }
     return result;

@@ -33,6 +33,7 @@ final class Committer implements Runnable {
     private static final int MAX_CHECKS = 32;
 
     private final Database database;
+    private final LogPadding padding;
     private final DiskSpace space;
     /** Whether the batch may take disk space. */
     private boolean hasSpace;
@@ -73,6 +74,7 @@ final class Committer implements Runnable {
 
     Committer(
             final Database database,
+            final LogPadding padding,
             final SyncMode mode,
             final long maxBatchBytes,
             final DiskSpace space,
@@ -83,6 +85,7 @@ final class Committer implements Runnable {
             final Consumer<String> onFailure,
             final IntFunction<ByteBuffer> allocator) {
         this.database = database;
+        this.padding = padding;
         this.syncs = mode.equals(SyncMode.ALWAYS);
         this.space = space;
         this.bootCount = stored.bootCount();
@@ -268,6 +271,9 @@ final class Committer implements Runnable {
 
     /** Writes what was collected. False if the disk is full and took nothing. */
     private boolean write() throws RocksDBException {
+        if (syncs) {
+            padding.prepare(writes.getDataSize());
+        }
         try {
             database.db().write(syncs ? database.synced() : database.unsynced(), writes);
             hasUnsynced = !syncs;

@@ -77,6 +77,7 @@ final class RocksEngine implements StorageEngine {
         final long reserveBytes = Math.max(SMALLEST_RESERVE_BYTES, options.memoryBytes() / 4);
         this.committer = new Committer(
                 database,
+                new LogPadding(folder.database(), watch, allocator),
                 options.sync(),
                 options.memoryBytes() / 8,
                 new DiskSpace(folder.path(), reserveBytes),

@@ -12,12 +12,16 @@ import java.util.zip.CRC32C;
  *
  * <p>A log is a row of blocks of 32 KiB. A write is one fragment or several; each has a checksum, a length and a type, and lies in one block. A write
  * begins with the number of its first change and the count of its changes. Numbers go on from write to write.
+ *
+ * <p>Zeros count as damage, also those of {@link LogPadding} at the end: only what follows tells whether they have replaced a write.
  */
 final class WriteAheadLog {
-    private static final int BLOCK_BYTES = 1 << 15;
-    private static final int HEADER_BYTES = 7;
+    static final int BLOCK_BYTES = 1 << 15;
+    static final int HEADER_BYTES = 7;
+
     private static final int LENGTH_AT = 4;
     private static final int TYPE_AT = 6;
+    private static final int NONE = 0;
     private static final int WHOLE = 1;
     private static final int FIRST = 2;
     private static final int LAST = 4;
@@ -85,13 +89,13 @@ final class WriteAheadLog {
         while (at + HEADER_BYTES <= block.limit()) {
             final int length = Short.toUnsignedInt(block.getShort(at + LENGTH_AT));
             final boolean fits = at + HEADER_BYTES + length <= block.limit();
-            if (!fits || checksum(bytes, at + TYPE_AT, 1 + length) != block.getInt(at)) {
+            final int type = block.get(at + TYPE_AT);
+            if (type == NONE || !fits || checksum(bytes, at + TYPE_AT, 1 + length) != block.getInt(at)) {
                 damage(blockAt + at);
                 // The length cannot be trusted, so the next fragment may begin anywhere.
                 at++;
                 continue;
             }
-            final int type = block.get(at + TYPE_AT);
             if (damagedAt >= 0 && (type == WHOLE || type == FIRST)) {
                 hasWritesBehindDamage = true;
                 return;

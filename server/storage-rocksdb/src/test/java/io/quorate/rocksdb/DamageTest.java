@@ -60,8 +60,7 @@ class DamageTest {
     void shouldDropOnlyTheLastWriteWhenItIsTorn() throws Exception {
         final Path killed = killed(SyncMode.ALWAYS);
         final Path log = Stores.newest(killed, ".log");
-        final byte[] whole = Files.readAllBytes(log);
-        Files.write(log, Arrays.copyOf(whole, whole.length - 5));
+        Files.write(log, Arrays.copyOf(Files.readAllBytes(log), Stores.endOfWrites(log) - 5));
 
         try (Stores store = Stores.open(killed)) {
             assertEquals("absent", store.read("key-" + (KEYS - 1)));
@@ -80,7 +79,7 @@ class DamageTest {
         final SeededRandom random = new SeededRandom(1);
         for (int i = 0; i < 20; i++) {
             // The last write is what a crash may tear; it has some 100 bytes.
-            Stores.flip(log, random.below(whole.length - 200));
+            Stores.flip(log, random.below(Stores.endOfWrites(log) - 200));
 
             final StoreRefusedException refusal = assertThrows(StoreRefusedException.class, () -> Stores.open(killed));
 

@@ -154,6 +154,12 @@ final class Stores implements AutoCloseable {
         }
     }
 
+    /** Where the writes in an undamaged log end, and its padding begins if it has any. */
+    static int endOfWrites(final Path log) throws IOException {
+        final long paddingAt = WriteAheadLog.read(log).damagedAt();
+        return Math.toIntExact(paddingAt < 0 ? Files.size(log) : paddingAt);
+    }
+
     static void flip(final Path file, final long at) throws IOException {
         final byte[] bytes = Files.readAllBytes(file);
         bytes[(int) at] ^= 0x10;

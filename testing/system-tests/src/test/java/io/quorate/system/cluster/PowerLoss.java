@@ -138,14 +138,30 @@ final class PowerLoss {
 
     private void strike(final Path file, final long safe, final SeededRandom random) throws IOException {
         final long size = Files.size(file);
-        long left = size;
-        if (safe < size) {
-            left = random.between(safe, size);
-            tear(file, safe, left, random);
-            lostBytes += size - safe;
+        final boolean isLog = file.toString().endsWith(".log");
+        final long written = isLog ? sizeWithoutZeros(file) : size;
+        if (safe < written) {
+            tear(file, safe, random.between(safe, written), random);
+            lostBytes += written - safe;
+        }
+        if (isLog && safe < size && random.chance(0.5)) {
+            // The size of a padded log is usually on the disk, or else a part of it.
+            try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+                open.setLength(random.chance(0.5) ? size : random.between(safe, size));
+            }
         }
         // What is left is on the disk.
-        synced.put(inodeOf(file), left);
+        synced.put(inodeOf(file), Files.size(file));
+    }
+
+    /** A cut among the zeros ahead of a log's writer would take nothing. */
+    private static long sizeWithoutZeros(final Path log) throws IOException {
+        final byte[] bytes = Files.readAllBytes(log);
+        int size = bytes.length;
+        while (size > 0 && bytes[size - 1] == 0) {
+            size--;
+        }
+        return size;
     }
 
     private void readJournal() throws IOException {
