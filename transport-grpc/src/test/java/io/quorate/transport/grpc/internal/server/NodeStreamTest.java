@@ -207,13 +207,19 @@ class NodeStreamTest {
             final List<RawClient> slow = new ArrayList<>();
             // Each stream stops within one turn of its client's window, so it takes many to reach the limit.
             for (int i = 0; i < 50; i++) {
-                slow.add(new RawClient(node.address(), false));
-                slow.get(i).send(reads(60));
+                slow.add(new RawClient(
+                        NettyChannelBuilder.forTarget(node.address())
+                                .usePlaintext()
+                                .directExecutor()
+                                .flowControlWindow(64 << 10)
+                                .build(),
+                        false));
+                slow.get(i).send(reads(20));
             }
             Waiting.until("the node takes no more", () -> fateOfRead(probe) == ReplicaListener.OVERLOADED);
 
             slow.forEach(RawClient::takeAnswers);
-            slow.forEach(client -> client.awaitReplies(60));
+            slow.forEach(client -> client.awaitReplies(20));
             Waiting.until("the node takes more again", () -> fateOfRead(probe) == 0);
             slow.forEach(RawClient::close);
         }
