@@ -39,23 +39,15 @@ final class SipKeyHash implements KeyHash {
         long v1 = 0x646f72616e646f6dL ^ k1;
         long v2 = 0x6c7967656e657261L ^ k0;
         long v3 = 0x7465646279746573L ^ k1;
-        // After the whole words: a last word with the remaining 0 to 7 bytes and the length, then the finalisation
-        // rounds.
+        // After the whole words comes a last word with the remaining 0 to 7 bytes and the length. The loops over rounds
+        // have constant bounds, so that the compiler unrolls them.
         final int wholeWords = length / Long.BYTES;
-        for (int i = 0; i <= wholeWords + 1; i++) {
-            final boolean finish = i > wholeWords;
-            final long word;
-            if (i < wholeWords) {
-                word = (long) LONG_LE.get(bytes, offset + i * Long.BYTES);
-            } else if (finish) {
-                word = 0;
-                v2 ^= 0xff;
-            } else {
-                word = lastWord(bytes, offset, length);
-            }
+        for (int i = 0; i <= wholeWords; i++) {
+            final long word = i < wholeWords
+                    ? (long) LONG_LE.get(bytes, offset + i * Long.BYTES)
+                    : lastWord(bytes, offset, length);
             v3 ^= word;
-            final int rounds = finish ? 4 : 2;
-            for (int round = 0; round < rounds; round++) {
+            for (int round = 0; round < 2; round++) {
                 v0 += v1;
                 v2 += v3;
                 v1 = Long.rotateLeft(v1, 13) ^ v0;
@@ -68,6 +60,19 @@ final class SipKeyHash implements KeyHash {
                 v2 = Long.rotateLeft(v2, 32);
             }
             v0 ^= word;
+        }
+        v2 ^= 0xff;
+        for (int round = 0; round < 4; round++) {
+            v0 += v1;
+            v2 += v3;
+            v1 = Long.rotateLeft(v1, 13) ^ v0;
+            v3 = Long.rotateLeft(v3, 16) ^ v2;
+            v0 = Long.rotateLeft(v0, 32);
+            v2 += v1;
+            v0 += v3;
+            v1 = Long.rotateLeft(v1, 17) ^ v2;
+            v3 = Long.rotateLeft(v3, 21) ^ v0;
+            v2 = Long.rotateLeft(v2, 32);
         }
         return v0 ^ v1 ^ v2 ^ v3;
     }

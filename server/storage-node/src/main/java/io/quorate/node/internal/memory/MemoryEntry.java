@@ -26,6 +26,7 @@ public final class MemoryEntry {
      * copy that overlaps a write is harmless: its length is bounded by the array that was loaded with it, and it is
      * thrown away. A reader that keeps overlapping writes takes the monitor, so that it cannot starve.
      */
+    private static final VarHandle BYTE = MethodHandles.arrayElementVarHandle(byte[].class);
     private static final VarHandle SEQUENCE;
     private static final VarHandle VALUE;
     private static final VarHandle VALUE_LENGTH;
@@ -42,6 +43,11 @@ public final class MemoryEntry {
     }
 
     private static final int TRIES_WITHOUT_LOCK = 16;
+    /** Beyond that, the processor sees by itself that an array is being read. */
+    private static final int PREFETCHED_BYTES = 192;
+    /** Less than a cache line, because arrays do not start at one. */
+    private static final int PREFETCH_STEP_BYTES = 48;
+
     private static final int TOMBSTONE_LENGTH = -1;
     /** The key is absent, because its version was purged. */
     private static final int ABSENT_LENGTH = -2;
@@ -102,7 +108,22 @@ public final class MemoryEntry {
     }
 
     boolean hasKey(final int otherHash, final byte[] otherKey, final int length) {
-        return hash == otherHash && Arrays.equals(place, Long.BYTES, place.length, otherKey, 0, length);
+        if (hash != otherHash) {
+            return false;
+        }
+        prefetchValue();
+        return Arrays.equals(place, Long.BYTES, place.length, otherKey, 0, length);
+    }
+
+    /**
+     * A lookup spends most of its time waiting for memory. These loads let the processor fetch the value while it fetches
+     * the key, instead of afterwards. They are opaque, so that the compiler keeps them.
+     */
+    private void prefetchValue() {
+        final byte[] seen = (byte[]) VALUE.getOpaque(this);
+        for (int at = 0; at < seen.length && at < PREFETCHED_BYTES; at += PREFETCH_STEP_BYTES) {
+            final byte unused = (byte) BYTE.getOpaque(seen, at);
+        }
     }
 
     /** The space that the entry takes. Call it on a new entry, or under the monitor. */
