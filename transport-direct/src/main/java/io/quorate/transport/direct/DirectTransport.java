@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> Thread-safe. Only {@link #close()} blocks. Callbacks run on the event loops. Deadlines use
  * {@link System#nanoTime()}, like {@link io.quorate.time.SystemEnv}.
  *
- * <p><b>Allocation.</b> None in steady state without TLS. The JDK's TLS allocates for each read and write.
+ * <p><b>Allocation.</b> None in steady state. The JDK allocates for each read and write with TLS, and its selector boxes
+ * file descriptors above 127 unless {@code -XX:AutoBoxCacheMax} is higher.
  *
  * <p><b>Errors.</b> The listener gets a readable cause if a node cannot be reached, or has no direct transport.
  *

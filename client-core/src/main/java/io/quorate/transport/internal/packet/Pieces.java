@@ -48,7 +48,11 @@ public final class Pieces {
         frame = buffer;
     }
 
-    /** Takes a packet of type {@link Packets#PIECE}. Returns true if it completes a frame that is being collected. */
+    public boolean isCollecting() {
+        return frame != null;
+    }
+
+    /** Takes a packet of type {@link Packets#PIECE}. Returns true if it is the last of its frame. */
     public boolean onPiece(final PacketReader packet) {
         final int bytes = packet.length();
         if (bytes == 0 || bytes > length - arrived) {
@@ -61,7 +65,7 @@ public final class Pieces {
         }
         arrived += bytes;
         owedBytes += bytes;
-        return target != null && arrived == length;
+        return arrived == length;
     }
 
     /** Returns the buffer of {@link #collectIn}, whether its frame is whole or not; null if there is none. */

@@ -69,6 +69,7 @@ public final class Calls {
     private boolean isWriting;
 
     private int atNode;
+    private boolean isLargeDue;
     private boolean owesPing;
     private boolean owesPong;
     private int owedCredit;
@@ -183,20 +184,36 @@ public final class Calls {
         isWriting = true;
         out.clear();
         writeOwed();
-        while (!small.queue().isEmpty() && !out.isFull()) {
-            final int count = small.writeFrame(out, limits.maxAtNode() - atNode, nowNs);
-            if (count == 0) {
-                break;
-            }
-            atNode += count;
-        }
-        if (large.canWrite()) {
-            atNode += large.writePieces(out, limits.maxAtNode() - atNode, nowNs);
+        // Small requests go first, but a backlog of them must not take all the room for ever.
+        if (isLargeDue) {
+            writeLarge(nowNs);
+            writeSmall(nowNs);
+            isLargeDue = false;
+        } else {
+            writeSmall(nowNs);
+            isLargeDue = large.canWrite() && !small.queue().isEmpty();
+            writeLarge(nowNs);
         }
         final ByteBuffer bytes = out.flip();
         // Nothing can leave behind an overdue request. The sweep that ends it is due, and writes the rest.
         isWriting = bytes.hasRemaining();
         return isWriting ? bytes : null;
+    }
+
+    private void writeSmall(final long nowNs) {
+        while (!small.queue().isEmpty() && !out.isFull()) {
+            final int count = small.writeFrame(out, limits.maxAtNode() - atNode, nowNs);
+            if (count == 0) {
+                return;
+            }
+            atNode += count;
+        }
+    }
+
+    private void writeLarge(final long nowNs) {
+        if (large.canWrite()) {
+            atNode += large.writePieces(out, limits.maxAtNode() - atNode, nowNs);
+        }
     }
 
     private void writeOwed() {

@@ -70,7 +70,8 @@ public final class DirectConnection implements ReplicaConnection {
         final DirectConnection connection = new DirectConnection(node, listener, loop, dialer, options);
         loop.execute(() -> {
             if (loop.isStopping()) {
-                connection.closeNow();
+                // It was never dialled, and no callback may follow the close of the transport.
+                connection.isClosed = true;
             } else {
                 loop.add(connection);
             }

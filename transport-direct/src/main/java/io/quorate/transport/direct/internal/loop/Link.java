@@ -43,7 +43,7 @@ final class Link {
 
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
     /** So many requests are worth a write of their own: the node works on them while the loop makes more. */
-    private static final int EARLY_WRITE_COUNT = Integer.getInteger("early", 64);
+    private static final int EARLY_WRITE_COUNT = 64;
 
     /** Belongs to the loop's stack of links to flush. */
     @Nullable

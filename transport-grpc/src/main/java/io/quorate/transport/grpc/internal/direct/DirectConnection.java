@@ -84,7 +84,8 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message) {
         final ByteBuf bytes = (ByteBuf) message;
-        if (isOver) {
+        // A gate that refuses a certificate closes the connection, but TLS goes on with the bytes that it has.
+        if (isOver || !channel.isActive()) {
             bytes.release();
             return;
         }
@@ -112,7 +113,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
 
     private void handlePackets() {
         try {
-            while (!isOver && (session == null || session.isReady())) {
+            while (isReady()) {
                 if (packet.next()) {
                     onPacket();
                 } else if (!feed()) {
@@ -129,6 +130,11 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
         } catch (final Throwable e) {
             onFault(e);
         }
+    }
+
+    private boolean isReady() {
+        // The session may fail on the rest of its frame.
+        return !isOver && (session == null || session.isReady()) && !isOver;
     }
 
     /** Gives the reader more bytes; false if there are none. */
@@ -219,6 +225,10 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
 
     private void look() {
         final long nowNs = System.nanoTime();
+        if (session != null && session.isStuck(nowNs)) {
+            channel.close();
+            return;
+        }
         switch (watch.look(nowNs, session == null ? 0 : session.idleNs(nowNs))) {
             case NOTHING -> {}
             case PING -> {

@@ -48,7 +48,8 @@ public final class DirectServer {
     void accept(final Channel channel, final ServerLoop loop) {
         final DirectConnection connection = new DirectConnection(channel, new Share(loop), service, connections);
         final PrefaceExchange prefaces = credentials == null
-                ? new PrefaceExchange(Preface.PLAIN, pipeline -> {})
+                ? new PrefaceExchange(
+                        Preface.PLAIN, pipeline -> channel.config().setAllocator(loop.allocator()))
                 : new PrefaceExchange(Preface.TLS, pipeline -> addTls(pipeline, credentials));
         channel.pipeline().addLast(prefaces, connection);
         open.add(connection);

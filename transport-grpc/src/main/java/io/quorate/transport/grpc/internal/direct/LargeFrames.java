@@ -40,6 +40,9 @@ final class LargeFrames {
     /** How much of the first answer has left. */
     private int sentBytes;
 
+    private final Progress arriving = new Progress();
+    private final Progress leaving = new Progress();
+
     LargeFrames(
             final MessageBudget budget,
             final ClientLoad client,
@@ -83,23 +86,10 @@ final class LargeFrames {
     void onLarge(final PacketReader packet) {
         give(pieces.takeFrame());
         pieces.onLarge(packet);
-        if (pieces.length() > maxRequestBytes) {
-            failures.failure(
-                    pieces.callId(),
-                    ReplicaListener.REFUSED,
-                    ReplicaListener.CODE_TOO_LARGE,
-                    "request too large: " + pieces.length() + " bytes, the node takes " + maxRequestBytes);
-        } else if (pieces.length() > 0) {
-            final ByteBuffer frame = take(pieces.length());
-            if (frame == null) {
-                failures.failure(
-                        pieces.callId(),
-                        ReplicaListener.OVERLOADED,
-                        ReplicaListener.CODE_OVERLOADED,
-                        MessageBudget.NO_MEMORY);
-            } else {
-                pieces.collectIn(frame);
-            }
+        final ByteBuffer frame =
+                pieces.length() > 0 && pieces.length() <= maxRequestBytes ? take(pieces.length()) : null;
+        if (frame != null) {
+            pieces.collectIn(frame);
         }
     }
 
@@ -107,12 +97,33 @@ final class LargeFrames {
     @Nullable
     ByteBuffer onPiece(final PacketReader packet, final PacketOutput out) {
         final boolean isWhole = pieces.onPiece(packet);
+        arriving.moved();
         final int credit = pieces.takeCredit();
         if (credit > 0) {
             out.begin(Packets.CREDIT, Packets.CREDIT_BYTES).writeIntLE(credit);
         }
         request = isWhole ? pieces.takeFrame() : null;
+        if (isWhole && request == null) {
+            refuse();
+        }
         return request;
+    }
+
+    /** Only after the last piece: until then, the client expects no answer. */
+    private void refuse() {
+        if (pieces.length() > maxRequestBytes) {
+            failures.failure(
+                    pieces.callId(),
+                    ReplicaListener.REFUSED,
+                    ReplicaListener.CODE_TOO_LARGE,
+                    "request too large: " + pieces.length() + " bytes, the node takes " + maxRequestBytes);
+        } else {
+            failures.failure(
+                    pieces.callId(),
+                    ReplicaListener.OVERLOADED,
+                    ReplicaListener.CODE_OVERLOADED,
+                    MessageBudget.NO_MEMORY);
+        }
     }
 
     void endRequest() {
@@ -171,6 +182,7 @@ final class LargeFrames {
         final int bytes = window.take(frame.limit() - sentBytes);
         out.begin(Packets.PIECE, bytes).writeBytes(frame.array(), sentBytes, bytes);
         sentBytes += bytes;
+        leaving.moved();
         if (sentBytes == frame.limit()) {
             removeFirst();
         }
@@ -189,12 +201,35 @@ final class LargeFrames {
         return !waiting.isEmpty();
     }
 
+    /** For how long a frame that holds memory has not moved, as far as the calls of this method have seen it. */
+    long stuckNs(final long nowNs) {
+        return Math.max(arriving.stuckNs(pieces.isCollecting(), nowNs), leaving.stuckNs(hasAnswers(), nowNs));
+    }
+
     /** Gives all memory back. */
     void release() {
         give(pieces.takeFrame());
         endRequest();
         while (!waiting.isEmpty()) {
             removeFirst();
+        }
+    }
+
+    /** Notices that pieces have stopped, without reading a clock for each. */
+    private static final class Progress {
+        private boolean isWatched;
+        private long sinceNs;
+
+        void moved() {
+            isWatched = false;
+        }
+
+        long stuckNs(final boolean isDue, final long nowNs) {
+            if (!isWatched || !isDue) {
+                sinceNs = nowNs;
+            }
+            isWatched = isDue;
+            return nowNs - sinceNs;
         }
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects the packets for one write to a connection.
  *
- * <p><b>Threads.</b> The connection's event loop. <b>Allocation.</b> None: Netty pools the buffers.
+ * <p><b>Threads.</b> The connection's event loop. <b>Allocation.</b> None: the buffers are pooled.
  */
 final class PacketOutput {
 

@@ -102,6 +102,7 @@ public final class ProtocolChoice extends ChannelInboundHandlerAdapter {
         }
 
         @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
         public void channelRead(final ChannelHandlerContext context, final Object bytes) {
             kept.addLast(bytes);
             if (kept.size() > 1) {
@@ -115,6 +116,8 @@ public final class ProtocolChoice extends ChannelInboundHandlerAdapter {
                 }
                 direct.accept(context.channel(), loop);
                 passOn();
+            } else if (!listening.channel().isOpen()) {
+                context.close();
             } else {
                 listening.fireChannelRead(context.channel());
                 if (!context.isRemoved()) {

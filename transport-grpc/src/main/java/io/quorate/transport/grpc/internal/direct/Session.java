@@ -33,8 +33,11 @@ final class Session implements OpenRequests.Protocol {
     private final ReplyPacker packer = new ReplyPacker(this::addFrame);
     private final LargeFrames large;
     private final OpenRequests requests;
+    private final long maxStuckNs;
     /** What the socket has not taken, as counted for the client. While there is any, no request is handled. */
     private int unreadBytes;
+
+    private boolean isOver;
 
     /** {@code serve} goes on with the connection's packets, and then calls {@link #flush}. */
     Session(
@@ -49,6 +52,8 @@ final class Session implements OpenRequests.Protocol {
         this.out = out;
         this.serve = serve;
         this.onFault = onFault;
+        this.maxStuckNs =
+                service.options().keepAliveTimeNs() + service.options().keepAliveTimeoutNs();
         this.load = login.client().requests();
         this.large = new LargeFrames(
                 service.budget(),
@@ -152,11 +157,24 @@ final class Session implements OpenRequests.Protocol {
                 writePieces();
             }
             out.flush();
-            if (unreadBytes == 0 && !channel.isWritable() && channel.isActive()) {
-                unreadBytes = (int) Math.max(1, Math.min(Integer.MAX_VALUE, channel.bytesBeforeWritable()));
-                load.addUnread(unreadBytes);
+            if (!channel.isWritable() && channel.isActive() && !isOver) {
+                countUnread();
             }
         } while (large.canWrite() && unreadBytes == 0 && channel.isActive());
+    }
+
+    /** It can grow while no request is handled, since a storage engine may still owe answers. */
+    private void countUnread() {
+        final int bytes = (int) Math.max(1, Math.min(Integer.MAX_VALUE, channel.bytesBeforeWritable()));
+        if (bytes > unreadBytes) {
+            load.addUnread(bytes - unreadBytes);
+            unreadBytes = bytes;
+        }
+    }
+
+    /** Whether the client holds memory for large frames, and has not moved a piece for too long. */
+    boolean isStuck(final long nowNs) {
+        return large.stuckNs(nowNs) >= maxStuckNs;
     }
 
     private void writePieces() {
@@ -188,6 +206,7 @@ final class Session implements OpenRequests.Protocol {
 
     /** Gives all memory back. Answers that a storage engine still owes are dropped when they come. */
     void end() {
+        isOver = true;
         requests.end();
         large.release();
         forgetUnread();

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc.internal.requests;
 
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
 import io.quorate.node.NodeReply;
 import io.quorate.transport.internal.packet.LargeBuffers;
@@ -24,6 +25,7 @@ public final class ServerLoop {
     private final SingleThreadEventLoop executor;
     private final ArrayDeque<Share> waiting = new ArrayDeque<>();
     private final LargeBuffers buffers = new LargeBuffers();
+    private final ByteBufAllocator allocator = new LoopAllocator();
     private final Runnable turn = this::turn;
     private final Runnable afterPass = this::afterPass;
     private final NodeReply roomyReply = new NodeReply();
@@ -36,6 +38,11 @@ public final class ServerLoop {
 
     public SingleThreadEventLoop executor() {
         return executor;
+    }
+
+    /** For connections whose handlers never let a buffer grow. */
+    public ByteBufAllocator allocator() {
+        return allocator;
     }
 
     public LargeBuffers buffers() {

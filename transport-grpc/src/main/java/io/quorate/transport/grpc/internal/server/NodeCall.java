@@ -75,7 +75,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
             return;
         }
         if (share.isUsedUp()) {
-            share.defer(this::onHalfClose);
+            share.defer(this::onTurn);
             return;
         }
         final NodeRequest request = method.request(received);
@@ -127,6 +127,16 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
     @Override
     public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
         fail(fate, code, detail, reply.ringEpoch());
+    }
+
+    /** gRPC is not there to end the call if this throws. */
+    private void onTurn() {
+        try {
+            onHalfClose();
+        } catch (final Throwable e) {
+            FaultLog.error(LOG, "a request could not be handled", e);
+            fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the request could not be handled", 0);
+        }
     }
 
     private void spend(final int valueBytes) {
