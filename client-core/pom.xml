@@ -76,7 +76,7 @@
 
   <profiles>
     <!--
-      Fuzzes frames with Jazzer, each target for so many seconds, and runs no other test. A finding ends the build; it is in
+      Fuzzes frames and packets with Jazzer, each target for so many seconds, and runs no other test. A finding ends the build; it is in
       target/fuzz, as is what the fuzzer has learnt, from which it goes on the next time.
       mvn -Pfuzz -Dquick -pl client-core -am test [-Dfuzz.seconds=N]
     -->
@@ -185,6 +185,44 @@
                     <argument>-max_len=4096</argument>
                     <argument>-print_final_stats=1</argument>
                     <argument>${project.build.directory}/fuzz/FrameRoundTripFuzz</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>fuzz-packet-seeds</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <arguments>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>io.quorate.transport.internal.packet.PacketFuzz</argument>
+                    <argument>${project.build.directory}/fuzz</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>fuzz-PacketFuzz</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <arguments>
+                    <argument>-Xmx1g</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>com.code_intelligence.jazzer.Jazzer</argument>
+                    <argument>--target_class=io.quorate.transport.internal.packet.PacketFuzz</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.**</argument>
+                    <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
+                    <argument>-artifact_prefix=${project.build.directory}/fuzz/PacketFuzz-</argument>
+                    <argument>-max_total_time=${fuzz.seconds}</argument>
+                    <argument>-max_len=4096</argument>
+                    <argument>-print_final_stats=1</argument>
+                    <argument>${project.build.directory}/fuzz/PacketFuzz</argument>
                   </arguments>
                 </configuration>
               </execution>
