@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.server.NodeServerBuilder;
 import io.quorate.system.Project;
+import io.quorate.transport.direct.DirectTransportOptions;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -28,6 +29,11 @@ class OptionTablesTest {
     @Test
     void shouldHaveARowWhenTheNodeServerHasAnOption() throws IOException {
         assertEquals(options(NodeServerBuilder.class), rows("docs/embedding-a-node.md"));
+    }
+
+    @Test
+    void shouldHaveARowWhenTheDirectTransportHasAnOption() throws IOException {
+        assertEquals(options(DirectTransportOptions.Builder.class), rows("docs/direct.md"));
     }
 
     private static Set<String> options(final Class<?> builder) {
