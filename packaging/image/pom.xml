@@ -117,6 +117,8 @@
             <entrypoint>
               <arg>/opt/java/bin/java</arg>
               <arg>-XX:MaxRAMPercentage=50</arg>
+              <arg>-XX:SharedArchiveFile=/opt/java/lib/quorate.jsa</arg>
+              <arg>-Xlog:cds*=off</arg>
               <arg>-jar</arg>
               <arg>/opt/quorate/lib/quorate.jar</arg>
             </entrypoint>

@@ -37,6 +37,11 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-grpc</artifactId>
     </dependency>
+    <!-- For the warm-up. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-transport-direct</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-user-files</artifactId>

@@ -37,6 +37,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -54,7 +56,28 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Version.class,
-        subcommands = {
+        synopsisSubcommandLabel = "COMMAND",
+        usageHelpAutoWidth = true,
+        usageHelpWidth = 110,
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:success",
+            "1:an operation failed, the key is absent, or standard output could not be written; run: an"
+                    + " objective was missed or, without objectives, an operation did not succeed; compare: a"
+                    + " regression",
+            "2:invalid usage: a bad option, key or value, an unusable folder, or changed files in a run folder;"
+                    + " node: the --data folder belongs to another node, is in use or is damaged",
+            "3:cannot connect: no answer, mismatched ring settings, port in use; load and run: keys not written",
+            "4:a read returned a wrong value, loaded values are missing or changed, simulate found a bug, or"
+                    + " node check found damage",
+            "5:the load generator could not sustain the requested rate, so its measurements are not reliable",
+            "6:compare: inconclusive, or the runs are not comparable",
+            "7:node: stopped because its disk failed",
+            "130:interrupted; results so far are kept"
+        })
+public final class Quorate implements Runnable {
+
+    private static final List<Class<?>> COMMANDS = List.of(
             LoadCommand.class,
             RunCommand.class,
             SearchCommand.class,
@@ -76,28 +99,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RedisCommand.class,
             SimulateCommand.class,
             AutoComplete.GenerateCompletion.class,
-            HelpCommand.class
-        },
-        synopsisSubcommandLabel = "COMMAND",
-        usageHelpAutoWidth = true,
-        usageHelpWidth = 110,
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:success",
-            "1:an operation failed, the key is absent, or standard output could not be written; run: an"
-                    + " objective was missed or, without objectives, an operation did not succeed; compare: a"
-                    + " regression",
-            "2:invalid usage: a bad option, key or value, an unusable folder, or changed files in a run folder;"
-                    + " node: the --data folder belongs to another node, is in use or is damaged",
-            "3:cannot connect: no answer, mismatched ring settings, port in use; load and run: keys not written",
-            "4:a read returned a wrong value, loaded values are missing or changed, simulate found a bug, or"
-                    + " node check found damage",
-            "5:the load generator could not sustain the requested rate, so its measurements are not reliable",
-            "6:compare: inconclusive, or the runs are not comparable",
-            "7:node: stopped because its disk failed",
-            "130:interrupted; results so far are kept"
-        })
-public final class Quorate implements Runnable {
+            HelpCommand.class);
+
+    /** Commands that describe the others. */
+    private static final Set<Class<?>> ABOUT_ALL = Set.of(AutoComplete.GenerateCompletion.class, HelpCommand.class);
 
     @CommandLine.Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -120,7 +125,7 @@ public final class Quorate implements Runnable {
 
     /** Runs a command line as Java received it. */
     static int run(final StandardOutput out, final PrintWriter err, final String... args) {
-        final CommandLine commandLine = commandLine()
+        final CommandLine commandLine = commandLine(neededBy(args))
                 .setOut(new PrintWriter(out.stream(), true, StandardCharsets.UTF_8))
                 .setErr(err);
         try {
@@ -139,8 +144,28 @@ public final class Quorate implements Runnable {
         return commandLine.execute(args);
     }
 
+    /** Reading the options of all commands would take most of the program's start. */
+    private static List<Class<?>> neededBy(final String... args) {
+        // A configuration file may have options of other commands.
+        if (args.length == 0 || Stream.of(args).anyMatch(arg -> arg.startsWith("--config"))) {
+            return COMMANDS;
+        }
+        for (final Class<?> command : COMMANDS) {
+            if (!ABOUT_ALL.contains(command)
+                    && command.getAnnotation(Command.class).name().equals(args[0])) {
+                return List.of(command);
+            }
+        }
+        return COMMANDS;
+    }
+
     static CommandLine commandLine() {
+        return commandLine(COMMANDS);
+    }
+
+    private static CommandLine commandLine(final List<Class<?>> commands) {
         final CommandLine commandLine = new CommandLine(new Quorate());
+        commands.forEach(commandLine::addSubcommand);
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         // What begins with @ is a key or a value like any other.
         commandLine.setExpandAtFiles(false);

@@ -61,6 +61,11 @@ public final class Program implements AutoCloseable {
         command.add("-jar");
         command.add(System.getProperty("quorate.jar"));
         command.addAll(List.of(args));
+        if (args[0].equals("node")
+                && command.stream().anyMatch(arg -> arg.startsWith("--listen"))
+                && command.stream().noneMatch(arg -> arg.startsWith("--warmup"))) {
+            command.add("--warmup=0s");
+        }
         return start(folder, args[0], command, environment);
     }
 

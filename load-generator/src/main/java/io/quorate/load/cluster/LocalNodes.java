@@ -114,6 +114,8 @@ public final class LocalNodes implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             final List<String> command = JavaCommand.ofThisProgram();
             command.addAll(List.of("node", "--listen", addresses.get(i), "--peers", peers, "--stop-with-input"));
+            // The load warms them, with the code that it needs.
+            command.add("--warmup=0s");
             command.addAll(nodeOptions);
             if (data != null) {
                 command.add("--data");

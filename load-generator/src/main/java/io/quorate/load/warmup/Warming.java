@@ -5,13 +5,18 @@ import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.LoadProgress;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Overload;
+import io.quorate.load.record.Histograms;
+import io.quorate.load.record.IntervalSink;
 import io.quorate.load.record.RunRecorder;
 import io.quorate.load.workload.Schedule;
 import io.quorate.target.Target;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramLogWriter;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +43,7 @@ public final class Warming {
     /** Code that only a warm-up runs must be seen too, or the JVM discards its optimised code when it gets there. */
     private static final long UNRECORDED_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int REPORTS_PER_TAG = 3;
     private static final Duration SHORTEST = Duration.ofSeconds(2);
 
     /** Whose target it is. */
@@ -113,9 +119,10 @@ public final class Warming {
         final RunRecorder recorder = new RunRecorder();
         final Steadiness steadiness = new Steadiness(plan.closed(), neededOperations, compilingNs.getAsLong());
         final LoadEngine engine = new LoadEngine(plan, target, check, recorder, SystemNanoClock.INSTANCE);
+        final IntervalSink report = reportToNowhere();
         stopper.accept(engine::stop);
         engine.run(now -> {
-            recorder.endInterval(interval -> {});
+            recorder.endInterval(report);
             sent = now.sent();
             if (!isSteady
                     && isWithinLimit(now)
@@ -125,6 +132,19 @@ public final class Warming {
             }
         });
         return new Warmed(SystemNanoClock.INSTANCE.nanoTime() - engine.startNs(), sent, engine.nextIndex(), isSteady);
+    }
+
+    /** Does the costly part of what a run's report does each second, about as often as a run with replicas. */
+    private static IntervalSink reportToNowhere() {
+        final HistogramLogWriter log = new HistogramLogWriter(OutputStream.nullOutputStream());
+        final Histogram sum = Histograms.empty();
+        return interval -> {
+            for (int i = 0; i < REPORTS_PER_TAG; i++) {
+                log.outputIntervalHistogram(interval);
+                sum.reset();
+                sum.add(interval);
+            }
+        };
     }
 
     /** After the load, the compilers are idle for lack of work. */

@@ -138,8 +138,10 @@ public final class NodeServer implements AutoCloseable {
             throw cannotOpen(Objects.requireNonNull(e.getCause()));
         }
         sync.onAdvice(settings.onWaiting());
+        NodeWarmup.once(config.placement(), settings.warmup());
         try {
             server = GrpcNodeServer.start(node, options);
+            LOG.info("node {} listens on {}", name(), address());
         } catch (final IOException e) {
             throw new NodeStartException(Step.LISTEN, String.valueOf(e.getMessage()), e);
         }

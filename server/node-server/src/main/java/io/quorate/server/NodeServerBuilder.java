@@ -29,6 +29,7 @@ public final class NodeServerBuilder {
     private @Nullable Long epoch;
     private @Nullable String ring;
     private Duration joinTimeout = Duration.ofMinutes(1);
+    private Duration warmup = Duration.ofSeconds(1);
     private RingConfig placement = RingConfig.DEFAULT;
     private boolean linearizablePuts;
     private @Nullable Path data;
@@ -236,6 +237,18 @@ public final class NodeServerBuilder {
     }
 
     /**
+     * Sets how long the node may exercise its code on a scratch store before it listens. Only the first node of a JVM
+     * does that. Default: one second.
+     *
+     * @param value at most a minute; zero for no warm-up
+     * @return this builder
+     */
+    public NodeServerBuilder warmup(final Duration value) {
+        warmup = Objects.requireNonNull(value, "warmup");
+        return this;
+    }
+
+    /**
      * Sets who hears what the node waits for, and what an operator can do about it. Default: the log.
      *
      * @param value called on the node's threads; must not block
@@ -279,6 +292,7 @@ public final class NodeServerBuilder {
                 epoch,
                 ring,
                 joinTimeout,
+                warmup,
                 placement,
                 linearizablePuts,
                 data,

@@ -32,6 +32,7 @@ record NodeSettings(
         @Nullable Long epoch,
         @Nullable String ring,
         Duration joinTimeout,
+        Duration warmup,
         RingConfig placement,
         boolean linearizablePuts,
         @Nullable Path data,
@@ -47,6 +48,7 @@ record NodeSettings(
         Consumer<String> onDiskFailure) {
 
     private static final Duration DEFAULT_GRACE = Duration.ofDays(10);
+    private static final Duration LONGEST_WARMUP = Duration.ofMinutes(1);
     private static final Duration SHORTEST_GRACE = Duration.ofMinutes(1);
 
     /** A node that has missed a write must hear of it before the write counts as late. */
@@ -54,6 +56,10 @@ record NodeSettings(
 
     /** Refuses options that contradict each other, before anything is opened. */
     NodeSettings checked() {
+        if (warmup.isNegative() || warmup.compareTo(LONGEST_WARMUP) > 0) {
+            throw new IllegalArgumentException(
+                    "warmup(" + warmup.toSeconds() + "s) must be 0s, for none, to " + LONGEST_WARMUP.toSeconds() + "s");
+        }
         if (data == null && !sync.equals(SyncMode.ALWAYS)) {
             throw new IllegalArgumentException("sync() is only for nodes with data(): name a folder, or leave it out");
         }

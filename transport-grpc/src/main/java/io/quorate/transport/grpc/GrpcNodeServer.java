@@ -229,7 +229,7 @@ public final class GrpcNodeServer implements AutoCloseable {
                 credentials,
                 access,
                 options.stopTimeoutNs());
-        LOG.info("node {} listens on {}", node.config().selfName(), started.address);
+        LOG.debug("node {} listens on {}", node.config().selfName(), started.address);
         return started;
     }
 

@@ -49,6 +49,7 @@ class QuorateTargetContractTest extends TargetContract {
                 "io.quorate.load.cli.Quorate",
                 "node",
                 "--listen=127.0.0.1:" + port,
+                "--warmup=0s",
                 "--replication-factor=1");
         return ServerProcess.start(port, command, logs.resolve("node.log"));
     }

@@ -24,6 +24,9 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -319,6 +322,66 @@ class LauncherTest {
         assertSucceeds(end(builder.start()));
     }
 
+    @Test
+    void shouldMakeOneClassArchiveForEachProgramAndJdk() throws Exception {
+        beBuilt(root);
+        final Path home = archivingJdk("home");
+        final Path launcher = root.resolve("quorate");
+
+        assertFalse(end(start(launcher, home, "get")).out.contains("Archive"), "a short command does not wait for it");
+        final Process other = start(launcher, home, "run");
+        final String first = archiveOf(end(start(launcher, home, "run")));
+        assertEquals(first, archiveOf(end(other)));
+        Files.delete(home.resolve("made"));
+        assertEquals(first, archiveOf(end(start(launcher, home, "node"))));
+        assertEquals(first, archiveOf(end(start(launcher, home, "run"))));
+        assertFalse(Files.exists(home.resolve("made")));
+
+        final String ofOtherJdk = archiveOf(end(start(launcher, archivingJdk("other"), "run")));
+        Files.writeString(root.resolve("target/launcher/quorate-metrics.jar"), "a further jar");
+        final String second = archiveOf(end(start(launcher, home, "run")));
+        assertEquals(
+                List.of(false, true, true),
+                Stream.of(first, second, ofOtherJdk)
+                        .map(file -> Files.exists(Path.of(file)))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"XDG_CACHE_HOME,/dev/null/cache", "QUORATE_CDS,off", "JAVA_TOOL_OPTIONS,-Xshare:off"})
+    void shouldStartWithoutAClassArchiveWhenItCannotOrShallNotHaveOne(final String variable, final String value)
+            throws Exception {
+        final Path launcher =
+                Files.createDirectories(temp.resolve("archive/bin")).resolve("quorate");
+        Files.copy(root.resolve("quorate"), launcher, StandardCopyOption.COPY_ATTRIBUTES);
+        writeJar(Files.createDirectories(temp.resolve("archive/lib")).resolve("quorate.jar"));
+        final ProcessBuilder builder = builder(launcher, archivingJdk("home"), "run");
+        builder.environment().put(variable, value);
+
+        final Ended ended = end(builder.start());
+
+        assertEquals(new Ended(0, ended.out, ""), ended);
+        assertTrue(ended.out.endsWith("quorate.jar run\n") && !ended.out.contains("Archive"), ended.out);
+    }
+
+    /** A JDK that prints its arguments, or makes the archive that it is asked for. */
+    private Path archivingJdk(final String name) throws IOException {
+        final Path home = Files.createDirectories(temp.resolve(name));
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        executable(Files.createDirectories(home.resolve("bin")).resolve("java"), """
+                #!/bin/sh
+                case $3 in *SharedClasses) echo classes >>"$4"; : >"$JAVA_HOME/made" ;; *) echo "$@" ;; esac
+                """);
+        return home;
+    }
+
+    private static String archiveOf(final Ended ended) {
+        final Matcher option = Pattern.compile("-XX:SharedArchiveFile=(.*\\.jsa) -Xlog:cds\\*=off ")
+                .matcher(ended.out);
+        assertTrue(option.find(), ended.toString());
+        return option.group(1);
+    }
+
     /** As the last start left it, when nothing has changed since. */
     private static void beBuilt(final Path clone) throws IOException {
         final Path work = Files.createDirectories(clone.resolve("target/launcher"));
@@ -351,6 +414,7 @@ class LauncherTest {
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().merge("PATH", bin.toString(), (path, ours) -> ours + ":" + path);
         builder.environment().keySet().removeIf(name -> name.startsWith("QUORATE_") || name.endsWith("_OPTIONS"));
+        builder.environment().put("XDG_CACHE_HOME", temp.resolve("cache").toString());
         return builder;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.node;
 
 import io.quorate.load.cli.option.DataOptions;
+import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.IdleOption;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.RingOptions;
@@ -22,6 +23,7 @@ import io.quorate.transport.IdleStrategy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -133,6 +135,14 @@ public final class NodeCommand implements Callable<Integer> {
     private IdleStrategy idle;
 
     @Option(
+            names = "--warmup",
+            paramLabel = "TIME",
+            converter = Durations.class,
+            description = "How long the node may exercise its code on a scratch store before it listens; 0s for not at"
+                    + " all (default: 1s).")
+    private @Nullable Duration warmup;
+
+    @Option(
             names = "--stop-with-input",
             hidden = true,
             description = "Stop when standard input ends, and only then: for a parent process.")
@@ -194,6 +204,9 @@ public final class NodeCommand implements Callable<Integer> {
         }
         if (epoch != null) {
             builder.epoch(epoch);
+        }
+        if (warmup != null) {
+            builder.warmup(warmup);
         }
         if (source != null) {
             builder.ring(source);

@@ -25,7 +25,8 @@ final class NodeFlags {
             Map.entry("ring", "--ring"),
             Map.entry("sync", "--sync"),
             Map.entry("tls", "--tls-cert"),
-            Map.entry("tombstoneGrace", "--tombstone-grace"));
+            Map.entry("tombstoneGrace", "--tombstone-grace"),
+            Map.entry("warmup", "--warmup"));
 
     private static final Pattern OPTION =
             Pattern.compile("(?<![^ ])(" + String.join("|", FLAGS.keySet()) + ")\\(([^()]*)\\)");
