@@ -1,14 +1,10 @@
 package io.quorate.system;
 
-import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
-import io.quorate.transport.grpc.GrpcTransport;
-import io.quorate.transport.grpc.GrpcTransportOptions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +13,6 @@ import java.util.Map;
 public final class NodeProcesses implements AutoCloseable {
 
     public static final int COUNT = 3;
-    private static final Duration PATIENT = Duration.ofSeconds(60);
     public static final String NUMBER = "{n}";
 
     private final Path folder;
@@ -62,11 +57,7 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** Settings of a client that a busy machine does not keep from connecting. */
     public static QuorateClientBuilder client(final String target) {
-        return QuorateClient.builder()
-                .target(target)
-                .transport(GrpcTransport.create(
-                        GrpcTransportOptions.builder().dialTimeout(PATIENT).build()))
-                .dialTimeout(PATIENT);
+        return NodeTransport.GRPC.client(target);
     }
 
     public String target() {

@@ -1,5 +1,6 @@
 package io.quorate.system.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,8 +22,12 @@ import io.quorate.proto.kvstore.PutRequest;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ScanRequest;
+import io.quorate.system.NodeTransport;
+import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
+import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,8 +49,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Who gets through to a node process, by how the node is secured and what the client shows. The clients are gRPC's own, so that nothing of ours
- * keeps a request back.
+ * Who gets through to a node process, by how the node is secured and what the client shows. The clients are gRPC's own, and the
+ * bare direct transport, so that nothing keeps a request back.
  */
 @Tag("heavy")
 @Timeout(600)
@@ -88,14 +93,44 @@ class AccessMatrixIT {
             elsewhere  trusting     UNAVAILABLE        UNAVAILABLE        UNAVAILABLE        UNAVAILABLE
             """;
 
+    /** The same for the direct transport: the outcomes of get, put and ring, or a part of why it cannot connect. */
+    private static final String EXPECTED_DIRECT = """
+            plain      plain        OK OK OK
+            plain      trusting     the server does not speak TLS
+            tls        trusting     OK OK OK
+            tls        plain        the server requires TLS
+            tls        misled       is not from a trusted CA
+            mutual     writer       OK OK OK
+            mutual     trusting     refused this client's certificate, or requires one
+            mutual     foreign      refused this client's certificate
+            mutual     expired      refused this client's certificate
+            mutual     early        refused this client's certificate
+            access     reader       OK PERMISSION_DENIED OK
+            access     writer       OK OK OK
+            access     operator     OK OK OK
+            access     token        OK PERMISSION_DENIED OK
+            access     trusting     the server refused this client:
+            access     stranger     the server refused this client:
+            access     wrong-token  the server refused this client:
+            access     foreign      refused this client's certificate
+            access     plain        the server requires TLS
+            access     expired      refused this client's certificate
+            access     early        refused this client's certificate
+            expired    trusting     certificate has expired
+            early      trusting     certificate is not valid yet
+            elsewhere  trusting     certificate is not for this node
+            """;
+
     @TempDir
     private Path temp;
 
     private final Map<String, ChannelCredentials> clients = new HashMap<>();
+    private final Map<String, GrpcTls> clientFiles = new HashMap<>();
     private final Map<String, String> addresses = new HashMap<>();
     private final List<Program> programs = new ArrayList<>();
     private Path rules;
     private Program guarded;
+    private int directRows;
 
     @Test
     void shouldLetThroughOnlyWhomItShould() throws Exception {
@@ -107,6 +142,7 @@ class AccessMatrixIT {
                 seen.append(row(cells[0], cells[1])).append('\n');
             }
             assertEquals(EXPECTED, seen.toString());
+            assertAll(EXPECTED_DIRECT.lines().map(row -> () -> assertDirect(row)));
             guarded.awaitErr("info: spiffe://acme/operator from \\S+: quorate.v1.Replica/Scan");
 
             withdrawRights();
@@ -116,6 +152,9 @@ class AccessMatrixIT {
             assertEquals(
                     "access writer PERMISSION_DENIED PERMISSION_DENIED PERMISSION_DENIED PERMISSION_DENIED",
                     row("access", "writer", "revoked").replaceAll(" +", " "));
+            assertDirect("access token the server refused this client:");
+            assertDirect("access writer the server refused this client:");
+            failLogins();
         } finally {
             programs.forEach(Program::close);
         }
@@ -131,17 +170,17 @@ class AccessMatrixIT {
         Files.writeString(rules, rules());
 
         clients.put("plain", InsecureChannelCredentials.create());
-        clients.put("trusting", credentials(ca, null));
-        clients.put("misled", credentials(other.certificate(), null));
-        clients.put("foreign", credentials(ca, other.issue(DAY, "writer.example")));
-        clients.put("stranger", credentials(ca, authority.issue(DAY, "stranger.example")));
-        clients.put("reader", credentials(ca, authority.issue(DAY, "reader.example")));
-        clients.put("writer", credentials(ca, authority.issue(DAY, "writer.example")));
-        clients.put("operator", credentials(ca, authority.issue(DAY, "spiffe://acme/operator")));
-        clients.put("expired", credentials(ca, authority.issue(longAgo, DAY, "expired", "writer.example")));
-        clients.put("early", credentials(ca, authority.issue(later, DAY, "early", "writer.example")));
-        clients.put("token", credentials(ca, null));
-        clients.put("wrong-token", credentials(ca, null));
+        addClient("trusting", ca, null);
+        addClient("misled", other.certificate(), null);
+        addClient("foreign", ca, other.issue(DAY, "writer.example"));
+        addClient("stranger", ca, authority.issue(DAY, "stranger.example"));
+        addClient("reader", ca, authority.issue(DAY, "reader.example"));
+        addClient("writer", ca, authority.issue(DAY, "writer.example"));
+        addClient("operator", ca, authority.issue(DAY, "spiffe://acme/operator"));
+        addClient("expired", ca, authority.issue(longAgo, DAY, "expired", "writer.example"));
+        addClient("early", ca, authority.issue(later, DAY, "early", "writer.example"));
+        addClient("token", ca, null);
+        addClient("wrong-token", ca, null);
 
         final TestCertificate good = authority.issue(DAY, HOST);
         start("plain", null);
@@ -162,15 +201,20 @@ class AccessMatrixIT {
                 + HexFormat.of().formatHex(hash) + '\n';
     }
 
-    private static ChannelCredentials credentials(final Path ca, final @Nullable TestCertificate certificate)
+    private void addClient(final String name, final Path ca, final @Nullable TestCertificate certificate)
             throws IOException {
+        clientFiles.put(
+                name,
+                certificate == null
+                        ? GrpcTls.trusting(ca)
+                        : new GrpcTls(ca, certificate.certificate(), certificate.key()));
         final TlsChannelCredentials.Builder credentials =
                 TlsChannelCredentials.newBuilder().trustManager(ca.toFile());
         if (certificate != null) {
             credentials.keyManager(
                     certificate.certificate().toFile(), certificate.key().toFile());
         }
-        return credentials.build();
+        clients.put(name, credentials.build());
     }
 
     private Program start(final String name, final @Nullable TestCertificate certificate, final String... options)
@@ -203,14 +247,64 @@ class AccessMatrixIT {
             final Status.Code put = put(store, key);
             final Status.Code ring = outcome(() -> store.getRingState(RingStateRequest.getDefaultInstance()));
             final Status.Code scan = outcome(() -> replica.scan(ScanRequest.getDefaultInstance()));
-            final String witness = Map.of("plain", "plain", "tls", "trusting", "mutual", "writer", "access", "operator")
-                    .getOrDefault(node, "");
-            if (!witness.isEmpty()) {
-                assertEquals(put == Status.Code.OK, holds(node, witness, key), "node " + node + " holds " + key);
-            }
+            assertHolds(put == Status.Code.OK, node, key);
             return String.format("%-10s %-12s %-18s %-18s %-18s %s", node, client, get, put, ring, scan);
         } finally {
             channel.shutdownNow().awaitTermination(PATIENCE_S, TimeUnit.SECONDS);
+        }
+    }
+
+    private void assertDirect(final String row) throws IOException, InterruptedException {
+        final String[] cells = row.split(" +", 3);
+        final String key = "direct-" + cells[0] + '-' + cells[1] + '-' + ++directRows;
+        final byte[] bytes = key.getBytes(StandardCharsets.US_ASCII);
+        try (DirectProbe probe = probe(cells[0], cells[1])) {
+            String seen = probe.connect();
+            if (seen.equals(DirectProbe.OK)) {
+                seen = String.join(
+                        " ",
+                        probe.call(TestRequest.read(bytes)),
+                        probe.call(TestRequest.store(bytes, bytes, new Version(1, 1))),
+                        probe.call(TestRequest.ringState()));
+            }
+            assertTrue(seen.contains(cells[2]), row + ", but: " + seen);
+            assertHolds(seen.startsWith("OK OK"), cells[0], key);
+        }
+    }
+
+    private DirectProbe probe(final String node, final String client) throws IOException {
+        final Path token = client.endsWith("token") ? Files.writeString(temp.resolve(client), token(client)) : null;
+        return new DirectProbe(
+                NodeTransport.DIRECT.create(Duration.ofSeconds(PATIENCE_S), clientFiles.get(client), token),
+                addresses.get(node));
+    }
+
+    /** After too many wrong tokens the node takes no new connections from the address, but serves those it has. */
+    private void failLogins() throws IOException, InterruptedException {
+        try (DirectProbe operator = probe("access", "operator");
+                DirectProbe guesser = probe("access", "wrong-token")) {
+            assertEquals(DirectProbe.OK, operator.connect());
+            final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(2 * PATIENCE_S);
+            int refused = 0;
+            String outcome = guesser.connect();
+            while (outcome.startsWith("the server refused this client:") && System.nanoTime() - endNs < 0) {
+                refused++;
+                outcome = guesser.connect();
+            }
+
+            System.out.println("after " + refused + " failed logins: " + outcome);
+            assertTrue(outcome.contains("closed the connection without a greeting"), outcome);
+            assertTrue(refused > 0);
+            assertEquals(DirectProbe.OK, operator.call(TestRequest.ringState()));
+        }
+    }
+
+    /** Asks a client that may read, if the node has one. */
+    private void assertHolds(final boolean expected, final String node, final String key) throws InterruptedException {
+        final String witness = Map.of("plain", "plain", "tls", "trusting", "mutual", "writer", "access", "operator")
+                .get(node);
+        if (witness != null) {
+            assertEquals(expected, holds(node, witness, key), "node " + node + " holds " + key);
         }
     }
 
@@ -256,10 +350,14 @@ class AccessMatrixIT {
     private static <S extends AbstractBlockingStub<S>> S as(final String client, final S stub) {
         final Metadata headers = new Metadata();
         if (client.endsWith("token")) {
-            headers.put(AUTHORIZATION, "Bearer " + (client.equals("token") ? TOKEN : TOKEN + "x"));
+            headers.put(AUTHORIZATION, "Bearer " + token(client));
         }
         return stub.withDeadlineAfter(PATIENCE_S, TimeUnit.SECONDS)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    private static String token(final String client) {
+        return client.equals("token") ? TOKEN : TOKEN + "x";
     }
 
     private static Status.Code put(final KVStoreGrpc.KVStoreBlockingStub store, final String key) {

@@ -6,9 +6,8 @@ import io.quorate.QuorateClient;
 import io.quorate.engine.OperationView;
 import io.quorate.load.cli.Program;
 import io.quorate.metrics.Gauges;
+import io.quorate.system.NodeTransport;
 import io.quorate.testkit.SeededRandom;
-import io.quorate.transport.grpc.GrpcTransport;
-import io.quorate.transport.grpc.GrpcTransportOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -53,14 +52,13 @@ final class CallbackSoak {
         this.client = client;
     }
 
-    /** Takes targets, seconds and a seed. */
+    /** Takes targets, seconds, a seed and a transport. */
     public static void main(final String[] args) throws InterruptedException {
         OWN_LOG.setLevel(Level.OFF);
         final Duration dialTimeout = Duration.ofSeconds(DIAL_TIMEOUT_S);
         try (QuorateClient client = QuorateClient.builder()
                 .target(args[0])
-                .transport(GrpcTransport.create(
-                        GrpcTransportOptions.builder().dialTimeout(dialTimeout).build()))
+                .transport(NodeTransport.valueOf(args[3]).create(dialTimeout, null, null))
                 .dialTimeout(dialTimeout)
                 .maxRetries(0)
                 .connect()) {

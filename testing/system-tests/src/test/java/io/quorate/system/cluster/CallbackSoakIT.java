@@ -1,11 +1,14 @@
 package io.quorate.system.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeTransport;
 import io.quorate.testkit.SeededRandom;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Callbacks that throw, nodes that are killed and started again and, from a minute on, a heap that is full now and then: no operation is lost. Runs for 10 s, and for
+ * Callbacks that throw, nodes that are killed and started again and, from a minute on, a heap that is full now and then: no operation is lost over either transport.
+ * Runs for 10 s, and for
  * half an hour with {@code -Psoak}; {@code quorate.soak.seconds} and {@code quorate.soak.seed} say otherwise.
  */
 @Tag("heavy")
@@ -34,16 +38,12 @@ class CallbackSoakIT {
         System.out.println("seed " + SEED + ", " + SECONDS + " s");
         final SeededRandom random = new SeededRandom(SEED).split("kills");
         try (NodeProcesses nodes = NodeProcesses.start(temp, "--stop-with-input");
-                Program soak = Program.startClass(
-                        temp,
-                        SECONDS < CallbackSoak.SHORTEST_WITH_FULL_HEAP_S ? "-Xmx256m" : "-Xmx128m",
-                        CallbackSoak.class,
-                        nodes.target(),
-                        Long.toString(SECONDS),
-                        Long.toString(SEED))) {
-            soak.awaitOut("connected");
+                Program grpc = soak(nodes, NodeTransport.GRPC);
+                Program direct = soak(nodes, NodeTransport.DIRECT)) {
+            grpc.awaitOut("connected");
+            direct.awaitOut("connected");
             final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-            while (endNs - System.nanoTime() > 0 && Program.isAlive(soak.pid())) {
+            while (endNs - System.nanoTime() > 0 && Program.isAlive(grpc.pid()) && Program.isAlive(direct.pid())) {
                 TimeUnit.MILLISECONDS.sleep(random.between(SHORTEST_CALM_MS, Math.min(LONGEST_CALM_MS, 300 * SECONDS)));
                 nodes.awaitVotes();
                 // Sometimes all of them, so that every operation fails at once.
@@ -56,9 +56,26 @@ class CallbackSoakIT {
                     nodes.restart((first + i) % NodeProcesses.COUNT);
                 }
             }
-            final Cli.Result result = soak.end();
-            System.out.println(result.out());
-            assertEquals(0, result.exitCode(), result.out() + result.err());
+            assertAll(() -> assertPasses(NodeTransport.GRPC, grpc), () -> assertPasses(NodeTransport.DIRECT, direct));
         }
+    }
+
+    /** Each transport has a process of its own, so that a lost operation shows whose it is. */
+    private Program soak(final NodeProcesses nodes, final NodeTransport transport) throws IOException {
+        return Program.startClass(
+                temp,
+                SECONDS < CallbackSoak.SHORTEST_WITH_FULL_HEAP_S ? "-Xmx256m" : "-Xmx128m",
+                CallbackSoak.class,
+                nodes.target(),
+                Long.toString(SECONDS),
+                Long.toString(SEED),
+                transport.name());
+    }
+
+    private static void assertPasses(final NodeTransport transport, final Program soak)
+            throws IOException, InterruptedException {
+        final Cli.Result result = soak.end();
+        System.out.println(transport + ": " + result.out());
+        assertEquals(0, result.exitCode(), transport + ": " + result.out() + result.err());
     }
 }

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.Program;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.ReadFanOut;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeTransport;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.History;
 import io.quorate.testkit.check.LinearizabilityCheck;
@@ -32,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real node processes that are paused and killed, real clients over gRPC whose clocks disagree, and the checkers of the simulation: what the
+ * Real node processes that are paused and killed, real clients of both transports whose clocks disagree, and the checkers of the simulation: what the
  * clients saw must be linearizable. Runs for 15 s, and for 5 minutes with {@code -Pconsistency}; {@code quorate.consistency.seconds} and
  * {@code quorate.consistency.seed} say otherwise.
  */
@@ -43,7 +46,6 @@ class ConsistencyIT {
     private static final long SECONDS = Long.getLong("quorate.consistency.seconds", 15);
     private static final long SEED = Long.getLong("quorate.consistency.seed", System.nanoTime() & Integer.MAX_VALUE);
     private static final Logger OWN_LOG = Logger.getLogger("io.quorate");
-    private static final int CLIENTS = 3;
     private static final int CALLERS_PER_CLIENT = 2;
     private static final long MAX_SKEW_MS = 2_000;
     private static final long PATIENCE_S = 60;
@@ -64,13 +66,13 @@ class ConsistencyIT {
             nodes.awaitVotes();
             try {
                 final SeededRandom skews = new SeededRandom(SEED).split("skew");
-                for (int i = 0; i < CLIENTS; i++) {
-                    clients.add(NodeProcesses.client(nodes.target())
-                            .consistency(Consistency.LINEARIZABLE)
+                for (final QuorateClientBuilder builder : clients(nodes.target())) {
+                    final QuorateClient client = builder.consistency(Consistency.LINEARIZABLE)
                             .env(new SkewedEnv(skews.between(-MAX_SKEW_MS, MAX_SKEW_MS)))
-                            .connect());
+                            .connect();
+                    clients.add(client);
                     for (int j = 0; j < CALLERS_PER_CLIENT; j++) {
-                        callers.add(new RecordingClient(clients.get(i), callers.size(), history, SEED));
+                        callers.add(new RecordingClient(client, callers.size(), history, SEED));
                     }
                 }
                 final Nemesis nemesis = new Nemesis(nodes, SEED);
@@ -84,6 +86,13 @@ class ConsistencyIT {
                 OWN_LOG.setLevel(null);
             }
         }
+    }
+
+    private static List<QuorateClientBuilder> clients(final String target) {
+        return List.of(
+                NodeTransport.GRPC.client(target),
+                NodeTransport.DIRECT.client(target),
+                NodeTransport.DIRECT.client(target).readFanOut(ReadFanOut.QUORUM));
     }
 
     /** Two of three nodes run: what lasts can be read, which shows lost writes, and written. */
@@ -118,6 +127,9 @@ class ConsistencyIT {
         assertEquals(0, figures.staleGets() + figures.lostUpdates() + figures.backwardGets());
         assertTrue(outcomes.getOrDefault("GET OK", 0) > 5 * SECONDS, "too few gets: " + outcomes);
         assertTrue(outcomes.getOrDefault("PUT OK", 0) > 5 * SECONDS, "too few puts: " + outcomes);
+        for (final RecordingClient caller : callers) {
+            assertTrue(caller.successes() > 2 * SECONDS, () -> "a caller hardly took part: " + caller.lastFailure());
+        }
         assertTrue(check.searched() > SECONDS / 4, () -> "second opinions: " + check.searched());
         assertEquals(
                 1, faults.stream().filter(fault -> fault.kind().equals("kill")).count(), faults::toString);

@@ -9,6 +9,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeTransport;
 import io.quorate.system.load.PluginRun;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.server.RedisServers;
@@ -52,6 +53,7 @@ class FrozenClusterIT {
                     () -> signal(nodes, "STOP"),
                     () -> signal(nodes, "CONT"),
                     "--target=" + nodes.target(),
+                    NodeTransport.DIRECT.option(),
                     "--attempt-timeout=60s",
                     "--arrival=constant",
                     "--rate=" + RATE,
@@ -97,6 +99,7 @@ class FrozenClusterIT {
                     () -> signal(nodes, "STOP"),
                     () -> signal(nodes, "CONT"),
                     "--target=" + nodes.target(),
+                    NodeTransport.GRPC.option(),
                     "--attempt-timeout=60s",
                     "--closed=1");
         }

@@ -1,23 +1,16 @@
 package io.quorate.system.cluster;
 
-import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** One connection that speaks HTTP/2 as no client should. Sending fails when the node has closed it. */
-final class Http2Attacker implements Closeable {
+/** One connection that speaks HTTP/2 as no client should. */
+final class Http2Attacker extends Attacker {
     static final int DATA = 0;
     static final int HEADERS = 1;
     static final int RST_STREAM = 3;
@@ -30,30 +23,14 @@ final class Http2Attacker implements Closeable {
 
     private static final int HEADER_BYTES = 9;
     private static final int FIRST_CREDIT = 65_535;
-    private static final int SMALL_BUFFER = 4 << 10;
-    private static final int BULK_BYTES = 16 << 10;
     private static final int INITIAL_WINDOW = 4;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Socket socket;
-    private OutputStream out;
     /** How much more the node takes on this connection. */
     private final AtomicLong credit = new AtomicLong(FIRST_CREDIT);
 
-    /** Connects from an address that the other client does not share, and leaves little room for what the node sends. */
     Http2Attacker(final int port) throws IOException {
-        this.socket = new Socket();
-        socket.setReceiveBufferSize(SMALL_BUFFER);
-        socket.bind(new InetSocketAddress("127.0.0.2", 0));
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        this.out = socket.getOutputStream();
-    }
-
-    /** From now on, sends many frames with each system call. That costs the attacker less and the node more. */
-    Http2Attacker inBulk() throws IOException {
-        socket.setSendBufferSize(BULK_BYTES);
-        out = new BufferedOutputStream(out, BULK_BYTES);
-        return this;
+        super("127.0.0.2", port);
     }
 
     /** Begins as a client should, and lets the node send as much as it likes. */
@@ -73,10 +50,6 @@ final class Http2Attacker implements Closeable {
                 0,
                 ByteBuffer.allocate(4).putInt(Integer.MAX_VALUE - FIRST_CREDIT).array());
         return this;
-    }
-
-    void send(final byte[] bytes) throws IOException {
-        out.write(bytes);
     }
 
     void send(final int type, final int flags, final int stream, final byte[] payload) throws IOException {
@@ -138,7 +111,7 @@ final class Http2Attacker implements Closeable {
 
     private void read() {
         try {
-            final DataInputStream in = new DataInputStream(socket.getInputStream());
+            final DataInputStream in = new DataInputStream(in());
             while (true) {
                 final int length = in.readUnsignedByte() << 16 | in.readUnsignedShort();
                 final int type = in.readUnsignedByte();
@@ -152,26 +125,5 @@ final class Http2Attacker implements Closeable {
         } catch (final IOException e) {
             // The node has closed the connection, or the attack is over.
         }
-    }
-
-    /** Whether the node closes the connection within a time. */
-    boolean isClosedWithin(final int seconds) throws IOException {
-        socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(seconds));
-        final byte[] scratch = new byte[4_096];
-        try {
-            while (socket.getInputStream().read(scratch) >= 0) {
-                // Settings and the like.
-            }
-            return true;
-        } catch (final SocketTimeoutException e) {
-            return false;
-        } catch (final IOException e) {
-            return true;
-        }
-    }
-
-    @Override
-    public void close() throws IOException {
-        socket.close();
     }
 }

@@ -8,6 +8,8 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeTransport;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A run against three node processes, one of which is killed after a third of it and comes back: what it prints and all that it leaves behind must
+ * A run over each transport against three node processes, one of which is killed after a third of it and comes back:
+ * what a run prints and all that it leaves behind must
  * agree with each other and with what happened. {@code -Dquorate.killed.seconds=60} makes it longer.
  */
 @Tag("timed")
@@ -40,49 +43,71 @@ class KilledNodeIT {
 
     @Test
     void shouldTellTheSameStoryEverywhere() throws Exception {
-        final Path out = temp.resolve("run");
         try (NodeProcesses nodes = NodeProcesses.start(temp);
-                Program run = Program.start(
-                        temp,
-                        "run",
-                        "--target=" + nodes.target(),
-                        "--dial-timeout=60s",
-                        "--timeout=20s",
-                        "--attempt-timeout=2s",
-                        "--rate=300",
-                        "--workload=ycsb-a",
-                        "--keys=500",
-                        "--warmup=" + WARM_UP_S + "s",
-                        "--duration=" + SECONDS + "s",
-                        "--slo=errors<1%",
-                        "--progress=plain",
-                        "--out=" + out)) {
-            run.awaitErr("(?m)^ +" + (WARM_UP_S + KILLED_S) + " s  load ");
+                Program grpc = start(nodes, NodeTransport.GRPC);
+                Program direct = start(nodes, NodeTransport.DIRECT)) {
+            awaitSecond(KILLED_S, grpc, direct);
             nodes.awaitVotes();
             nodes.kill(1);
-            run.awaitErr("(?m)^ +" + (WARM_UP_S + BACK_S) + " s  load ");
+            awaitSecond(BACK_S, grpc, direct);
             nodes.restart(1);
-            final Cli.Result result = run.end();
 
-            final Map<String, Object> json = Json.object(Files.readString(out.resolve("run.json")));
-            assertEquals(result.exitCode(), (int) Json.number(json, "verdict/exitCode"));
-            assertTrue(
-                    result.exitCode() == ExitCode.OK || result.exitCode() == ExitCode.RATE_NOT_HELD, result.toString());
-            final long offered = Json.number(json, "load/offered");
-            assertEquals(
-                    offered,
-                    Json.number(json, "load/succeeded")
-                            + Json.number(json, "load/failed")
-                            + Json.number(json, "load/unfinished")
-                            + Json.number(json, "load/unsent"));
-            assertEquals(0, Json.number(json, "check/violations"), result.toString());
-            assertTrue(result.out().contains("no violation"), result.out());
-            assertTrue(result.out().contains("slo errors<1%: met"), result.out());
-            assertEquals(offered, sumOfTimeline(out, "succeeded") + sumOfTimeline(out, "failed"), result.toString());
-            assertOutage(json, out, nodes.address(1));
-            final String report = Files.readString(out.resolve("report.html"));
-            assertTrue(report.contains(nodes.address(1)), "the report names the node");
+            assertStory(grpc, out(NodeTransport.GRPC), nodes.address(1));
+            assertStory(direct, out(NodeTransport.DIRECT), nodes.address(1));
         }
+    }
+
+    private Program start(final NodeProcesses nodes, final NodeTransport transport) throws IOException {
+        return Program.start(
+                temp,
+                "run",
+                "--target=" + nodes.target(),
+                transport.option(),
+                // Keys of another length are other keys, so each run checks only its own.
+                "--key-size=" + (20 + transport.ordinal()),
+                "--dial-timeout=60s",
+                "--timeout=20s",
+                "--attempt-timeout=2s",
+                "--rate=300",
+                "--workload=ycsb-a",
+                "--keys=500",
+                "--warmup=" + WARM_UP_S + "s",
+                "--duration=" + SECONDS + "s",
+                "--slo=errors<1%",
+                "--progress=plain",
+                "--out=" + out(transport));
+    }
+
+    private Path out(final NodeTransport transport) {
+        return temp.resolve(transport.name());
+    }
+
+    private static void awaitSecond(final int second, final Program... runs) throws InterruptedException {
+        for (final Program run : runs) {
+            run.awaitErr("(?m)^ +" + (WARM_UP_S + second) + " s  load ");
+        }
+    }
+
+    private static void assertStory(final Program run, final Path out, final String killed) throws Exception {
+        final Cli.Result result = run.end();
+
+        final Map<String, Object> json = Json.object(Files.readString(out.resolve("run.json")));
+        assertEquals(result.exitCode(), (int) Json.number(json, "verdict/exitCode"));
+        assertTrue(result.exitCode() == ExitCode.OK || result.exitCode() == ExitCode.RATE_NOT_HELD, result.toString());
+        final long offered = Json.number(json, "load/offered");
+        assertEquals(
+                offered,
+                Json.number(json, "load/succeeded")
+                        + Json.number(json, "load/failed")
+                        + Json.number(json, "load/unfinished")
+                        + Json.number(json, "load/unsent"));
+        assertEquals(0, Json.number(json, "check/violations"), result.toString());
+        assertTrue(result.out().contains("no violation"), result.out());
+        assertTrue(result.out().contains("slo errors<1%: met"), result.out());
+        assertEquals(offered, sumOfTimeline(out, "succeeded") + sumOfTimeline(out, "failed"), result.toString());
+        assertOutage(json, out, killed);
+        final String report = Files.readString(out.resolve("report.html"));
+        assertTrue(report.contains(killed), "the report names the node");
     }
 
     /** Nodes that were not killed had no outage; the one that was has one, from its end until it was found again. */

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.Program;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeTransport;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
+import io.quorate.transport.direct.DirectTls;
+import io.quorate.transport.direct.DirectTransport;
+import io.quorate.transport.direct.DirectTransportOptions;
 import io.quorate.transport.grpc.GrpcTls;
-import io.quorate.transport.grpc.GrpcTransport;
-import io.quorate.transport.grpc.GrpcTransportOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RotationIT {
     private static final int ROTATIONS = 20;
     private static final int THREADS = 4;
+    private static final Duration PATIENT = Duration.ofSeconds(30);
 
     @TempDir
     private Path temp;
@@ -55,18 +58,19 @@ class RotationIT {
                         "--tls-cert=" + used.certificate(),
                         "--tls-key=" + used.key(),
                         "--tls-client-ca=" + authority.certificate());
-                QuorateClient client = QuorateClient.builder()
-                        .target(nodes.target())
-                        .dialTimeout(Duration.ofSeconds(60))
-                        .requestTimeout(Duration.ofSeconds(30))
-                        .transport(GrpcTransport.create(GrpcTransportOptions.builder()
-                                .tls(new GrpcTls(authority.certificate(), used.certificate(), used.key()))
-                                .dialTimeout(Duration.ofSeconds(30))
-                                .build()))
-                        .connect()) {
+                QuorateClient grpc = NodeTransport.GRPC
+                        .client(
+                                nodes.target(),
+                                new GrpcTls(authority.certificate(), used.certificate(), used.key()),
+                                null)
+                        .requestTimeout(PATIENT)
+                        .connect();
+                QuorateClient direct = reconnecting(
+                        nodes.target(), new DirectTls(authority.certificate(), used.certificate(), used.key(), null))) {
             final List<Thread> threads = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
                 final String key = "key" + i;
+                final QuorateClient client = i % 2 == 0 ? grpc : direct;
                 threads.add(new Thread(() -> {
                     while (!isOver.get()) {
                         try {
@@ -95,6 +99,20 @@ class RotationIT {
                 ROTATIONS + " rotations, " + operations + " puts and gets, " + failures.size() + " failures");
         assertEquals(List.of(), List.copyOf(failures));
         assertTrue(operations.get() > ROTATIONS);
+    }
+
+    /** A direct client that replaces its connections all the time, so that it makes handshakes while the files change. */
+    private static QuorateClient reconnecting(final String target, final DirectTls tls) {
+        return QuorateClient.builder()
+                .target(target)
+                .transport(DirectTransport.create(DirectTransportOptions.builder()
+                        .tls(tls)
+                        .dialTimeout(PATIENT)
+                        .maxConnectionAge(Duration.ofSeconds(2))
+                        .build()))
+                .dialTimeout(PATIENT)
+                .requestTimeout(PATIENT)
+                .connect();
     }
 
     private static void use(final TestCertificate certificate, final TestCertificate used) throws IOException {

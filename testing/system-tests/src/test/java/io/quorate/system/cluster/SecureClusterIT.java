@@ -8,6 +8,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NodeTransport;
 import io.quorate.system.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,17 +43,24 @@ class SecureClusterIT {
                 "--tls-client-ca=certs/ca.crt")) {
             final String target = "--target=" + nodes.target();
             final Cli.Result put = Program.run(temp, "put", target, PATIENT, ca, certificate, key, "user/1", "Ada");
-            final Cli.Result get = Program.run(temp, "get", target, PATIENT, ca, certificate, key, "user/1");
-            final Cli.Result plain = Program.run(temp, "get", target, "user/1");
-            final Cli.Result stranger = Program.run(temp, "get", target, ca, "user/1");
-
             assertEquals(0, put.exitCode(), put.toString());
-            assertEquals(new Cli.Result(0, "Ada\n", ""), get);
-            assertEquals(ExitCode.CANNOT_CONNECT, plain.exitCode(), plain.toString());
-            assertTrue(plain.err().contains("the server requires TLS"), plain.err());
-            assertEquals(ExitCode.CANNOT_CONNECT, stranger.exitCode(), stranger.toString());
-            assertTrue(stranger.err().contains("refused this client's certificate, or requires one"), stranger.err());
+
+            for (final NodeTransport transport : NodeTransport.values()) {
+                final String over = transport.option();
+                final Cli.Result get = Program.run(temp, "get", target, over, PATIENT, ca, certificate, key, "user/1");
+                assertEquals(new Cli.Result(0, "Ada\n", ""), get);
+                try (Program plain = Program.start(temp, "get", target, over, "user/1");
+                        Program stranger = Program.start(temp, "get", target, over, ca, "user/1")) {
+                    assertCannotConnect(plain.end(), "the server requires TLS");
+                    assertCannotConnect(stranger.end(), "refused this client's certificate, or requires one");
+                }
+            }
         }
+    }
+
+    private static void assertCannotConnect(final Cli.Result result, final String reason) {
+        assertEquals(ExitCode.CANNOT_CONNECT, result.exitCode(), result.toString());
+        assertTrue(result.err().contains(reason), result.err());
     }
 
     /** The nodes get the arguments that docs/kubernetes.md gives them, and the files of the secret. */
@@ -106,7 +114,19 @@ class SecureClusterIT {
             final Cli.Result right = withPassword("secret", put);
             final Cli.Result wrong = withPassword("hidden", put);
 
+            final Cli.Result direct = Program.run(
+                    temp,
+                    "get",
+                    "--target=" + nodes.target(),
+                    NodeTransport.DIRECT.option(),
+                    PATIENT,
+                    "--tls-ca=certs/ca.crt",
+                    "--tls-cert=" + app,
+                    "--tls-password-file=" + password,
+                    "user/1");
+
             assertEquals(0, right.exitCode(), right.toString());
+            assertEquals(new Cli.Result(0, "Ada\n", ""), direct);
             assertEquals(ExitCode.USAGE, wrong.exitCode(), wrong.toString());
             assertTrue(wrong.err().contains("the password of " + app + " is wrong"), wrong.err());
             assertTrue(!wrong.toString().contains("hidden"), wrong.toString());
@@ -126,5 +146,6 @@ class SecureClusterIT {
 
         final Map<String, Object> json = Json.object(Files.readString(temp.resolve("out/run.json")));
         assertEquals(0, Json.number(json, "load/failed"), run.toString());
+        assertEquals("direct", Json.at(json, "config/transport"));
     }
 }

@@ -3,14 +3,14 @@ package io.quorate.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.QuorateClientBuilder;
 import io.quorate.error.QuorateException;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
+import io.quorate.system.NodeTransport;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.grpc.GrpcTls;
-import io.quorate.transport.grpc.GrpcTransport;
-import io.quorate.transport.grpc.GrpcTransportOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,26 +49,27 @@ class WithdrawnRightsIT {
                 "--tls-key=" + certificate.key(),
                 "--access=" + rules)) {
             node.awaitOut("listening on ");
-            try (QuorateClient client = QuorateClient.builder()
-                    .target(address)
-                    .transport(GrpcTransport.create(GrpcTransportOptions.builder()
-                            .tls(GrpcTls.trusting(authority.certificate()))
-                            .tokenFile(Files.writeString(temp.resolve("token"), TOKEN))
-                            .build()))
-                    .readQuorum(1)
-                    .writeQuorum(1)
-                    .connect()) {
+            final GrpcTls tls = GrpcTls.trusting(authority.certificate());
+            final Path token = Files.writeString(temp.resolve("token"), TOKEN);
+            try (QuorateClient grpc = connect(NodeTransport.GRPC.client(address, tls, token));
+                    QuorateClient direct = connect(NodeTransport.DIRECT.client(address, tls, token))) {
                 for (int i = 0; i < TIMES; i++) {
-                    awaitRights(client, true);
+                    awaitRights(grpc, true);
+                    awaitRights(direct, true);
                     Files.writeString(rules, "# nobody");
                     final long startNs = System.nanoTime();
-                    awaitRights(client, false);
+                    awaitRights(grpc, false);
+                    awaitRights(direct, false);
                     final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
                     assertTrue(tookMs <= 1_000, tookMs + " ms");
                     Files.writeString(rules, granted);
                 }
             }
         }
+    }
+
+    private static QuorateClient connect(final QuorateClientBuilder client) {
+        return client.readQuorum(1).writeQuorum(1).connect();
     }
 
     /** Writes until that is allowed, or until it is refused. */

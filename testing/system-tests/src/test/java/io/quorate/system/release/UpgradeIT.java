@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +87,44 @@ class UpgradeIT {
         for (int number = 0; number < MixedCluster.COUNT; number++) {
             cluster.node(number).awaitErr(VOTES);
         }
+    }
+
+    @Test
+    void shouldAdviseGrpcForAnOldNodeAndUseTheOthersWhenAClientIsDirect() throws Exception {
+        final Path withoutDirect = new Release("3a2051a3").jar();
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            for (int number = 0; number < MixedCluster.COUNT; number++) {
+                cluster.start(number, number == 0 ? withoutDirect : today, "--peers=" + cluster.target());
+            }
+            awaitVotes(cluster);
+            final String all = " --target=" + cluster.target() + PATIENT + " --timeout=30s";
+
+            Commands.expect(ExitCode.OK, "put --transport=direct" + all + " by direct");
+            assertEquals(
+                    "direct",
+                    cluster.succeed(withoutDirect, "get" + all + " by").strip());
+            cluster.succeed(withoutDirect, "put" + all + " by grpc");
+            assertEquals(
+                    "grpc",
+                    Commands.expect(ExitCode.OK, "get --transport=direct" + all + " by")
+                            .out()
+                            .strip());
+
+            final String old = cluster.target().split(",", -1)[0];
+            followAdvice(old, "get", "by");
+            followAdvice(old, "load --keys=5 --seed=1", "--out=" + temp.resolve("load"));
+        }
+    }
+
+    /** The command fails over the direct transport, and succeeds with the option that its error names. */
+    private static void followAdvice(final String oldNode, final String command, final String argument) {
+        final String line = command + " --consistency=linearizable --timeout=30s --target=" + oldNode;
+        final String error = Commands.expect(
+                        ExitCode.CANNOT_CONNECT, line + " --dial-timeout=3s --transport=direct", argument)
+                .err();
+        final Matcher advice = Pattern.compile("use (--transport \\w+)").matcher(error);
+        assertTrue(advice.find() && !error.contains("the gRPC transport"), error);
+        Commands.expect(ExitCode.OK, line + " --dial-timeout=60s " + advice.group(1), argument);
     }
 
     @Test
@@ -183,6 +223,7 @@ class UpgradeIT {
                 load.awaitProgress();
                 load.finish();
             }
+            followAdvice(cluster.target(), "get", "loaded-1");
             try (TestNodes next = TestNodes.start(MixedCluster.COUNT)) {
                 cluster.succeed(today, "cluster restore --target=" + next.target() + " --from=" + cluster.target());
 

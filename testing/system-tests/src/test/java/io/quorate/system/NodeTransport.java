@@ -1,0 +1,70 @@
+package io.quorate.system;
+
+import io.quorate.QuorateClient;
+import io.quorate.QuorateClientBuilder;
+import io.quorate.transport.Transport;
+import io.quorate.transport.direct.DirectTls;
+import io.quorate.transport.direct.DirectTransport;
+import io.quorate.transport.direct.DirectTransportOptions;
+import io.quorate.transport.grpc.GrpcTls;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The transports that reach Quorate nodes, so that one test can use both on one cluster. */
+public enum NodeTransport {
+    GRPC {
+        @Override
+        public Transport create(final Duration dialTimeout, final @Nullable GrpcTls tls, final @Nullable Path token) {
+            final GrpcTransportOptions.Builder options =
+                    GrpcTransportOptions.builder().dialTimeout(dialTimeout);
+            if (tls != null) {
+                options.tls(tls);
+            }
+            if (token != null) {
+                options.tokenFile(token);
+            }
+            return GrpcTransport.create(options.build());
+        }
+    },
+    DIRECT {
+        @Override
+        public Transport create(final Duration dialTimeout, final @Nullable GrpcTls tls, final @Nullable Path token) {
+            final DirectTransportOptions.Builder options =
+                    DirectTransportOptions.builder().dialTimeout(dialTimeout);
+            if (tls != null) {
+                options.tls(new DirectTls(tls.ca(), tls.certificate(), tls.key(), tls.passwordFile()));
+            }
+            if (token != null) {
+                options.tokenFile(token);
+            }
+            return DirectTransport.create(options.build());
+        }
+    };
+
+    private static final Duration PATIENT = Duration.ofSeconds(60);
+
+    /** Creates the transport; without TLS files, it sends plaintext. */
+    public abstract Transport create(Duration dialTimeout, @Nullable GrpcTls tls, @Nullable Path token);
+
+    /** Settings of a client that a busy machine does not keep from connecting. */
+    public QuorateClientBuilder client(final String target) {
+        return client(target, null, null);
+    }
+
+    /** The same with TLS, and perhaps a token. */
+    public QuorateClientBuilder client(final String target, final @Nullable GrpcTls tls, final @Nullable Path token) {
+        return QuorateClient.builder()
+                .target(target)
+                .transport(create(PATIENT, tls, token))
+                .dialTimeout(PATIENT);
+    }
+
+    /** The argument that selects it on the command line. */
+    public String option() {
+        return "--transport=" + name().toLowerCase(Locale.ROOT);
+    }
+}
