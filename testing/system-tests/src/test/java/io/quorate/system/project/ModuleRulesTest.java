@@ -54,6 +54,7 @@ class ModuleRulesTest {
             "validation",
             "transport",
             "transport.frame",
+            "transport.internal..",
             "metrics",
             "quorum",
             "engine..",
@@ -62,6 +63,7 @@ class ModuleRulesTest {
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
     private static final String[] CORE = corePackages();
     private static final String GRPC = "io.quorate.transport.grpc";
+    private static final String DIRECT = "io.quorate.transport.direct..";
     private static final String FILES = "io.quorate.internal..";
     private static final String[] JDK = {"java..", "javax.crypto..", "javax.net.."};
     private static final String[] NODE_VIEW_OF_CORE = {
@@ -168,6 +170,10 @@ class ModuleRulesTest {
                     "org.slf4j.."));
 
     @ArchTest
+    static final ArchRule TRANSPORT_DIRECT_KNOWS_ONLY_CORE_AND_THE_JDK =
+            onlyKnow(new String[] {DIRECT}, join(CORE, FILES, "org.agrona..", "org.jspecify..", "org.slf4j.."));
+
+    @ArchTest
     static final ArchRule REDIS_CLIENT_KNOWS_ONLY_NETTY =
             onlyKnow(new String[] {"io.quorate.redis.."}, new String[] {FILES, "io.netty..", "org.jspecify.."});
 
@@ -205,10 +211,13 @@ class ModuleRulesTest {
                     GRPC + ".internal.server",
                     GRPC + ".internal.wire");
 
-    /** An API package and its internal ones know each other, so here they are one. */
+    /**
+     * An API package and its internal ones know each other, so here they are one. Not so the transport SPI: its internal
+     * packages are built on it for the transports, and it does not know them.
+     */
     @ArchTest
-    static final ArchRule NO_CYCLES = slices().assignedFrom(
-                    packages(name -> name.replaceFirst("(io\\.quorate\\..+)\\.internal\\..*", "$1")))
+    static final ArchRule NO_CYCLES = slices().assignedFrom(packages(
+                    name -> name.replaceFirst("(io\\.quorate\\.(?!transport\\.internal).+)\\.internal\\..*", "$1")))
             .should()
             .beFreeOfCycles();
 
@@ -435,6 +444,7 @@ class ModuleRulesTest {
                         CORE,
                         FILES,
                         GRPC + "..",
+                        DIRECT,
                         "io.quorate.transport.redis..",
                         "io.quorate.redis..",
                         "io.quorate.micrometer..",
@@ -451,6 +461,8 @@ class ModuleRulesTest {
                         "io.quorate.ringsource..",
                         "io.quorate.monitor..",
                         GRPC + ".internal.server..",
+                        GRPC + ".internal.direct",
+                        GRPC + ".internal.requests",
                         GRPC + ".internal.access",
                         GRPC + ".internal.limits")
                 .or(DescribedPredicate.describe("the server's API in transport-grpc", type -> type.getName()

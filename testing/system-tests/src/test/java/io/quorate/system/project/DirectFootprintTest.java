@@ -1,0 +1,126 @@
+package io.quorate.system.project;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.dynatrace.hash4j.hashing.Hashing;
+import io.quorate.QuorateClient;
+import io.quorate.internal.tls.TlsFiles;
+import io.quorate.system.Project;
+import io.quorate.transport.direct.DirectTransport;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathFactory;
+import org.HdrHistogram.Histogram;
+import org.agrona.BitUtil;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.w3c.dom.NodeList;
+
+/** What an application gets with {@code quorate-transport-direct}: little, and no network library that could collide. */
+class DirectFootprintTest {
+    private static final String DIRECT = "quorate-transport-direct";
+    private static final long MOST_BYTES = 2_000_000;
+
+    /** Every artifact that it may bring, with a class by which to find its jar. */
+    private static final Map<String, Class<?>> ALLOWED = Map.ofEntries(
+            Map.entry(DIRECT, DirectTransport.class),
+            Map.entry("quorate-user-files", TlsFiles.class),
+            Map.entry("quorate-client-core", QuorateClient.class),
+            Map.entry("agrona", BitUtil.class),
+            Map.entry("hash4j", Hashing.class),
+            Map.entry("HdrHistogram", Histogram.class),
+            Map.entry("jspecify", Nullable.class),
+            Map.entry("slf4j-api", Logger.class));
+
+    private static final String PASSED_ON = "(/project|/project/profiles/profile)/dependencies/dependency"
+            + "[not(scope='test' or scope='provided' or optional='true')]/artifactId";
+
+    @Test
+    void shouldBringOnlyClientCoreAndUserFilesWhenAnApplicationDependsOnIt() throws Exception {
+        final Set<String> expected = brought("quorate-client-core");
+        expected.addAll(List.of(DIRECT, "quorate-user-files"));
+
+        assertEquals(expected, brought(DIRECT));
+        assertEquals(new TreeSet<>(ALLOWED.keySet()), expected);
+        assertTrue(brought("quorate-transport-grpc").contains("grpc-netty-shaded"), "the POMs are not understood");
+    }
+
+    @Test
+    void shouldTakeAtMostTwoMegabytesWhenAllItsJarsAreCounted() throws Exception {
+        final Map<String, Long> sizes = new TreeMap<>();
+        for (final Map.Entry<String, Class<?>> artifact : ALLOWED.entrySet()) {
+            final Path place = place(artifact.getValue());
+            sizes.put(artifact.getKey(), Files.isDirectory(place) ? packedBytes(place) : Files.size(place));
+        }
+        final long total = sizes.values().stream().mapToLong(Long::longValue).sum();
+
+        System.out.println(total + " bytes: " + sizes);
+        assertTrue(total <= MOST_BYTES, () -> total + " bytes are more than " + MOST_BYTES + ": " + sizes);
+    }
+
+    /** An artifact and all that it passes on. The search ends at libraries that are not allowed anyway. */
+    private static Set<String> brought(final String artifact) throws Exception {
+        final Set<String> all = new TreeSet<>(List.of(artifact));
+        for (final Path pom : poms(artifact)) {
+            final NodeList names = (NodeList) XPathFactory.newInstance()
+                    .newXPath()
+                    .evaluate(
+                            PASSED_ON,
+                            DocumentBuilderFactory.newInstance()
+                                    .newDocumentBuilder()
+                                    .parse(pom.toFile()),
+                            XPathConstants.NODESET);
+            for (int i = 0; i < names.getLength(); i++) {
+                all.addAll(brought(names.item(i).getTextContent()));
+            }
+        }
+        return all;
+    }
+
+    private static List<Path> poms(final String artifact) throws Exception {
+        if (artifact.startsWith("quorate-")) {
+            final List<Path> poms = new ArrayList<>(List.of(Project.file("pom.xml")));
+            Project.filesEndingIn("pom.xml").stream()
+                    .filter(pom -> pom.endsWith(Path.of(artifact.substring("quorate-".length()), "pom.xml")))
+                    .forEach(poms::add);
+            return poms;
+        }
+        final Class<?> known = ALLOWED.get(artifact);
+        // Maven keeps a library's POM beside its jar.
+        return known == null
+                ? List.of()
+                : List.of(Path.of(place(known).toString().replaceFirst("jar$", "pom")));
+    }
+
+    private static Path place(final Class<?> type) throws Exception {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    /** The size of the jar of a module that the build has not packed yet. */
+    private static long packedBytes(final Path classes) throws IOException {
+        final ByteArrayOutputStream jar = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(jar);
+                Stream<Path> files = Files.walk(classes)) {
+            for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                zip.putNextEntry(new ZipEntry(classes.relativize(file).toString()));
+                Files.copy(file, zip);
+            }
+        }
+        return jar.size();
+    }
+}
