@@ -34,7 +34,11 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client-core</artifactId>
     </dependency>
-    <!-- To clusters elsewhere. -->
+    <!-- To Quorate nodes. One of the two transports is enough. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-transport-direct</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-grpc</artifactId>

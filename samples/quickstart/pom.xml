@@ -32,10 +32,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client-core</artifactId>
     </dependency>
-    <!-- To clusters elsewhere. -->
+    <!-- To Quorate nodes. Through a service mesh, or to older servers, use quorate-transport-grpc. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-transport-grpc</artifactId>
+      <artifactId>quorate-transport-direct</artifactId>
     </dependency>
     <!-- A cluster inside this JVM; most projects want it in test scope. -->
     <dependency>

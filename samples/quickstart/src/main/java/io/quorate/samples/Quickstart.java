@@ -4,7 +4,7 @@ import io.quorate.GetResult;
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.transport.Transport;
-import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.direct.DirectTransport;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public final class Quickstart {
      */
     public static void main(final String[] args) {
         if (args.length > 0) {
-            putAndGet(List.of(args[0].split(",")), GrpcTransport.create());
+            putAndGet(List.of(args[0].split(",")), DirectTransport.create());
             return;
         }
         try (EmbeddedCluster cluster = EmbeddedCluster.start(3)) {
