@@ -13,6 +13,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.Transport;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A transport to no-op nodes: it answers every send before returning, with the same value, and acknowledges every store. The remaining cost
@@ -27,8 +28,21 @@ final class InstantTransport implements Transport {
     private final List<NodeDescriptor> members;
     private final ReplicaReply found;
     private final ReplicaReply stored;
+    private final Thread owner = Thread.currentThread();
+    private final int queueLength;
+    private final List<NoOpConnection> connections = new CopyOnWriteArrayList<>();
 
     InstantTransport(final List<String> servers, final byte[] value) {
+        this(servers, value, 0);
+    }
+
+    /** A transport that keeps up to so many replies to this thread's sends per node until {@link #deliver}. */
+    static InstantTransport queuing(final List<String> servers, final byte[] value, final int queueLength) {
+        return new InstantTransport(servers, value, queueLength);
+    }
+
+    private InstantTransport(final List<String> servers, final byte[] value, final int queueLength) {
+        this.queueLength = queueLength;
         this.members = servers.stream().map(NodeDescriptor::of).toList();
         this.found = new FixedReply(ReplicaReply.VALUE, ANY_VERSION, ANY_VERSION, ByteBuffer.wrap(value));
         this.stored = new FixedReply(ReplicaReply.STORED, ANY_VERSION, ANY_VERSION, ByteBuffer.allocate(0));
@@ -36,7 +50,16 @@ final class InstantTransport implements Transport {
 
     @Override
     public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
-        return new NoOpConnection(node, listener);
+        final NoOpConnection connection = new NoOpConnection(node, listener);
+        connections.add(connection);
+        return connection;
+    }
+
+    /** Delivers the queued replies, node by node. */
+    void deliver() {
+        for (int i = 0; i < connections.size(); i++) {
+            connections.get(i).deliver();
+        }
     }
 
     @Override
@@ -52,6 +75,9 @@ final class InstantTransport implements Transport {
     private final class NoOpConnection extends InstantConnection {
 
         private final ReplicaReply ring;
+        private final long[] queuedIds = new long[queueLength];
+        private final byte[] queuedKinds = new byte[queueLength];
+        private int queued;
         private volatile boolean closed;
 
         NoOpConnection(final NodeDescriptor node, final ReplicaListener listener) {
@@ -65,15 +91,30 @@ final class InstantTransport implements Transport {
             if (closed) {
                 return CLOSED;
             }
-            listener.onReply(
-                    correlationId,
-                    switch (request.kind()) {
-                        case ReplicaRequest.READ -> found;
-                        case ReplicaRequest.STORE -> stored;
-                        case ReplicaRequest.RING_STATE -> ring;
-                        default -> throw new IllegalStateException("nobody asked for kind " + request.kind());
-                    });
+            // Hedges come on the timer thread, which must not touch the queue.
+            if (queued == queueLength || request.kind() == ReplicaRequest.RING_STATE || Thread.currentThread() != owner) {
+                listener.onReply(correlationId, replyTo(request.kind()));
+                return ACCEPTED;
+            }
+            queuedIds[queued] = correlationId;
+            queuedKinds[queued++] = request.kind();
             return ACCEPTED;
+        }
+
+        void deliver() {
+            for (int i = 0; i < queued; i++) {
+                listener.onReply(queuedIds[i], replyTo(queuedKinds[i]));
+            }
+            queued = 0;
+        }
+
+        private ReplicaReply replyTo(final byte kind) {
+            return switch (kind) {
+                case ReplicaRequest.READ -> found;
+                case ReplicaRequest.STORE -> stored;
+                case ReplicaRequest.RING_STATE -> ring;
+                default -> throw new IllegalStateException("nobody asked for kind " + kind);
+            };
         }
 
         @Override

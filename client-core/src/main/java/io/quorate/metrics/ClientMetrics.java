@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. Recording is lock-free and never throws.
  *
- * <p><b>Allocation.</b> Recording allocates nothing in steady state. Footprint: about 360 KB, plus 40 KB per node.
+ * <p><b>Allocation.</b> Recording allocates nothing in steady state. Footprint: 360 to 720 KB, plus up to 80 KB per node.
  */
 public final class ClientMetrics implements MetricsView {
 
     private static final int KINDS = OperationKind.values().length;
+    private static final int COUNTING_THREADS = 16;
 
+    private final OwnedCounts owned = new OwnedCounts(Counter.values().length, COUNTING_THREADS);
+    /** For the threads that have no part of {@link #owned}. */
     private final LongAdder[] counters = new LongAdder[Counter.values().length];
     private final LatencyRecorder[] decided = new LatencyRecorder[KINDS];
     private final LatencyRecorder[] failed = new LatencyRecorder[KINDS];
@@ -47,7 +50,7 @@ public final class ClientMetrics implements MetricsView {
      * @param counter the counter
      */
     public void increment(final Counter counter) {
-        counters[counter.ordinal()].increment();
+        add(counter, 1);
     }
 
     /**
@@ -57,7 +60,9 @@ public final class ClientMetrics implements MetricsView {
      * @param count the amount, not negative
      */
     public void add(final Counter counter, final long count) {
-        counters[counter.ordinal()].add(count);
+        if (!owned.tryAdd(counter.ordinal(), count)) {
+            counters[counter.ordinal()].add(count);
+        }
     }
 
     /**
@@ -129,7 +134,7 @@ public final class ClientMetrics implements MetricsView {
 
     @Override
     public long value(final Counter counter) {
-        return counters[counter.ordinal()].sum();
+        return owned.sum(counter.ordinal()) + counters[counter.ordinal()].sum();
     }
 
     @Override

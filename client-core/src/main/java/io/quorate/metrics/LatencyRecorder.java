@@ -1,6 +1,6 @@
 package io.quorate.metrics;
 
-import org.HdrHistogram.AtomicHistogram;
+import java.util.concurrent.atomic.AtomicLongArray;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
  *
  * <p><b>Units.</b> Nanoseconds, accurate to 1%, clamped to 0 to {@link #MAX_NS}.
  *
- * <p><b>Allocation.</b> Recording allocates nothing. The recorder and each snapshot take about 40 KB.
+ * <p><b>Allocation.</b> The recorder and each snapshot take about 40 KB, and a busy recorder once as much again.
  *
  * <p><b>Guarantee.</b> Reading resets nothing: every snapshot has everything recorded before it.
  */
@@ -20,19 +20,44 @@ final class LatencyRecorder {
     static final int SIGNIFICANT_DIGITS = 2;
 
     /*
-     * One cumulative histogram instead of HdrHistogram's Recorder: half the memory, fewer atomic operations per value, and no turn-taking
-     * between readers. A copy can miss only values that are recorded while it is taken, and its count matches its content.
+     * Counts in the buckets of an HdrHistogram with these limits: one per nanosecond up to 256, then 128 for each power
+     * of two. HdrHistogram's own recorders take two or more atomic steps per value. Here the busiest thread, such as
+     * the event loop of a node's connection, takes none, and the others one. A copy can miss only values that are
+     * recorded while it is taken, and its count matches its content.
      */
-    private final AtomicHistogram values = new AtomicHistogram(1, MAX_NS, SIGNIFICANT_DIGITS);
+    private static final int STEP_BITS = 7;
+    private static final long EXACT_MASK = (2L << STEP_BITS) - 1;
+    private static final int BUCKETS = bucketOf(MAX_NS) + 1;
+
+    private final OwnedCounts owned = new OwnedCounts(BUCKETS, 1);
+    private final AtomicLongArray shared = new AtomicLongArray(BUCKETS);
 
     void record(final long ns) {
-        values.recordValue(Math.max(0, Math.min(ns, MAX_NS)));
+        final int bucket = bucketOf(Math.max(0, Math.min(ns, MAX_NS)));
+        if (!owned.tryAdd(bucket, 1)) {
+            shared.incrementAndGet(bucket);
+        }
     }
 
     LatencySnapshot snapshot() {
         final Histogram copy = emptyHistogram();
-        copy.add(values);
+        for (int bucket = 0; bucket < BUCKETS; bucket++) {
+            final long count = owned.sum(bucket) + shared.get(bucket);
+            if (count != 0) {
+                copy.recordValueWithCount(lowestNsOf(bucket), count);
+            }
+        }
         return LatencySnapshot.of(copy);
+    }
+
+    private static int bucketOf(final long ns) {
+        final int shift = Long.numberOfLeadingZeros(EXACT_MASK) - Long.numberOfLeadingZeros(ns | EXACT_MASK);
+        return (shift << STEP_BITS) + (int) (ns >>> shift);
+    }
+
+    private static long lowestNsOf(final int bucket) {
+        final int shift = Math.max(0, (bucket >>> STEP_BITS) - 1);
+        return (long) (bucket - (shift << STEP_BITS)) << shift;
     }
 
     static Histogram emptyHistogram() {

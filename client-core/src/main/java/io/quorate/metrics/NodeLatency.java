@@ -5,7 +5,7 @@ package io.quorate.metrics;
  *
  * <p><b>Threads.</b> Thread-safe. Recording is lock-free and never throws.
  *
- * <p><b>Allocation.</b> Recording allocates nothing. Footprint: 40 KB.
+ * <p><b>Allocation.</b> Recording allocates nothing in steady state. Footprint: up to 80 KB.
  */
 public final class NodeLatency {
 

@@ -54,7 +54,11 @@ final class Findings {
     void clear(final int replicaCount) {
         for (int i = 0; i < widest; i++) {
             held[i].clear();
-            values[i].clear();
+        }
+        if (keepsValues) {
+            for (final ValueBuffer kept : values) {
+                kept.clear();
+            }
         }
         widest = replicaCount;
         candidate.clear();

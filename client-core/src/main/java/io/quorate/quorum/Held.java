@@ -57,6 +57,10 @@ public final class Held {
     /** Compares with another state. Unknown ranks below absent, and absent below every version, including (0, 0). */
     int compareTo(
             final int otherResult, final long otherTimestamp, final long otherWriterId, final boolean ignoreWriters) {
+        if (timestamp == otherTimestamp && writerId == otherWriterId && result == otherResult) {
+            // Replicas mostly agree.
+            return 0;
+        }
         final int presence = Integer.compare(presence(result), presence(otherResult));
         if (presence != 0 || result <= ReplicaReply.ABSENT) {
             return presence;

@@ -1,6 +1,7 @@
 package io.quorate.time;
 
 import java.security.SecureRandom;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,13 +21,14 @@ public final class SystemEnv implements Env {
     private static final long LONGEST_PARK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long AFTER_FAULT_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_MS = 5_000;
-    private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
     /** Instants are relative to this origin, so that plain comparison works although {@code nanoTime} may wrap. */
     private final long originNs = System.nanoTime();
 
     private final AtomicLong dueNs = new AtomicLong(NOTHING_DUE);
-    private final AtomicLong randomState = new AtomicLong(new SecureRandom().nextLong());
+    /** The generators of threads are seeded from clocks: without this, two processes could draw the same ids. */
+    private final long secret = new SecureRandom().nextLong();
+
     private final AtomicBoolean closed = new AtomicBoolean();
     private final String threadName;
     private volatile @Nullable Thread thread;
@@ -50,13 +52,10 @@ public final class SystemEnv implements Env {
         return System.currentTimeMillis();
     }
 
-    /** {@inheritDoc} SplitMix64 over a shared counter, seeded from the system's secure random source. */
+    /** {@inheritDoc} The thread's own generator, which needs no atomic step, mixed with a secure random number. */
     @Override
     public long random() {
-        long z = randomState.getAndAdd(GOLDEN_GAMMA) + GOLDEN_GAMMA;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
+        return ThreadLocalRandom.current().nextLong() ^ secret;
     }
 
     @Override

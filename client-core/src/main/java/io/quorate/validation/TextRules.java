@@ -48,7 +48,11 @@ final class TextRules {
 
     /** Index within the range of the first square bracket, {@link #VALID} if there is none. */
     static int firstBracket(final byte[] bytes, final int offset, final int length) {
-        for (int i = 0; i < length; i++) {
+        int i = 0;
+        while (length - i >= Long.BYTES && !hasBracket((long) LONGS.get(bytes, offset + i))) {
+            i += Long.BYTES;
+        }
+        for (; i < length; i++) {
             final byte b = bytes[offset + i];
             if (b == '[' || b == ']') {
                 return i;
@@ -81,5 +85,14 @@ final class TextRules {
 
     private static boolean isOctal(final byte b) {
         return b >= '0' && b <= '7';
+    }
+
+    private static boolean hasBracket(final long eight) {
+        return hasZeroByte(eight ^ (ONES * '[')) || hasZeroByte(eight ^ (ONES * ']'));
+    }
+
+    /** Subtracting one sets a high bit that was clear only in a zero byte, or above one. */
+    private static boolean hasZeroByte(final long eight) {
+        return ((eight - ONES) & ~eight & HIGH_BITS) != 0;
     }
 }

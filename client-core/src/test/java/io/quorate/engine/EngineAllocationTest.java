@@ -150,6 +150,17 @@ class EngineAllocationTest {
         assertEquals(0, failed);
     }
 
+    @Test
+    void shouldNotAllocateForTheTicksOfGetsThatMayHedge() {
+        reads = new EngineConfig.Reads(ReadFanOut.QUORUM, "", Integer.MAX_VALUE);
+        start(Consistency.QUORUM, ClientListener.NONE);
+        assertEquals(0, AllocationMeter.bytesPerThousandCalls(i -> {
+            env.advance(ManualEnv.MS);
+            return begin(OperationKind.GET);
+        }));
+        assertEquals(0, failed);
+    }
+
     private void assertNothingAllocated(final OperationKind operation) {
         assertEquals(0, AllocationMeter.bytesPerThousandCalls(i -> begin(operation)), "bytes per thousand operations");
         assertEquals(0, failed);

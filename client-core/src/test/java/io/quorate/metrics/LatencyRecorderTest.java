@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,6 +43,20 @@ class LatencyRecorderTest {
         assertNear(99_900_000, snapshot.p999Ns());
         assertNear(99_990_000, snapshot.p9999Ns());
         assertNear(100_000_000, snapshot.maxNs());
+    }
+
+    @Test
+    void shouldCountInTheBucketsOfHdrHistogramWhenValuesHaveAnySize() {
+        final long seed = 11;
+        final SplittableRandom random = new SplittableRandom(seed);
+        final LatencyRecorder recorder = new LatencyRecorder();
+        final Histogram expected = LatencyRecorder.emptyHistogram();
+        for (int i = 0; i < 100_000; i++) {
+            final long ns = random.nextLong(LatencyRecorder.MAX_NS + 1) >> random.nextInt(43);
+            recorder.record(ns);
+            expected.recordValue(ns);
+        }
+        assertEquals(expected, recorder.snapshot().histogram(), "seed " + seed);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.validation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class TextRulesTest {
@@ -33,5 +34,16 @@ class TextRulesTest {
 
         assertEquals(TextRules.VALID, TextRules.firstUnprintable(bytes, 2, 16));
         assertEquals(16, TextRules.firstUnprintable(bytes, 2, 17));
+    }
+
+    @Test
+    void shouldFindABracketAndNothingElseWhenAnyByteIsAtAnyPlace() {
+        for (int at = 0; at < 20; at++) {
+            for (int any = Byte.MIN_VALUE; any <= Byte.MAX_VALUE; any++) {
+                final byte[] bytes = ("[" + "Z".repeat(20) + "]").getBytes(StandardCharsets.US_ASCII);
+                bytes[1 + at] = (byte) any;
+                assertEquals(any == '[' || any == ']' ? at : TextRules.VALID, TextRules.firstBracket(bytes, 1, 20));
+            }
+        }
     }
 }

@@ -16,7 +16,7 @@ final class FormerNodes {
     private @Nullable Node @Nullable [] nodes;
 
     /** Saves the nodes of all used cells (a bit mask) that point to the current replicas. Cells saved earlier stay unchanged. */
-    void keep(final Node[] replicas, final long usedCells) {
+    void keep(final Replicas replicas, final long usedCells) {
         @Nullable Node[] kept = nodes;
         if (kept == null) {
             kept = new Node[SendCells.COUNT];
@@ -24,7 +24,7 @@ final class FormerNodes {
         }
         for (long rest = usedCells & ~former; rest != 0; rest &= rest - 1) {
             final int cell = Long.numberOfTrailingZeros(rest);
-            kept[cell] = replicas[SendCells.replicaOf(cell)];
+            kept[cell] = replicas.node(SendCells.replicaOf(cell));
         }
         former |= usedCells;
     }
@@ -35,10 +35,10 @@ final class FormerNodes {
     }
 
     /** The node that a cell's send went to. */
-    Node of(final int cell, final Node present) {
+    Node of(final int cell, final Replicas present) {
         final @Nullable Node[] kept = nodes;
         final Node node = isFormer(cell) && kept != null ? kept[cell] : null;
-        return node == null ? present : node;
+        return node == null ? present.node(SendCells.replicaOf(cell)) : node;
     }
 
     /** Frees the cell for a new send. */

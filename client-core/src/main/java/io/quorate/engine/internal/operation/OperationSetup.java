@@ -17,6 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class OperationSetup {
 
+    /** A slot takes so many request ids at a time, which spares its operations an atomic step. */
+    private static final int IDS_PER_BLOCK = 1 << 10;
+
     private final EngineConfig config;
     private final Protocol protocol;
     private final Env env;
@@ -38,7 +41,7 @@ public final class OperationSetup {
         this.admission = admission;
         this.stamps = stamps;
         this.accounting = accounting;
-        this.requestIds = new AtomicLong(env.random());
+        this.requestIds = new AtomicLong(env.random() & -IDS_PER_BLOCK);
     }
 
     /** Prepares a slot's state and request for an operation. */
@@ -63,7 +66,9 @@ public final class OperationSetup {
 
     /** Sets the request fields that identify the operation and its sender. */
     void identify(final OutgoingRequest request, final long ringEpoch) {
-        request.identity(ringEpoch, requestIds.getAndIncrement(), stamps.clock().writerId());
+        final long next = request.nextOwnId();
+        final long id = next % IDS_PER_BLOCK == 0 ? requestIds.getAndAdd(IDS_PER_BLOCK) : next;
+        request.identity(ringEpoch, id, stamps.clock().writerId());
     }
 
     /** The number of replies or acks that the operation's next phase needs. */

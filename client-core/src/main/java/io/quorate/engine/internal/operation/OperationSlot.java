@@ -21,7 +21,6 @@ import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.Decision;
 import io.quorate.quorum.Effects;
 import io.quorate.quorum.GetMachine;
-import io.quorate.quorum.OperationLimits;
 import io.quorate.quorum.OperationState;
 import io.quorate.quorum.QuorumMachine;
 import io.quorate.ring.RingSnapshot;
@@ -36,7 +35,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -120,12 +118,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     private final long[] sentNs = new long[SendCells.COUNT];
     private final ReplyCell[] cells = new ReplyCell[SendCells.COUNT];
     private final long[] expected = new long[SendCells.COUNT];
-    private final Node[] nodes = new Node[OperationLimits.MAX_REPLICAS];
-    /**
-     * The nodes' roster numbers when the operation began or moved. A node that has another one by now has heard of a new store, so that an
-     * answer from before may be that of a lost one.
-     */
-    private final int[] rosters = new int[OperationLimits.MAX_REPLICAS];
+    private final Replicas replicas = new Replicas();
 
     /** The last thread that sent. Written before {@link #sending}, so that no thread mistakes another's send for its own. */
     private @Nullable Thread sender;
@@ -137,9 +130,6 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     private volatile long wakeNs;
 
     private byte operation;
-    private int replicaCount;
-    /** Highest replica count among the rings that this operation has used. */
-    private int widestReplicaCount;
     /** Bit mask of replicas with sends since the last flush. */
     private int touched;
 
@@ -166,7 +156,9 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     /** Number of replies since the last count. */
     private int replyCount;
 
+    /** Outlasts its operation, as the next one mostly has the same. What belongs to one call is in the attachment. */
     private @Nullable DecisionHandler handler;
+
     private @Nullable Object attachment;
 
     public OperationSlot(
@@ -213,6 +205,15 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         return operationId();
     }
 
+    /** Like {@link #occupy()}, and requests a wake-up. The atomic step of occupying is the fence that this needs. */
+    long occupyUntil(final long deadlineNs) {
+        WAKE_NS.setRelease(this, deadlineNs);
+        WAKE_WANTED.setRelease(this, true);
+        final long operationId = occupy();
+        env.wakeAt(deadlineNs);
+        return operationId;
+    }
+
     /** The state; fill it between {@link #occupy()} and {@link #begin}. */
     OperationState state() {
         return state;
@@ -227,17 +228,14 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     /** Sets the operation's replicas. */
     void replicas(final Topology current, final int ringSlot) {
         final RingSnapshot ring = current.ring();
-        replicaCount = ring.replicaCount(ringSlot);
-        widestReplicaCount = Math.max(widestReplicaCount, replicaCount);
+        replicas.place(current, ringSlot);
         final int former = ring.formerReplicas(ringSlot);
         if (former != 0) {
             state.changing((1 << ring.replicaCount()) - 1, former);
         }
-        for (int i = 0; i < replicaCount; i++) {
-            final int nodeIndex = ring.replica(ringSlot, i);
+        for (int i = 0; i < replicas.count(); i++) {
+            final int nodeIndex = replicas.nodeIndex(i);
             final Node node = current.node(nodeIndex);
-            nodes[i] = node;
-            rosters[i] = node.roster();
             final long capabilities = node.capabilities(current.quorate());
             state.replica(
                     i,
@@ -248,21 +246,12 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         }
     }
 
-    /** Lets a get ask for less than every replica's value, where that pays; call it after {@link #replicas}. */
+    /** Lets a get ask for less than every replica's value, where that pays. */
     void planRead(final Topology current, final int ringSlot, final long newKeyHash, final long nowNs) {
         keyHash = newKeyHash;
-        // A plan knows only one quorum, and a key that moves needs two.
-        if (!reads.isWorthAPlan(keyHash) || current.ring().formerReplicas(ringSlot) != 0) {
-            return;
+        if (reads.isWorthAPlan(keyHash)) {
+            reads.plan(state, keyHash, current, ringSlot, nowNs);
         }
-        for (int i = 0; i < replicaCount; i++) {
-            final long capabilities = nodes[i].capabilities(current.quorate());
-            if (!Capabilities.has(capabilities, Capabilities.QUORATE_NODE)
-                    || Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS)) {
-                return;
-            }
-        }
-        reads.plan(state, keyHash, nodes, replicaCount, nowNs);
     }
 
     void answerTo(
@@ -271,7 +260,10 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             final @Nullable Object newAttachment,
             final long newAccountedBytes) {
         operation = newOperation;
-        handler = newHandler;
+        // Stored only if it differs, like other references: with G1, a store into an old object costs a fence.
+        if (handler != newHandler) {
+            handler = newHandler;
+        }
         attachment = newAttachment;
         accountedBytes = newAccountedBytes;
         isLingering = false;
@@ -285,7 +277,9 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     }
 
     void begin(final QuorumMachine newMachine, final long nowNs) {
-        machine = newMachine;
+        if (machine != newMachine) {
+            machine = newMachine;
+        }
         beginNs = nowNs;
         state.nowNs(nowNs);
         try {
@@ -328,12 +322,13 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             postToSelf(1L << cell);
             return;
         }
-        if (rosters[replica] != nodes[replica].roster()) {
+        final Node node = node(replica);
+        if (replicas.roster(replica) != node.roster()) {
             park(cell, ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_ROSTER, STALE_ROSTER);
             postToSelf(1L << cell);
             return;
         }
-        request.roster(rosters[replica]);
+        request.roster(replicas.roster(replica));
         EXPECTED.setRelease(expected, cell, correlationId);
         final int result;
         final Thread current = Thread.currentThread();
@@ -342,7 +337,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         }
         SENDING.setRelease(this, true);
         try {
-            result = nodes[replica].send(correlationId, request, deadlineNs);
+            result = node.send(correlationId, request, deadlineNs);
         } catch (final Throwable fault) {
             listener.onTransportFault("a send", fault);
             if (EXPECTED.compareAndSet(expected, cell, correlationId, NOTHING_EXPECTED)) {
@@ -356,17 +351,17 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         if (result == ReplicaConnection.ACCEPTED) {
             touched |= 1 << replica;
             sentCount++;
-            noteSent(replica, kind);
+            noteSent(node, replica, kind);
             return;
         }
         EXPECTED.setRelease(expected, cell, NOTHING_EXPECTED);
-        notSent(cell, nodes[replica], result);
+        notSent(cell, node, result);
         postToSelf(1L << cell);
     }
 
-    private void noteSent(final int replica, final byte kind) {
+    private void noteSent(final Node node, final int replica, final byte kind) {
         try {
-            accounting.sent(nodes[replica], kind, operation, state.isRepeated(replica, kind), request);
+            accounting.sent(node, kind, operation, state.isRepeated(replica, kind), request);
             if (state.isPlanned()
                     && kind == ReplicaRequest.READ
                     && state.held(replica).isKnown()) {
@@ -406,9 +401,9 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             final int replica = Integer.numberOfTrailingZeros(rest);
             rest &= rest - 1;
             if (inBurst) {
-                burst.hold(nodes[replica]);
+                burst.hold(node(replica));
             } else {
-                nodes[replica].flush();
+                node(replica).flush();
             }
         }
     }
@@ -420,9 +415,9 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     @Override
     public boolean mayHedge(final boolean isLastChance) {
-        for (int i = 0; i < replicaCount; i++) {
+        for (int i = 0; i < replicas.count(); i++) {
             if (state.isOutstanding(i)) {
-                nodes[i].readSpeed().missed();
+                node(i).readSpeed().missed();
             }
         }
         return reads.mayHedge(isLastChance);
@@ -537,7 +532,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     /** Delivers a reply to the machine without copying it, unless the slot or this thread is busy. */
     private boolean deliverAtOnce(final int cell, final ReplicaReply reply) {
-        final Turns.Turn turn = turns.begin();
+        final Turns.Turn turn = turns.begin(this);
         if (turn == null) {
             return false;
         }
@@ -642,7 +637,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     private void takeReply(final int cell, final ReplicaReply reply) {
         final int replica = SendCells.replicaOf(cell);
-        final Node node = formerNodes.of(cell, node(replica));
+        final Node node = formerNodes.of(cell, replicas);
         final long high = reply.incarnationHigh();
         final long low = reply.incarnationLow();
         final boolean isForeign = !node.isItsStore(high, low);
@@ -683,7 +678,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
                 state.noteNoVote(replica);
             }
         }
-        final Node node = formerNodes.of(cell, node(replica));
+        final Node node = formerNodes.of(cell, replicas);
         if (state.isPlanned() && kindOf[cell] != ReplicaRequest.REPAIR) {
             node.readSpeed().missed();
         }
@@ -753,7 +748,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     /** Restarts the operation on the newest ring, unless nothing has changed since it was refused. */
     private void moveToNewerRing() {
         final Topology current = topology.get();
-        if (current == null || (current.ring().epoch() == request.ringEpoch() && !hasStaleRoster())) {
+        if (current == null || (current.ring().epoch() == request.ringEpoch() && !replicas.hasStaleRoster())) {
             return;
         }
         final RingSnapshot ring = current.ring();
@@ -774,20 +769,10 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         machine.onRing(state, this);
     }
 
-    /** Whether a replica has heard of a new store since the operation began or moved. */
-    private boolean hasStaleRoster() {
-        for (int i = 0; i < replicaCount; i++) {
-            if (rosters[i] != nodes[i].roster()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Leaves the current replicas for those of another ring. Outstanding sends are still awaited. */
     private void leaveReplicas() {
         flushTouched();
-        formerNodes.keep(nodes, usedCells);
+        formerNodes.keep(replicas, usedCells);
         failures.clear();
     }
 
@@ -815,7 +800,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     public void decide(final int decision) {
         forgetWakeUp();
         // Before it leaves the count of undecided operations, so that a drain never misses it in both counts.
-        lingering.decided();
+        markDecided();
         final DecisionHandler answered = handler;
         if (answered != null) {
             inFlight.leave(accountedBytes);
@@ -853,7 +838,6 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
-        lingering.ended();
         active = false;
         forgetOperation();
     }
@@ -887,14 +871,19 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     }
 
     /** The nodes of the replicas in a bit mask. */
-    private List<Node> nodes(final int replicas) {
-        final List<Node> chosen = new ArrayList<>(replicaCount);
-        for (int i = 0; i < replicaCount; i++) {
-            if ((replicas & (1 << i)) != 0) {
-                chosen.add(nodes[i]);
+    private List<Node> nodes(final int mask) {
+        final List<Node> chosen = new ArrayList<>(replicaCount());
+        for (int i = 0; i < replicas.count(); i++) {
+            if ((mask & (1 << i)) != 0) {
+                chosen.add(node(i));
             }
         }
         return chosen;
+    }
+
+    @Override
+    protected void deliverToIdle() {
+        replicas.keepOnly(topology.get());
     }
 
     @Override
@@ -904,7 +893,6 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     private void forgetOperation() {
         nextGeneration();
-        handler = null;
         attachment = null;
         view.clear();
         forgetSends();
@@ -914,7 +902,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     private void forgetSends() {
         final int keptBytes = index < USUAL_SLOTS ? KEPT_BYTES_USUALLY : KEPT_BYTES_AFTER_BURST;
         forgetWakeUp();
-        Arrays.fill(nodes, 0, widestReplicaCount, null);
+        replicas.keepOnly(topology.get());
         failures.clear();
         formerNodes.clear();
         state.release(keptBytes);
@@ -926,7 +914,6 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         unmadeCells = 0;
         usedCells = 0;
         touched = 0;
-        widestReplicaCount = 0;
     }
 
     // ---- facts for errors
@@ -938,12 +925,12 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     @Override
     public int replicaCount() {
-        return replicaCount;
+        return replicas.count();
     }
 
     @Override
     public Node node(final int replica) {
-        return nodes[replica];
+        return replicas.node(replica);
     }
 
     @Override

@@ -154,8 +154,8 @@ public final class OperationStart {
             error = Admission.overloaded("every slot is in use");
             return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
         }
-        final long operationId = slot.occupy();
         final long nowNs = env.nowNs();
+        final long operationId = slot.occupyUntil(nowNs + timeoutNs);
         try {
             final OperationState state = slot.state();
             setup.prepare(

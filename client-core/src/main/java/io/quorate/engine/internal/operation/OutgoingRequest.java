@@ -24,6 +24,7 @@ final class OutgoingRequest implements ReplicaRequest {
     private long epoch;
     private int roster;
     private long requestId;
+    private long nextOwnId;
     private long readerId;
     private int keyLength;
     private int valueLength;
@@ -61,7 +62,13 @@ final class OutgoingRequest implements ReplicaRequest {
     void identity(final long newEpoch, final long newRequestId, final long newReaderId) {
         epoch = newEpoch;
         requestId = newRequestId;
+        nextOwnId = newRequestId + 1;
         readerId = newReaderId;
+    }
+
+    /** The number after the last id from {@link #identity}; 0 before the first. */
+    long nextOwnId() {
+        return nextOwnId;
     }
 
     /** Gives the request an id that means something to who follows the operation. */

@@ -2,12 +2,14 @@ package io.quorate.engine.internal.read;
 
 import io.quorate.engine.EngineConfig;
 import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.OperationState;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.quorum.ReadPlan;
 import io.quorate.time.Env;
+import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaReply;
 
 /**
@@ -61,16 +63,24 @@ public final class ReadPlanner {
         return fanOut == ReadFanOut.QUORUM || sizes.isLarge(keyHash);
     }
 
-    /** Plans a get that begins now, with the first n of these nodes as its replicas. */
+    /** Plans a get that begins now, with the replicas of this slot of the ring. */
     public void plan(
-            final OperationState state, final long keyHash, final Node[] nodes, final int n, final long nowNs) {
+            final OperationState state,
+            final long keyHash,
+            final Topology topology,
+            final int ringSlot,
+            final long nowNs) {
+        // A plan knows only one quorum, and a key that moves needs two.
+        if (topology.ring().formerReplicas(ringSlot) != 0 || !areAllCapable(topology, ringSlot)) {
+            return;
+        }
         final boolean isLarge = sizes.isLarge(keyHash);
         final ReadPlan plan = state.planRead();
         plan.ask(
                 fanOut == ReadFanOut.QUORUM && isSurveyDue(nowNs) ? ReadFanOut.ALL : fanOut,
                 isLarge ? ReadPlan.Values.FROM_ONE : ReadPlan.Values.FROM_EACH);
-        for (int i = 0; i < n; i++) {
-            plan.cost(i, costOf(nodes[i]));
+        for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
+            plan.cost(i, costOf(topology.node(topology.ring().replica(ringSlot, i))));
         }
         final HedgeDelay delay = isLarge ? largeDelay : smallDelay;
         plan.hedgeAt(delay.dueNs(nowNs), delay.gridNs());
@@ -79,6 +89,17 @@ public final class ReadPlanner {
         } else if (!isLarge && !hasPlannedSmall) {
             hasPlannedSmall = true;
         }
+    }
+
+    private static boolean areAllCapable(final Topology topology, final int ringSlot) {
+        for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
+            final long capabilities = topology.node(topology.ring().replica(ringSlot, i)).capabilities(topology.quorate());
+            if (!Capabilities.has(capabilities, Capabilities.QUORATE_NODE)
+                    || Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean isSurveyDue(final long nowNs) {

@@ -21,6 +21,7 @@ import io.quorate.time.Env;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaReply;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -52,6 +53,9 @@ public final class RingManager implements RingWatcher {
     private boolean closed;
     private long refreshAtNs;
     private long lastAskedNs;
+    /** The timer thread's copy of the members, for use outside the lock. A null ends it. */
+    private Node[] toTick = {};
+
     private boolean refreshPlanned;
     /** The node that has reported a newer ring. */
     private volatile @Nullable Node preferred;
@@ -181,20 +185,22 @@ public final class RingManager implements RingWatcher {
 
     public void tick(final long nowNs) {
         finishStart(nowNs);
-        final List<Ask> toAsk = new ArrayList<>();
-        final List<Node> toDial = new ArrayList<>();
+        // Allocates only if there is something to do: gets that may hedge bring a tick every millisecond.
+        List<Ask> toAsk = List.of();
+        List<Node> toDial = List.of();
         final List<Node> toClose;
-        final List<Node> toTick;
         synchronized (this) {
             if (start.isUnderWay()) {
                 env.wakeAt(start.deadlineNs());
             }
-            toTick = List.copyOf(members.all());
+            toTick = members.all().toArray(toTick);
             if (refreshPlanned && refreshAtNs - nowNs <= 0) {
                 if (asks.isRefreshing()) {
                     refreshAtNs = nowNs + config.timing().refreshGapNs();
                     env.wakeAt(refreshAtNs);
                 } else {
+                    toAsk = new ArrayList<>();
+                    toDial = new ArrayList<>();
                     beginRefresh(nowNs, toAsk, toDial);
                 }
             } else if (refreshPlanned) {
@@ -202,8 +208,13 @@ public final class RingManager implements RingWatcher {
             }
             toClose = members.takeLeft(nowNs);
         }
-        toTick.forEach(node -> node.tick(nowNs));
-        toAsk.forEach(this::send);
+        for (int i = 0; i < toTick.length && toTick[i] != null; i++) {
+            toTick[i].tick(nowNs);
+        }
+        Arrays.fill(toTick, null);
+        for (int i = 0; i < toAsk.size(); i++) {
+            send(toAsk.get(i));
+        }
         toDial.forEach(Node::dial);
         toClose.forEach(Node::forget);
     }

@@ -1,7 +1,6 @@
 package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.node.Correlation;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Counts the decided operations whose last send has not ended, and limits how many of them wait for late replies.
@@ -10,18 +9,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Lingering {
 
-    private final AtomicInteger count = new AtomicInteger();
     private final LingeringTable table;
     private final SlotPool<?> slots;
 
     public Lingering(final LingeringTable table, final SlotPool<?> slots) {
         this.table = table;
         this.slots = slots;
-    }
-
-    /** Records a decision. The operation counts until {@link #ended}. */
-    public void decided() {
-        count.incrementAndGet();
     }
 
     /** Adds a decided operation with outstanding sends. This may make the oldest one stop waiting for late replies. */
@@ -32,12 +25,13 @@ public final class Lingering {
         }
     }
 
-    /** Records that the last send of a decided operation has ended. */
-    public void ended() {
-        count.decrementAndGet();
-    }
-
+    /** Looks at every slot: that is rare, and a shared count would cost each operation two atomic steps. */
     public int count() {
-        return count.get();
+        int count = 0;
+        for (int i = 0; i < slots.size(); i++) {
+            final SlotEvents slot = slots.getIfMade(i);
+            count += slot != null && slot.isDecided() ? 1 : 0;
+        }
+        return count;
     }
 }

@@ -27,6 +27,7 @@ public abstract class SlotEvents extends Turns.Work {
      * the generation.
      */
     private static final VarHandle EVENTS;
+    private static final VarHandle DECIDED;
     private static final VarHandle GENERATION;
     private static final VarHandle CANCEL_GENERATION;
     private static final VarHandle DISOWN_GENERATION;
@@ -35,6 +36,7 @@ public abstract class SlotEvents extends Turns.Work {
         try {
             final MethodHandles.Lookup lookup = MethodHandles.lookup();
             EVENTS = lookup.findVarHandle(SlotEvents.class, "events", long.class);
+            DECIDED = lookup.findVarHandle(SlotEvents.class, "decided", boolean.class);
             GENERATION = lookup.findVarHandle(SlotEvents.class, "generation", int.class);
             CANCEL_GENERATION = lookup.findVarHandle(SlotEvents.class, "cancelGeneration", int.class);
             DISOWN_GENERATION = lookup.findVarHandle(SlotEvents.class, "disownGeneration", int.class);
@@ -66,6 +68,7 @@ public abstract class SlotEvents extends Turns.Work {
     /** Pending events that the drainer has posted to itself. Only the drainer uses it. */
     private long ownEvents;
 
+    private volatile boolean decided;
     private volatile int generation = 1;
     private volatile int cancelGeneration;
     private volatile int disownGeneration;
@@ -89,6 +92,18 @@ public abstract class SlotEvents extends Turns.Work {
 
     /** Returns the slot to the pool after its operation has ended. */
     protected abstract void release();
+
+    /** Hears of an event that came while there was no operation. Does not throw. */
+    protected void deliverToIdle() {}
+
+    /** Whether it has a decided operation that has not ended. */
+    final boolean isDecided() {
+        return decided;
+    }
+
+    protected final void markDecided() {
+        DECIDED.setRelease(this, true);
+    }
 
     public final void tick() {
         post(TICK);
@@ -199,10 +214,13 @@ public abstract class SlotEvents extends Turns.Work {
                 ownEvents = 0;
                 if (isActive()) {
                     deliver(taken);
+                } else {
+                    deliverToIdle();
                 }
             }
             if (isActive() && isRetired()) {
                 finish();
+                DECIDED.setRelease(this, false);
                 finished = true;
             }
         } while (!EVENTS.compareAndSet(this, DRAINED, 0L));

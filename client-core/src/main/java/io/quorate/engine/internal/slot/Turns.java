@@ -99,14 +99,10 @@ public final class Turns {
 
     /** Runs the work now, or after the current thread's current work. */
     public void run(final Work work) {
-        Turn turn = work.lastTurn;
-        if (turn == null || turn.thread != Thread.currentThread()) {
-            turn = turnIfThereIsMemory();
-            if (turn == null) {
-                handOver(work);
-                return;
-            }
-            work.lastTurn = turn;
+        final Turn turn = turnFor(work);
+        if (turn == null) {
+            handOver(work);
+            return;
         }
         if (turn.taken) {
             turn.add(work);
@@ -120,9 +116,12 @@ public final class Turns {
         }
     }
 
-    /** Takes the current thread's turn without a piece of work; call {@link #end} afterwards. Returns null if it is taken. */
-    public @Nullable Turn begin() {
-        final Turn turn = turnIfThereIsMemory();
+    /**
+     * Takes the current thread's turn for work that the caller does itself; call {@link #end} afterwards. Returns null
+     * if it is taken.
+     */
+    public @Nullable Turn begin(final Work work) {
+        final Turn turn = turnFor(work);
         if (turn == null || turn.taken) {
             return null;
         }
@@ -136,9 +135,15 @@ public final class Turns {
     }
 
     /** The current thread's turn. Null if there is no memory to create it; the work must not be lost even then. */
-    private @Nullable Turn turnIfThereIsMemory() {
+    private @Nullable Turn turnFor(final Work work) {
+        final Turn last = work.lastTurn;
+        if (last != null && last.thread == Thread.currentThread()) {
+            return last;
+        }
         try {
-            return turns.get();
+            final Turn turn = turns.get();
+            work.lastTurn = turn;
+            return turn;
         } catch (final OutOfMemoryError e) {
             return null;
         }

@@ -68,7 +68,7 @@ class TurnsTest {
             return new Turns.Turn();
         }));
         final AtomicInteger runs = new AtomicInteger();
-        assertNull(turns.begin());
+        assertNull(turns.begin(work(() -> {})));
         turns.run(work(runs::incrementAndGet));
         assertEquals(0, runs.get());
         assertEquals(1, wakes.get());

@@ -1,0 +1,74 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.quorum.OperationLimits;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes of an operation's replicas.
+ *
+ * <p>Keeps their indices and a topology that rarely changes, because storing a reference in a long-lived object costs
+ * a memory fence with the G1 collector.
+ *
+ * <p><b>Threads.</b> Confined to the drainer of its slot. <b>Allocation.</b> None.
+ */
+final class Replicas {
+
+    /** For each replica: its node's index in the topology, then the node's roster number. */
+    private final int[] places = new int[2 * OperationLimits.MAX_REPLICAS];
+
+    private @Nullable Topology topology;
+    private int count;
+
+    /** Takes the replicas of a slot of the ring. */
+    void place(final Topology current, final int ringSlot) {
+        if (topology != current) {
+            topology = current;
+        }
+        count = current.ring().replicaCount(ringSlot);
+        for (int i = 0; i < count; i++) {
+            final int nodeIndex = current.ring().replica(ringSlot, i);
+            places[2 * i] = nodeIndex;
+            places[2 * i + 1] = current.node(nodeIndex).roster();
+        }
+    }
+
+    /** Between operations: lets go of a topology that has been replaced. */
+    void keepOnly(final @Nullable Topology current) {
+        if (topology != current) {
+            topology = null;
+        }
+    }
+
+    int count() {
+        return count;
+    }
+
+    int nodeIndex(final int replica) {
+        return places[2 * replica];
+    }
+
+    Node node(final int replica) {
+        return Objects.requireNonNull(topology).node(nodeIndex(replica));
+    }
+
+    /**
+     * The node's roster number when the operation began or moved. A node that has another one by now has heard of a
+     * new store, so that an answer from before may be that of a lost one.
+     */
+    int roster(final int replica) {
+        return places[2 * replica + 1];
+    }
+
+    /** Whether a replica has heard of a new store since the operation began or moved. */
+    boolean hasStaleRoster() {
+        for (int i = 0; i < count; i++) {
+            if (roster(i) != node(i).roster()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

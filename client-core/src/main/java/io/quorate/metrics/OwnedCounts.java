@@ -1,0 +1,74 @@
+package io.quorate.metrics;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts that a few busy threads each keep in an array of their own, so that they need no atomic step: an operation
+ * counts about ten things. Other threads must count elsewhere.
+ *
+ * <p><b>Threads.</b> Thread-safe and lock-free. Sums never decrease.
+ *
+ * <p><b>Allocation.</b> One array per stripe, when a thread first owns it.
+ */
+final class OwnedCounts {
+
+    private static final VarHandle STRIPE = MethodHandles.arrayElementVarHandle(Stripe[].class);
+    private static final VarHandle COUNT = MethodHandles.arrayElementVarHandle(long[].class);
+
+    /** A thread tries to get a stripe once in so many additions, so that one which rarely counts rarely takes one. */
+    private static final int ADDITIONS_PER_CLAIM = 256;
+
+    private record Stripe(Thread owner, long[] counts) {}
+
+    private final int length;
+    private final @Nullable Stripe[] stripes;
+
+    /** Keeps {@code length} counts for at most {@code threads} threads, a power of two. */
+    OwnedCounts(final int length, final int threads) {
+        this.length = length;
+        this.stripes = new Stripe[threads];
+    }
+
+    /** Adds to a count if this thread owns a stripe; otherwise returns false. Never throws. */
+    boolean tryAdd(final int index, final long amount) {
+        final Thread current = Thread.currentThread();
+        final int place = (int) current.getId() & (stripes.length - 1);
+        // A plain read is enough: only this thread can have stored a stripe that it owns.
+        final Stripe stripe = stripes[place];
+        if (stripe != null && stripe.owner == current) {
+            COUNT.setRelease(stripe.counts, index, stripe.counts[index] + amount);
+            return true;
+        }
+        claimNowAndThen(place);
+        return false;
+    }
+
+    @SuppressWarnings("EmptyCatch") // without a stripe, the thread only counts more slowly
+    private void claimNowAndThen(final int place) {
+        if (ThreadLocalRandom.current().nextInt(ADDITIONS_PER_CLAIM) != 0) {
+            return;
+        }
+        final Stripe before = (Stripe) STRIPE.getAcquire(stripes, place);
+        // Whoever sees that a thread has ended also sees all that it wrote, and may go on from there.
+        if (before == null || !before.owner.isAlive()) {
+            try {
+                final long[] counts = before == null ? new long[length] : before.counts;
+                STRIPE.compareAndSet(stripes, place, before, new Stripe(Thread.currentThread(), counts));
+            } catch (final OutOfMemoryError e) {
+                // It tries again later.
+            }
+        }
+    }
+
+    long sum(final int index) {
+        long sum = 0;
+        for (int place = 0; place < stripes.length; place++) {
+            final Stripe stripe = (Stripe) STRIPE.getAcquire(stripes, place);
+            sum += stripe == null ? 0 : (long) COUNT.getAcquire(stripe.counts, index);
+        }
+        return sum;
+    }
+}
