@@ -92,7 +92,9 @@ final class InstantTransport implements Transport {
                 return CLOSED;
             }
             // Hedges come on the timer thread, which must not touch the queue.
-            if (queued == queueLength || request.kind() == ReplicaRequest.RING_STATE || Thread.currentThread() != owner) {
+            if (queued == queueLength
+                    || request.kind() == ReplicaRequest.RING_STATE
+                    || Thread.currentThread() != owner) {
                 listener.onReply(correlationId, replyTo(request.kind()));
                 return ACCEPTED;
             }

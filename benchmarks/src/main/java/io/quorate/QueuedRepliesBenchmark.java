@@ -90,7 +90,15 @@ public class QueuedRepliesBenchmark extends ShortOperation {
         for (int i = 0; i < IN_FLIGHT; i++) {
             askingAll
                     .callbacks()
-                    .put(keys.bytes(), keys.offset(next++), KEY_BYTES, value, 0, VALUE_BYTES, CallOptions.DEFAULT, callback);
+                    .put(
+                            keys.bytes(),
+                            keys.offset(next++),
+                            KEY_BYTES,
+                            value,
+                            0,
+                            VALUE_BYTES,
+                            CallOptions.DEFAULT,
+                            callback);
         }
         return deliver(toAll);
     }

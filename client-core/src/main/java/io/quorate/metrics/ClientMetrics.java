@@ -20,6 +20,7 @@ public final class ClientMetrics implements MetricsView {
     private final OwnedCounts owned = new OwnedCounts(Counter.values().length, COUNTING_THREADS);
     /** For the threads that have no part of {@link #owned}. */
     private final LongAdder[] counters = new LongAdder[Counter.values().length];
+
     private final LatencyRecorder[] decided = new LatencyRecorder[KINDS];
     private final LatencyRecorder[] failed = new LatencyRecorder[KINDS];
     private final LatencyRecorder repairs = new LatencyRecorder();

@@ -2,7 +2,6 @@ package io.quorate.metrics;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +17,16 @@ final class OwnedCounts {
     private static final VarHandle STRIPE = MethodHandles.arrayElementVarHandle(Stripe[].class);
     private static final VarHandle COUNT = MethodHandles.arrayElementVarHandle(long[].class);
 
-    /** A thread tries to get a stripe once in so many additions, so that one which rarely counts rarely takes one. */
+    /** One in so many additions claims a free stripe, so that a thread which rarely counts rarely takes one. */
     private static final int ADDITIONS_PER_CLAIM = 256;
 
+    @SuppressWarnings("ArrayRecordComponent") // shared on purpose, and never compared
     private record Stripe(Thread owner, long[] counts) {}
 
     private final int length;
     private final @Nullable Stripe[] stripes;
+    /** Additions that found their stripe free. Races may lose some, which only delays a claim. */
+    private int unclaimed;
 
     /** Keeps {@code length} counts for at most {@code threads} threads, a power of two. */
     OwnedCounts(final int length, final int threads) {
@@ -42,18 +44,17 @@ final class OwnedCounts {
             COUNT.setRelease(stripe.counts, index, stripe.counts[index] + amount);
             return true;
         }
-        claimNowAndThen(place);
+        claimIfFree(place);
         return false;
     }
 
     @SuppressWarnings("EmptyCatch") // without a stripe, the thread only counts more slowly
-    private void claimNowAndThen(final int place) {
-        if (ThreadLocalRandom.current().nextInt(ADDITIONS_PER_CLAIM) != 0) {
-            return;
-        }
+    private void claimIfFree(final int place) {
         final Stripe before = (Stripe) STRIPE.getAcquire(stripes, place);
-        // Whoever sees that a thread has ended also sees all that it wrote, and may go on from there.
-        if (before == null || !before.owner.isAlive()) {
+        // The state is cheap to read. Whoever learns from isAlive that a thread has ended also sees all that it wrote.
+        final boolean isFree =
+                before == null || (before.owner.getState() == Thread.State.TERMINATED && !before.owner.isAlive());
+        if (isFree && ++unclaimed % ADDITIONS_PER_CLAIM == 0) {
             try {
                 final long[] counts = before == null ? new long[length] : before.counts;
                 STRIPE.compareAndSet(stripes, place, before, new Stripe(Thread.currentThread(), counts));

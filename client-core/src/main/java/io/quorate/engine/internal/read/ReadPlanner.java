@@ -93,7 +93,8 @@ public final class ReadPlanner {
 
     private static boolean areAllCapable(final Topology topology, final int ringSlot) {
         for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
-            final long capabilities = topology.node(topology.ring().replica(ringSlot, i)).capabilities(topology.quorate());
+            final long capabilities =
+                    topology.node(topology.ring().replica(ringSlot, i)).capabilities(topology.quorate());
             if (!Capabilities.has(capabilities, Capabilities.QUORATE_NODE)
                     || Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS)) {
                 return false;
