@@ -176,6 +176,15 @@ public final class OperationState {
         return planned;
     }
 
+    /**
+     * {@return whether a get with a plan expects a large value, and its latest read of a replica asks for it}
+     *
+     * @param replica index in the preference list
+     */
+    public boolean asksLargeValue(final int replica) {
+        return planned && plan.asksOneValue() && !read.asksVersion(replica);
+    }
+
     /** {@return bit mask of the replicas that have told a get of a newer version than any whose value it has} */
     public int replicasAhead() {
         return planned ? found.ahead(n) : 0;

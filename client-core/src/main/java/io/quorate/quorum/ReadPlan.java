@@ -8,7 +8,7 @@ import io.quorate.transport.ReplicaRequest;
  * hedge. No choice can make a result wrong, because {@link GetMachine} alone counts votes.
  *
  * <p><b>Guarantee.</b> The get hedges before half of its time, or of an attempt's, is over. From then on it asks for
- * all that could help it, so it succeeds with the same replicas as a get without a plan.
+ * all that could help it, so it needs no more replicas than a get without a plan. It may need more time.
  *
  * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}. <b>Allocation.</b> None.
  *
@@ -78,6 +78,10 @@ public final class ReadPlan {
         askEnough(op, 0, 0, out);
     }
 
+    boolean asksOneValue() {
+        return asksOneValue;
+    }
+
     /** Whether a tick may still make the get ask for more. */
     boolean awaitsHedge() {
         return !hedged;
@@ -85,6 +89,8 @@ public final class ReadPlan {
 
     /** Hedges if that is due and allowed; {@link #askEnough} must follow. */
     void onTick(final OperationState op, final Effects out) {
+        // Failures may have made it ask every replica for its value already.
+        hedged |= op.read.idleMask(op.n) == 0 && op.read.versionMask == 0;
         if (hedged) {
             return;
         }
@@ -126,7 +132,7 @@ public final class ReadPlan {
         final int answered = votes | (ahead & read.versionMask);
         while (read.idleMask(op.n) != 0 && Integer.bitCount(answered | read.firstAttemptMask()) < wanted) {
             final boolean hasValue = op.found.candidate.result == ReplicaReply.VALUE;
-            askNext(op, hasValue || (!hedged && isValueComing(read)), out);
+            askNext(op, !hedged && (hasValue || isValueComing(read)), out);
         }
     }
 

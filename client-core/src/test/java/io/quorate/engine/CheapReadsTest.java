@@ -83,6 +83,41 @@ class CheapReadsTest {
     }
 
     @Test
+    void shouldAskAllForValuesAfterASurveyWhenASparedReplicaHasANewerVersion() {
+        start(ReadFanOut.QUORUM, "");
+        get(LARGE);
+        rig.env.advance(100 * MS);
+        rig.get(KEY);
+        answer(peers.get(0), LARGE);
+        answer(peers.get(1), LARGE);
+        peers.get(2).next().reply(value(6, 1, ""));
+        assertEquals(List.of(READ, READ, READ), get(LARGE));
+    }
+
+    @Test
+    void shouldRarelyAskAReplicaForTheValueWhenOnlyItsVersionsCome() {
+        start(ReadFanOut.ALL, "");
+        get(LARGE);
+        int asked = 0;
+        for (int i = 0; i < 200; i++) {
+            rig.get(KEY);
+            final FakePeer.Sent first = peers.get(0).next();
+            if (first.kind == READ) {
+                asked++;
+                first.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, "damaged");
+            } else {
+                first.reply(value(5, 1, ""));
+            }
+            for (final FakePeer other : peers.subList(1, 3)) {
+                while (!other.pending.isEmpty()) {
+                    answer(other, LARGE);
+                }
+            }
+        }
+        assertEquals(1, asked);
+    }
+
+    @Test
     void shouldAskAnotherForTheValueWhenTheOneThatWasAskedIsPaused() {
         start(ReadFanOut.ALL, "");
         get(LARGE);

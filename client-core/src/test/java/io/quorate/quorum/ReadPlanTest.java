@@ -171,6 +171,17 @@ class ReadPlanTest {
     }
 
     @Test
+    void shouldAskForTheValueAtOnceWhenItHedges() {
+        MachineRun.get(3, 2)
+                .planned(ReadFanOut.QUORUM, Values.FROM_ONE)
+                .begin()
+                .sent("READ 0", "READ_VERSION 1")
+                .reply(0, value(4, 1, "four"))
+                .pass(HEDGE_NS)
+                .sent("READ 2");
+    }
+
+    @Test
     void shouldHedgeLaterWhenTheBudgetAllowsItAgain() {
         final MachineRun run = quorum();
         run.mayHedge = false;

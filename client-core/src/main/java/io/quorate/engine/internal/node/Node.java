@@ -40,6 +40,7 @@ public final class Node {
     private final NodeHealth health;
     private final NodeTrust trust;
     private final ReadSpeed readSpeed = new ReadSpeed();
+    private final ReadSpeed largeValueSpeed = new ReadSpeed();
     private final NodeAddresses addresses = new NodeAddresses();
     private volatile NodeDescriptor descriptor;
     /** Replaced only by the timer thread, under this object's lock. */
@@ -199,8 +200,13 @@ public final class Node {
         return trust;
     }
 
+    /** For reads of versions and of small values. */
     public ReadSpeed readSpeed() {
         return readSpeed;
+    }
+
+    public ReadSpeed largeValueSpeed() {
+        return largeValueSpeed;
     }
 
     /** The roster number of the peer that {@link #send} sends to. */

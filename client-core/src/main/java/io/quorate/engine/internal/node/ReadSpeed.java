@@ -5,7 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * How fast a node has answered recent reads, for gets that choose among replicas.
+ * How fast a node has answered recent reads of one kind, for gets that choose among replicas.
  *
  * <p><b>Threads.</b> Thread-safe. Racing updates may lose a reply, which is harmless. <b>Allocation.</b> None.
  */
@@ -17,8 +17,11 @@ public final class ReadSpeed {
     /** A reply weighs a quarter, so that the few which a spared node gives soon show that it has recovered. */
     private static final int WEIGHT_SHIFT = 2;
 
+    private static final int FADE_SHIFT = 8;
+
     private volatile long averageNs;
     private volatile boolean missing;
+    private int fadesWhileMissing;
 
     ReadSpeed() {}
 
@@ -26,6 +29,19 @@ public final class ReadSpeed {
         final long current = averageNs;
         AVERAGE_NS.setOpaque(this, current + ((replyNs - current) >> WEIGHT_SHIFT));
         if (missing) {
+            missing = false;
+        }
+    }
+
+    /**
+     * Moves a little towards the time of a lighter read. A node that is never asked for reads of this kind thereby
+     * looks better and better, and is tried again after a few hundred of the others.
+     */
+    public void fadeTo(final long lighterNs) {
+        final long current = averageNs;
+        AVERAGE_NS.setOpaque(this, current + ((lighterNs - current) >> FADE_SHIFT));
+        if (missing && ++fadesWhileMissing >= 1 << FADE_SHIFT) {
+            fadesWhileMissing = 0;
             missing = false;
         }
     }

@@ -124,7 +124,8 @@ final class Failures {
         int failed = 0;
         for (int i = 0; i < facts.replicaCount(); i++) {
             final int code = facts.failures().code(i);
-            if (facts.failures().fate(i) != 0 && !state.held(i).isKnown()) {
+            final boolean hasVoted = state.held(i).isKnown() && (state.replicasAhead() & 1 << i) == 0;
+            if (facts.failures().fate(i) != 0 && !hasVoted) {
                 failed++;
             }
             if (facts.failures().fate(i) == ReplicaListener.REFUSED) {
@@ -133,7 +134,7 @@ final class Failures {
                 isDenied |=
                         code == ReplicaListener.CODE_UNAUTHENTICATED || code == ReplicaListener.CODE_PERMISSION_DENIED;
             }
-            overloaded += isOverloaded(facts, i) && !state.held(i).isKnown() ? 1 : 0;
+            overloaded += isOverloaded(facts, i) && !hasVoted ? 1 : 0;
         }
         final ErrorDetails permanent =
                 new ErrorDetails(details.outcome(), details.version(), false, details.answers(), null);

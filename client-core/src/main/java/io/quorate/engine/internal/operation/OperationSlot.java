@@ -417,7 +417,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     public boolean mayHedge(final boolean isLastChance) {
         for (int i = 0; i < replicas.count(); i++) {
             if (state.isOutstanding(i)) {
-                node(i).readSpeed().missed();
+                reads.missed(state, i, node(i));
             }
         }
         return reads.mayHedge(isLastChance);
@@ -657,7 +657,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         final byte kind = kindOf[cell];
         replyCount++;
         if (state.isPlanned() && kind != ReplicaRequest.REPAIR) {
-            node.readSpeed().replied(state.nowNs() - sentNs[cell]);
+            reads.replied(state, replica, node, state.nowNs() - sentNs[cell]);
         }
         accounting.replied(node, kind, operation, state, sentNs[cell], reply, state.isRepeated(replica, kind));
         if (trace != null) {
@@ -680,7 +680,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         }
         final Node node = formerNodes.of(cell, replicas);
         if (state.isPlanned() && kindOf[cell] != ReplicaRequest.REPAIR) {
-            node.readSpeed().missed();
+            reads.missed(state, replica, node);
         }
         accounting.failed(node, operation, sentNs[cell], state.nowNs(), end, code, detail);
         if (trace != null) {

@@ -60,7 +60,7 @@ public final class ReadPlanner {
 
     /** Whether a get of this key would save anything by a plan. */
     public boolean isWorthAPlan(final long keyHash) {
-        return fanOut == ReadFanOut.QUORUM || sizes.isLarge(keyHash);
+        return fanOut == ReadFanOut.QUORUM ? !sizes.isToBeReadWhole(keyHash) : sizes.isLarge(keyHash);
     }
 
     /** Plans a get that begins now, with the replicas of this slot of the ring. */
@@ -80,7 +80,7 @@ public final class ReadPlanner {
                 fanOut == ReadFanOut.QUORUM && isSurveyDue(nowNs) ? ReadFanOut.ALL : fanOut,
                 isLarge ? ReadPlan.Values.FROM_ONE : ReadPlan.Values.FROM_EACH);
         for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
-            plan.cost(i, costOf(topology.node(topology.ring().replica(ringSlot, i))));
+            plan.cost(i, costOf(topology.node(topology.ring().replica(ringSlot, i)), isLarge));
         }
         final HedgeDelay delay = isLarge ? largeDelay : smallDelay;
         plan.hedgeAt(delay.dueNs(nowNs), delay.gridNs());
@@ -111,11 +111,31 @@ public final class ReadPlanner {
         return true;
     }
 
-    private long costOf(final Node node) {
-        final long averageNs = node.readSpeed().averageNs();
+    private long costOf(final Node node, final boolean isLarge) {
+        long averageNs = node.readSpeed().averageNs();
+        boolean isMissing = node.readSpeed().isMissing() || !node.isConnected() || node.isSick();
+        if (isLarge) {
+            averageNs = Math.max(averageNs, node.largeValueSpeed().averageNs());
+            isMissing |= node.largeValueSpeed().isMissing();
+        }
         final boolean isNear = zone.isEmpty() || zone.equals(node.descriptor().zone());
         final long cost = isNear ? averageNs : 2 * averageNs + OTHER_ZONE_NS;
-        return node.readSpeed().isMissing() || !node.isConnected() || node.isSick() ? MISSING_COST + cost : cost;
+        return isMissing ? MISSING_COST + cost : cost;
+    }
+
+    /** Learns how long a replica took for a read of a planned get. */
+    public void replied(final OperationState state, final int replica, final Node node, final long replyNs) {
+        if (state.asksLargeValue(replica)) {
+            node.largeValueSpeed().replied(replyNs);
+        } else {
+            node.readSpeed().replied(replyNs);
+            node.largeValueSpeed().fadeTo(replyNs);
+        }
+    }
+
+    /** Learns that a replica's read for a planned get has failed or is late. */
+    public void missed(final OperationState state, final int replica, final Node node) {
+        (state.asksLargeValue(replica) ? node.largeValueSpeed() : node.readSpeed()).missed();
     }
 
     /** Whether a late get may hedge; see {@link io.quorate.quorum.Effects#mayHedge}. */

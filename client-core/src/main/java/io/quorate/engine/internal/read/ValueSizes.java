@@ -42,6 +42,11 @@ final class ValueSizes {
         return entry == entryOf(keyHash, LARGE) || (largeInRow >= STREAK && entry != entryOf(keyHash, READ_WHOLE));
     }
 
+    /** Whether the key's next get should ask every replica for its value. */
+    boolean isToBeReadWhole(final long keyHash) {
+        return hasSeenLarge && entries[indexOf(keyHash)] == entryOf(keyHash, READ_WHOLE);
+    }
+
     /** Learns the length of a key's value. */
     void saw(final long keyHash, final int valueBytes) {
         if (valueBytes >= largeBytes) {
@@ -63,12 +68,12 @@ final class ValueSizes {
 
     /** Learns that a key has no value. That says nothing about other keys. */
     void sawNone(final long keyHash) {
-        if (hasSeenLarge && entries[indexOf(keyHash)] == entryOf(keyHash, READ_WHOLE)) {
+        if (isToBeReadWhole(keyHash)) {
             entries[indexOf(keyHash)] = 0;
         }
     }
 
-    /** Makes the key count as small until its value has been seen again. */
+    /** Makes gets of the key ask for all values until its value has been seen again. */
     void readWholeNext(final long keyHash) {
         remember(keyHash, READ_WHOLE);
     }

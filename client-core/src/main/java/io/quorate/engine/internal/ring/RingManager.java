@@ -215,8 +215,10 @@ public final class RingManager implements RingWatcher {
         for (int i = 0; i < toAsk.size(); i++) {
             send(toAsk.get(i));
         }
-        toDial.forEach(Node::dial);
-        toClose.forEach(Node::forget);
+        if (!toDial.isEmpty() || !toClose.isEmpty()) {
+            toDial.forEach(Node::dial);
+            toClose.forEach(Node::forget);
+        }
     }
 
     private void beginRefresh(final long nowNs, final List<Ask> toAsk, final List<Node> toDial) {
