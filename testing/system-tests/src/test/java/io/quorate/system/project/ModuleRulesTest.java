@@ -189,6 +189,8 @@ class ModuleRulesTest {
                     NODE_VIEW_OF_CORE,
                     "io.quorate.node",
                     "io.quorate.ringsource",
+                    // A node warms up with requests to itself.
+                    "io.quorate.transport.direct",
                     "io.quorate.transport.grpc",
                     FILES,
                     "org.jspecify..",
