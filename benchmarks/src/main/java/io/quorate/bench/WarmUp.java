@@ -48,9 +48,14 @@ public record WarmUp(double seconds, boolean steady) {
             final double rate = geometricMean(round.run());
             final long roundNs = clock.getAsLong() - roundStartNs;
             final long passedNs = clock.getAsLong() - startNs;
-            final boolean steady = rate > 0
-                    && rate <= best * LARGEST_RISE
-                    && compilersNs.getAsLong() - compiledNs <= roundNs * RESTING_SHARE;
+            final double compiling = (double) (compilersNs.getAsLong() - compiledNs) / roundNs;
+            final boolean steady = rate > 0 && rate <= best * LARGEST_RISE && compiling <= RESTING_SHARE;
+            System.out.printf(
+                    Locale.ROOT,
+                    "warm-up, %.0f s: %,.0f per second, compilers use %.2f processors%n",
+                    passedNs / NS_PER_SECOND,
+                    rate,
+                    compiling);
             // The first round also starts and connects, and so says little about the length of the next.
             final long nextNs = best == 0 ? 0 : roundNs;
             if (steady || passedNs + nextNs >= longestNs) {

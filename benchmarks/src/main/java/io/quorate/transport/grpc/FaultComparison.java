@@ -14,7 +14,8 @@ import java.util.Map;
  */
 final class FaultComparison implements Comparison {
 
-    private static final int RUN_IN_PART = 4;
+    /** A client needs about a thousand gets to learn when to hedge. */
+    private static final int RUN_IN_PART = 2;
 
     private final CompareOptions options;
     private final NodesProcess process;

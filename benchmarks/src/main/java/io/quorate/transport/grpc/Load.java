@@ -7,6 +7,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
+import io.quorate.quorum.ReadFanOut;
 import io.quorate.transport.Transport;
 import io.quorate.validation.KeyValuePolicy;
 import java.time.Duration;
@@ -92,7 +93,11 @@ public final class Load {
 
     /** A client over a transport, which is its own from now on, with every other option at its default, except those that N and large values need. */
     QuorateClient connect(final List<String> addresses, final Transport transport) {
-        return Clients.connect(builder(addresses).transport(transport), addresses.size());
+        return connect(addresses, transport, ReadFanOut.ALL);
+    }
+
+    QuorateClient connect(final List<String> addresses, final Transport transport, final ReadFanOut fanOut) {
+        return Clients.connect(builder(addresses).transport(transport).readFanOut(fanOut), addresses.size());
     }
 
     /**

@@ -4,6 +4,7 @@ import io.quorate.QuorateClient;
 import io.quorate.bench.ClosedLoop;
 import io.quorate.bench.tcp.MinimalTcpLoop;
 import io.quorate.bench.tcp.NodeTcpLoop;
+import io.quorate.quorum.ReadFanOut;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.Transport;
 import java.io.IOException;
@@ -23,6 +24,8 @@ enum Side {
     QUORATE_DIRECT_CLIENT_POLLING("quorate-direct-client-polling"),
     /** The same; the client never sleeps, but the nodes do. */
     QUORATE_DIRECT_CLIENT_SPINNING("quorate-direct-client-spinning"),
+    /** The same; gets ask only as many replicas as their quorum needs. */
+    QUORATE_DIRECT_QUORUM_READS("quorate-direct-quorum-reads"),
     /** The same, to nodes that sync every write to disk before they answer. */
     QUORATE_DIRECT_DURABLE("quorate-direct-durable"),
     /** The same, to thirty nodes. */
@@ -113,7 +116,10 @@ enum Side {
 
     /** Connects the library's client. */
     QuorateClient connect(final Cluster nodes, final Load load) {
-        return load.connect(nodes.addresses(), transport(nodes));
+        return load.connect(
+                nodes.addresses(),
+                transport(nodes),
+                this == QUORATE_DIRECT_QUORUM_READS ? ReadFanOut.QUORUM : ReadFanOut.ALL);
     }
 
     /** How the library reaches the nodes of this side. */
