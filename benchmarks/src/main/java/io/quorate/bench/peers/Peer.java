@@ -1,15 +1,20 @@
 package io.quorate.bench.peers;
 
+import java.util.List;
+
 /**
  * A cluster to compare, as it was started for that.
  *
  * @param name short, for tables and charts
- * @param target as {@code quorate --target} names it, or {@code unary:} and Quorate nodes
+ * @param plugin the load target that reaches it; empty for Quorate nodes
+ * @param arguments of {@code quorate run} that name it
  * @param put where a value is when its put is acknowledged
  * @param get what a get may return
  */
-record Peer(String name, String target, String put, String get) {
+record Peer(String name, String plugin, List<String> arguments, String put, String get) {
 
-    /** What comes before the nodes of a Quorate cluster to use unary calls. */
-    static final String UNARY = "unary:";
+    /** One that a plugin reaches. */
+    static Peer at(final String name, final String url, final String put, final String get) {
+        return new Peer(name, url.substring(0, url.indexOf(':')), List.of("--target=" + url), put, get);
+    }
 }

@@ -1,76 +1,65 @@
 package io.quorate.bench.peers;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonObject;
 import io.quorate.bench.Spread;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import io.quorate.bench.WarmUp;
+import io.quorate.bench.results.Results;
+import io.quorate.bench.results.Row;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** What has been measured, as JSON and as tables of Markdown. Ratios are of the first peer, within each turn. */
 final class PeerResults {
 
-    private static final String OPS = "opsPerSecond";
-    private static final Gson GSON =
-            new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+    private static final double P99 = 99;
 
     private final List<Peer> peers;
     private final int turns;
     private final double seconds;
-    private final Map<Load, List<JsonObject>> samples = new LinkedHashMap<>();
+    private final Map<Load, List<Sample>> samples = new LinkedHashMap<>();
     private final Map<Peer, String> facts = new LinkedHashMap<>();
+    private final Map<Peer, WarmUp> warmUps = new LinkedHashMap<>();
     private final Map<Peer, String> capacities = new LinkedHashMap<>();
 
     /** What was measured under the same conditions. */
     private record Load(Peer peer, String workload, int inFlight) {}
 
+    private record Sample(String op, int inFlight, double opsPerSecond, double p99Us, long failed) {}
+
     PeerResults(final List<Peer> peers, final int turns, final double seconds) {
         this.peers = peers;
         this.turns = turns;
         this.seconds = seconds;
-        for (final String workload : PeerLoad.WORKLOADS) {
+        for (final String workload : PeerClient.WORKLOADS) {
             for (final Peer peer : peers) {
-                for (final int inFlight : PeerLoad.IN_FLIGHT) {
+                for (final int inFlight : PeerClient.IN_FLIGHT) {
                     samples.put(new Load(peer, workload, inFlight), new ArrayList<>());
                 }
             }
         }
     }
 
-    /** Whether {@link PeerLoad} has printed what it knows of the servers, and a line for each load. */
-    static boolean isWholeTurn(final List<String> lines) {
-        return lines.size() == 1 + PeerLoad.WORKLOADS.size() * PeerLoad.IN_FLIGHT.size();
+    void add(final Peer peer, final String workload, final int inFlight, final FinishedRun run) throws IOException {
+        Objects.requireNonNull(samples.get(new Load(peer, workload, inFlight)))
+                .add(new Sample(workload, inFlight, run.opsPerSecond(), run.responseUs(P99), run.failedCount()));
+        final Row target = run.json().row("target");
+        if (target.has("facts")) {
+            facts.put(
+                    peer,
+                    target.row("facts").members().entrySet().stream()
+                            .map(fact -> fact.getKey() + " " + fact.getValue())
+                            .sorted()
+                            .collect(Collectors.joining(", ")));
+        }
     }
 
-    /** Adds a turn: the lines that {@link PeerLoad} has printed. */
-    void add(final Peer peer, final List<String> lines) {
-        for (final String line : lines) {
-            final JsonObject load = GSON.fromJson(line, JsonObject.class);
-            final JsonObject said = load.getAsJsonObject("facts");
-            if (said == null) {
-                samples.getOrDefault(
-                                new Load(
-                                        peer,
-                                        load.get("op").getAsString(),
-                                        load.get("inFlight").getAsInt()),
-                                new ArrayList<>())
-                        .add(load);
-            } else {
-                facts.put(
-                        peer,
-                        said.entrySet().stream()
-                                .map(fact ->
-                                        fact.getKey() + " " + fact.getValue().getAsString())
-                                .sorted()
-                                .collect(Collectors.joining(", ")));
-            }
-        }
+    void addWarmUp(final Peer peer, final WarmUp warmUp) {
+        warmUps.put(peer, warmUp);
     }
 
     void addCapacity(final Peer peer, final String ratePerSecond) {
@@ -80,23 +69,15 @@ final class PeerResults {
     /** Whether every load of every turn has ended without a failed operation. */
     boolean isComplete() {
         return samples.values().stream()
-                .allMatch(loads -> loads.size() == turns
-                        && loads.stream().allMatch(load -> load.get("failed").getAsLong() == 0));
+                .allMatch(loads -> loads.size() == turns && loads.stream().allMatch(load -> load.failed() == 0));
     }
 
-    String json() {
-        final Map<String, Object> about = new LinkedHashMap<>();
-        about.put("when", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
-        about.put("jdk", System.getProperty("java.vm.name") + " " + System.getProperty("java.runtime.version"));
-        about.put("os", System.getProperty("os.name") + " " + System.getProperty("os.version"));
-        about.put("processors", Runtime.getRuntime().availableProcessors());
-        about.put("turns", turns);
-        about.put("seconds", seconds);
-        final Map<String, Object> root = new LinkedHashMap<>();
-        root.put("about", about);
-        root.put("clusters", peers.stream().map(this::described).toList());
-        root.put("peers", samples.entrySet().stream().map(PeerResults::row).toList());
-        return GSON.toJson(root) + "\n";
+    Results toResults() {
+        return new Results()
+                .about("turns", turns)
+                .about("seconds", seconds)
+                .section("clusters", peers.stream().map(this::described).toList(), true)
+                .section("peers", samples.entrySet().stream().map(this::row).toList(), isComplete());
     }
 
     private Map<String, Object> described(final Peer peer) {
@@ -109,11 +90,12 @@ final class PeerResults {
         return members;
     }
 
-    private static Map<String, Object> row(final Map.Entry<Load, List<JsonObject>> entry) {
+    private Map<String, Object> row(final Map.Entry<Load, List<Sample>> entry) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put("op", entry.getKey().workload());
         members.put("side", entry.getKey().peer().name());
         members.put("inFlight", entry.getKey().inFlight());
+        members.put("warmUp", Objects.requireNonNull(warmUps.get(entry.getKey().peer())));
         members.put("samples", entry.getValue());
         return members;
     }
@@ -127,15 +109,15 @@ final class PeerResults {
                     "| %s | %s | %s |%n",
                     peer.name(), facts.getOrDefault(peer, ""), capacities.getOrDefault(peer, "")));
         }
-        for (final String workload : PeerLoad.WORKLOADS) {
+        for (final String workload : PeerClient.WORKLOADS) {
             text.append(String.format("%n%s, operations per second:%n%n", workload))
                     .append("| cluster | a put is in | a get returns |");
-            PeerLoad.IN_FLIGHT.forEach(
+            PeerClient.IN_FLIGHT.forEach(
                     inFlight -> text.append(' ').append(inFlight).append(" in flight |"));
-            text.append("\n|---|---|---|").append("--:|".repeat(PeerLoad.IN_FLIGHT.size()));
+            text.append("\n|---|---|---|").append("--:|".repeat(PeerClient.IN_FLIGHT.size()));
             for (final Peer peer : peers) {
                 text.append(String.format("%n| %s | %s | %s |", peer.name(), peer.put(), peer.get()));
-                PeerLoad.IN_FLIGHT.forEach(inFlight -> text.append(' ')
+                PeerClient.IN_FLIGHT.forEach(inFlight -> text.append(' ')
                         .append(cell(new Load(peer, workload, inFlight)))
                         .append(" |"));
             }
@@ -162,7 +144,7 @@ final class PeerResults {
 
     private double[] values(final Load load) {
         return samples.getOrDefault(load, List.of()).stream()
-                .mapToDouble(sample -> sample.get(OPS).getAsDouble())
+                .mapToDouble(Sample::opsPerSecond)
                 .toArray();
     }
 }

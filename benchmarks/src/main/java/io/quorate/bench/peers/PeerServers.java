@@ -10,9 +10,12 @@ import io.quorate.testkit.server.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The servers of all peers, on the loopback interface. They run through the whole comparison, so that they are warm.
@@ -21,30 +24,40 @@ import java.util.concurrent.Callable;
  */
 final class PeerServers implements AutoCloseable {
 
+    static final String DIRECT = "quorate-direct";
+    static final String STREAM = "quorate-stream";
+
     private static final int COPIES = 3;
     private static final String CLUSTER = "peers";
 
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final Program program;
     private final Path folder;
     private final List<TargetServer> servers = new ArrayList<>();
     private final List<Peer> peers = new ArrayList<>();
 
-    private PeerServers(final Path folder) {
-        this.folder = folder;
+    private interface Starts {
+        void startAll(PeerServers servers) throws IOException, InterruptedException;
     }
 
-    /**
-     * Starts what is installed here, and says what is not.
-     *
-     * @param program the program of Quorate, with plugins in the folder {@code targets} beside it
-     * @param cassandra file with the class path of Cassandra
-     * @param folder for data and output of the servers
-     */
-    static PeerServers start(final Path program, final Path cassandra, final Path folder)
-            throws IOException, InterruptedException {
-        final PeerServers started = new PeerServers(folder);
-        boolean ok = false;
-        try {
-            started.startQuorate(program);
+    private PeerServers(final Program program) throws IOException {
+        this.program = program;
+        this.folder = Files.createDirectory(program.newPath("servers"));
+    }
+
+    static PeerServers quorateAndHazelcast(final Program program) throws IOException, InterruptedException {
+        return start(program, started -> {
+            started.startQuorate();
+            started.startHazelcast();
+        });
+    }
+
+    /** Starts what is installed here, and says what is not. The file has the class path of Cassandra. */
+    static PeerServers all(final Program program, final Path cassandra) throws IOException, InterruptedException {
+        return start(program, started -> {
+            started.startQuorate();
             if (RedisServers.isInstalled()) {
                 started.startRedis();
             } else {
@@ -55,14 +68,24 @@ final class PeerServers implements AutoCloseable {
             } else {
                 System.out.println("left out: " + EtcdServers.MISSING);
             }
-            started.startCassandra(cassandra);
-            started.startHazelcast(program.resolveSibling("targets").resolve("quorate-target-hazelcast.jar"));
-            ok = true;
-            return started;
-        } finally {
-            if (!ok) {
-                started.close();
+            if (Files.exists(cassandra)) {
+                started.startCassandra(cassandra);
+            } else {
+                System.out.println("left out: Cassandra, since there is no " + cassandra);
             }
+            started.startHazelcast();
+        });
+    }
+
+    private static PeerServers start(final Program program, final Starts starts)
+            throws IOException, InterruptedException {
+        final PeerServers started = new PeerServers(program);
+        try {
+            starts.startAll(started);
+            return started;
+        } catch (final IOException | InterruptedException | RuntimeException e) {
+            started.close();
+            throw e;
         }
     }
 
@@ -75,7 +98,7 @@ final class PeerServers implements AutoCloseable {
         return String.join(",", server.addresses());
     }
 
-    private void startQuorate(final Path program) throws IOException, InterruptedException {
+    private void startQuorate() throws IOException, InterruptedException {
         final List<Integer> ports = new ArrayList<>();
         final List<String> nodes = new ArrayList<>();
         for (int i = 0; i < COPIES; i++) {
@@ -84,21 +107,40 @@ final class PeerServers implements AutoCloseable {
         }
         final List<Callable<TargetServer>> starts = new ArrayList<>();
         for (final int port : ports) {
-            final List<String> command = List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx512m",
-                    "-jar",
-                    program.toString(),
-                    "node",
-                    "--listen=127.0.0.1:" + port,
-                    "--peers=" + String.join(",", nodes));
-            starts.add(() -> ServerProcess.start(port, command, folder.resolve("quorate-" + port + ".log")));
+            final List<String> command = program.command(
+                    List.of("node", "--listen=127.0.0.1:" + port, "--peers=" + String.join(",", nodes)));
+            starts.add(() -> ServerProcess.start(port, command, nodeLog(port)));
         }
         final String target = keep(ServerGroup.start(starts));
-        final String put = "memory of 2 of 3 nodes";
-        final String get = "the newest put, and nothing older than an earlier get";
-        peers.add(new Peer("quorate-stream", target, put, get));
-        peers.add(new Peer("quorate-unary", Peer.UNARY + target, put, get));
+        for (final int port : ports) {
+            awaitReady(nodeLog(port));
+        }
+        addQuorate(STREAM, target, "--transport=grpc");
+        addQuorate(DIRECT, target, "--transport=direct");
+    }
+
+    private Path nodeLog(final int port) {
+        return folder.resolve("quorate-" + port + ".log");
+    }
+
+    private static void awaitReady(final Path log) throws IOException {
+        final long startNs = System.nanoTime();
+        while (!Files.readString(log).contains("listening on")) {
+            if (System.nanoTime() - startNs > PATIENCE.toNanos()) {
+                throw new IOException("a node does not get ready: " + Files.readString(log));
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+    }
+
+    private void addQuorate(final String name, final String nodes, final String transport) {
+        final List<String> arguments = List.of("--target=" + nodes, transport);
+        peers.add(new Peer(
+                name,
+                "",
+                arguments,
+                "memory of 2 of 3 nodes",
+                "the newest put, and nothing older than an earlier get"));
     }
 
     private void startRedis() throws IOException, InterruptedException {
@@ -106,17 +148,17 @@ final class PeerServers implements AutoCloseable {
         for (int i = 0; i < COPIES; i++) {
             three.add(keep(RedisServers.start(folder)));
         }
-        peers.add(new Peer(
+        peers.add(Peer.at(
                 "lettuce-3-redis",
                 "redis://" + String.join(",", three) + "?client=lettuce",
                 "memory of 2 of 3 servers",
                 "any value that a server still has: nothing orders puts"));
-        peers.add(new Peer(
+        peers.add(Peer.at(
                 "redis", "redis://" + keep(RedisServers.start(folder)), "memory of 1 server", "the newest put"));
     }
 
     private void startEtcd() throws IOException, InterruptedException {
-        peers.add(new Peer(
+        peers.add(Peer.at(
                 "etcd",
                 "etcd://" + keep(EtcdServers.start(COPIES, folder, "http")),
                 "synced disk of 2 of 3 members",
@@ -125,7 +167,7 @@ final class PeerServers implements AutoCloseable {
 
     /** One node: three leave the others no processor. */
     private void startCassandra(final Path classPath) throws IOException, InterruptedException {
-        peers.add(new Peer(
+        peers.add(Peer.at(
                 "cassandra",
                 "cassandra://"
                         + keep(CassandraServer.start(Files.readString(classPath).strip(), folder))
@@ -134,8 +176,9 @@ final class PeerServers implements AutoCloseable {
                 "the newest put"));
     }
 
-    private void startHazelcast(final Path jar) throws IOException, InterruptedException {
-        peers.add(new Peer(
+    private void startHazelcast() throws IOException, InterruptedException {
+        final Path jar = program.plugin("hazelcast");
+        peers.add(Peer.at(
                 "hazelcast",
                 "hazelcast://" + keep(HazelcastServers.start(COPIES, jar, CLUSTER, folder)) + "?backups=1&cluster="
                         + CLUSTER,

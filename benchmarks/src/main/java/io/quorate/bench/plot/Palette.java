@@ -6,15 +6,17 @@ import java.util.Map;
 /** Colors that people with any kind of colour vision tell apart (those of Okabe and Ito), always the same for the same side. */
 final class Palette {
 
-    private static final Map<String, String> SIDES = Map.of(
-            "quorate-stream", "#0072b2",
-            "quorate-unary", "#56b4e9",
-            "tuned-unary", "#e69f00",
-            "tuned-unary-no-deadline", "#d55e00",
-            "default-unary", "#cc79a7",
-            "node-tcp", "#7f7f7f",
-            "cassandra", "#e69f00",
-            "hazelcast", "#7f7f7f");
+    private static final Map<String, String> SIDES = Map.ofEntries(
+            Map.entry("quorate-direct", "#009e73"),
+            Map.entry("quorate-stream", "#0072b2"),
+            Map.entry("quorate-unary", "#56b4e9"),
+            Map.entry("tuned-unary", "#e69f00"),
+            Map.entry("tuned-unary-no-deadline", "#d55e00"),
+            Map.entry("default-unary", "#cc79a7"),
+            Map.entry("node-tcp", "#7f7f7f"),
+            Map.entry("lettuce-3-redis", "#56b4e9"),
+            Map.entry("cassandra", "#e69f00"),
+            Map.entry("hazelcast", "#7f7f7f"));
     private static final List<String> OTHERS =
             List.of("#0072b2", "#e69f00", "#009e73", "#d55e00", "#cc79a7", "#56b4e9");
 

@@ -1,7 +1,6 @@
 package io.quorate.bench.plot;
 
-import com.google.gson.Gson;
-import io.quorate.bench.Spread;
+import io.quorate.bench.results.Row;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +19,7 @@ import java.util.TreeMap;
  *
  * <p>The last argument is a directory, which is made if need be; those before it are results. Which charts there are depends on what was measured:
  * {@code throughput-*}, {@code client-cpu-*} for values of one size, {@code value-size-*} for several sizes, {@code latency-*} of an open loop,
- * {@code mixed-large-*}; {@code peers-*} of {@code benchmarks/peers}.
+ * {@code mixed-large-*}; {@code peers-*} of {@code benchmarks/peers}; {@code start} of {@code benchmarks/figures}.
  */
 public final class Plot {
 
@@ -59,15 +58,21 @@ public final class Plot {
         }
     }
 
-    /** Draws all charts of some results; returns their text by file name. */
-    static Map<String, String> draw(final List<String> results) {
+    /**
+     * Draws all charts of some results.
+     *
+     * @param results texts of JSON
+     * @return the text of each chart, by file name
+     */
+    public static Map<String, String> draw(final List<String> results) {
         final Plot plot = new Plot();
         for (final String text : results) {
-            final Row root = new Row(new Gson().fromJson(text, Object.class));
+            final Row root = Row.parse(text);
             plot.drawThroughput(root.rows("throughput"));
             plot.drawLatency("latency", root.rows("latency"));
             plot.drawLatency("mixed-large", root.rows("mixedLarge"));
             plot.drawPeers(root.rows("peers"));
+            plot.drawStarts(root.rows("starts"));
         }
         return plot.files;
     }
@@ -121,7 +126,11 @@ public final class Plot {
                                             + replicas,
                                     "operations per second",
                                     "size of a value"))
-                    .add(row.text("side"), Math.log(size), bytes(size), row.median("opsPerSecond"));
+                    .add(
+                            row.text("side"),
+                            Math.log(size),
+                            bytes(size),
+                            row.row("median").number("opsPerSecond"));
         }
         charts.forEach((name, chart) -> {
             if (chart.hasLines()) {
@@ -175,6 +184,24 @@ public final class Plot {
         charts.forEach((name, chart) -> files.put(name, chart.draw()));
     }
 
+    private void drawStarts(final List<Row> rows) {
+        final LineChart chart =
+                new LineChart("New nodes and a new client, 16 in flight", "operations per second", "seconds of load");
+        for (final Row row : rows) {
+            for (final Row second : row.rows("timeline")) {
+                final double end = Math.rint(second.number("seconds"));
+                chart.add(
+                        row.text("side") + ", turn " + whole(row.number("turn")),
+                        end,
+                        whole(end),
+                        Math.max(1, second.number("opsPerSecond")));
+            }
+        }
+        if (!rows.isEmpty()) {
+            files.put("start.svg", chart.draw());
+        }
+    }
+
     private static String shown(final double percentile) {
         final String text = Double.toString(percentile);
         return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
@@ -189,55 +216,5 @@ public final class Plot {
             return whole(number / MIB) + " MiB";
         }
         return number >= KIB ? whole(number / KIB) + " KiB" : whole(number) + " B";
-    }
-
-    /** An object of the results. */
-    private static final class Row {
-
-        private final Map<?, ?> fields;
-
-        Row(final Object object) {
-            if (!(object instanceof Map<?, ?> map)) {
-                throw new IllegalArgumentException("these are no results: there is " + object);
-            }
-            this.fields = map;
-        }
-
-        boolean has(final String name) {
-            return fields.containsKey(name);
-        }
-
-        String text(final String name) {
-            return (String) field(name);
-        }
-
-        double number(final String name) {
-            return (Double) field(name);
-        }
-
-        double median(final String what) {
-            return new Row(field("median")).number(what);
-        }
-
-        List<Row> rows(final String name) {
-            final Object list = fields.get(name);
-            return list == null
-                    ? List.of()
-                    : ((List<?>) list).stream().map(Row::new).toList();
-        }
-
-        Spread spread(final String what, final double divisor) {
-            return Spread.of(rows("samples").stream()
-                    .mapToDouble(sample -> sample.number(what) / divisor)
-                    .toArray());
-        }
-
-        private Object field(final String name) {
-            final Object value = fields.get(name);
-            if (value == null) {
-                throw new IllegalArgumentException("these are no results: " + name + " is missing in " + fields);
-            }
-            return value;
-        }
     }
 }

@@ -50,6 +50,13 @@ public final class HazelcastServers {
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-Xmx192m",
                     "-XX:+UseSerialGC",
+                    // Hazelcast asks for these to reach its full speed.
+                    "--add-modules=java.se",
+                    "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
+                    "--add-opens=java.base/java.lang=ALL-UNNAMED",
+                    "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+                    "--add-opens=java.management/sun.management=ALL-UNNAMED",
+                    "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED",
                     "-Dhazelcast.config=" + config,
                     "-Dhazelcast.phone.home.enabled=false",
                     "-Dhazelcast.socket.bind.any=false",
