@@ -244,7 +244,11 @@ final class Committer implements Runnable {
         if (writes.count() > 0) {
             if (!write()) {
                 space.reportFull();
-                answerAll(batch, ReplicaListener.OVERLOADED, space.problem());
+                final boolean mayBeWhole = syncs && LogPadding.canComplete(writes);
+                answerAll(
+                        batch,
+                        mayBeWhole ? ReplicaListener.MAYBE_APPLIED : ReplicaListener.OVERLOADED,
+                        space.problem());
                 return;
             }
             keyCount = keys;
@@ -269,7 +273,7 @@ final class Committer implements Runnable {
         }
     }
 
-    /** Writes what was collected. False if the disk is full and took nothing. */
+    /** Writes what was collected. False if the disk is full and took at most a part of it. */
     private boolean write() throws RocksDBException {
         if (syncs) {
             padding.prepare(writes.getDataSize());

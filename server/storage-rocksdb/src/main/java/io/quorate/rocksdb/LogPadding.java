@@ -1,13 +1,14 @@
 package io.quorate.rocksdb;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +61,13 @@ final class LogPadding {
         this.zeros = allocator.apply(WriteAheadLog.BLOCK_BYTES);
     }
 
-    /** Makes room for a batch that is about to be written and synced. */
+    /** Whether zeros can stand in for the end of a batch that a full disk has cut off, so that recovery finds it whole. */
+    static boolean canComplete(final WriteBatch batch) throws RocksDBException {
+        final byte[] bytes = batch.data();
+        return IS_SUPPORTED && bytes[bytes.length - 1] == 0;
+    }
+
+    /** Makes room for a batch that is about to be written and synced. Never throws. */
     void prepare(final long batchBytes) {
         final long bytes = WriteAheadLog.HEADER_BYTES + batchBytes;
         writtenBytes += bytes;
@@ -68,8 +75,7 @@ final class LogPadding {
         leftBytes -= bytes;
         if (leftBytes < 0) {
             final boolean pays = writtenBytes <= writes * LARGEST_MEAN_BYTES;
-            // The name of a folder that is lost may lead into another store.
-            leftBytes = IS_SUPPORTED && pays && watch.glance() == null ? pad() - bytes : STEP_BYTES;
+            leftBytes = IS_SUPPORTED && pays ? pad() - bytes : STEP_BYTES;
             writtenBytes = 0;
             writes = 0;
         }
@@ -78,10 +84,14 @@ final class LogPadding {
     /** Appends zeros to the newest log. Returns after how many bytes to come again. */
     private long pad() {
         try {
+            if (watch.glance() != null) {
+                // The name of a folder that is lost may lead into another store.
+                return STEP_BYTES;
+            }
             final List<Path> logs = LogSync.logsOf(database);
             return logs.isEmpty() ? STEP_BYTES : pad(logs.get(logs.size() - 1));
-        } catch (final IOException | UncheckedIOException e) {
-            // If the disk is full or fails, the write that follows tells.
+        } catch (final IOException | RuntimeException | OutOfMemoryError e) {
+            // The write needs no padding. If the disk is full or fails, that write tells.
             LOG.debug("the log in {} cannot be padded", database, e);
             return STEP_BYTES;
         }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * only a failed sync is a failure.
  */
 final class LogSync {
+    /** Other files that end in .log are somebody else's. */
+    private static final Pattern LOG_NAME = Pattern.compile("\\d+\\.log");
+
     private final Path database;
     /** The newest log at the last sync. What was written since then is in it or in later ones. */
     private @Nullable Path newest;
@@ -29,7 +33,8 @@ final class LogSync {
     /** {@return the logs, oldest first} */
     static List<Path> logsOf(final Path database) throws IOException {
         try (Stream<Path> all = Files.list(database)) {
-            return all.filter(file -> file.getFileName().toString().endsWith(".log"))
+            return all.filter(file ->
+                            LOG_NAME.matcher(file.getFileName().toString()).matches())
                     // By number: names have six digits, and more once those are used up.
                     .sorted(Comparator.comparingInt(
                                     (Path file) -> file.toString().length())

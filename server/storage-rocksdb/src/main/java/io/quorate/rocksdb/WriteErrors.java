@@ -7,7 +7,9 @@ import org.rocksdb.Status;
  * Tells a write that surely did not happen from one that may have.
  *
  * <p>A full disk that refuses an append leaves at most a part of the batch in the log. Recovery drops that part, since RocksDB appends nothing
- * behind it. A sync that fails is another matter: the batch may be whole on the disk, and no later sync tells whether it is, because the kernel
+ * behind it, unless {@linkplain LogPadding#canComplete padding completes it}.
+ *
+ * <p>A sync that fails is another matter: the batch may be whole on the disk, and no later sync tells whether it is, because the kernel
  * reports a lost page once and then forgets it. Whatever is not known to be the first is taken for the second.
  */
 final class WriteErrors {

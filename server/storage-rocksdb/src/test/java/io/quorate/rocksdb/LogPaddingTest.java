@@ -9,6 +9,7 @@ import io.quorate.node.StoreRefusedException;
 import io.quorate.node.SyncMode;
 import io.quorate.testkit.SeededRandom;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 /** The zeros ahead of a log's writer save time, and change nothing else. */
 @EnabledOnOs(OS.LINUX)
@@ -198,6 +200,63 @@ class LogPaddingTest {
                             read.db().getLatestSequenceNumber() >= copies.get().get(i));
                 }
             }
+        }
+    }
+
+    @Test
+    void shouldKnowThatACutWriteCanComeBackWhenItEndsInZeros() throws Exception {
+        for (final byte last : new byte[] {0, 1}) {
+            final Path data = temp.resolve("data-" + last);
+            final Path killed = temp.resolve("killed-" + last);
+            final byte[] value = new byte[6_000];
+            value[value.length - 1] = last;
+            try (Database database = Database.open(data, Database.Access.CREATE, DiskOptions.LEAST_MEMORY_BYTES);
+                    WriteBatch batch = new WriteBatch()) {
+                batch.put(Stores.bytes("key"), value);
+                database.db().write(database.synced(), batch);
+                Stores.crashed(data, killed);
+                // As a full disk leaves it.
+                Files.write(oldestLog(killed), Arrays.copyOf(Files.readAllBytes(oldestLog(killed)), 4_096));
+                new LogPadding(killed, new FolderWatch(temp, data), ByteBuffer::allocate).prepare(100);
+
+                try (Database read = Database.open(killed, Database.Access.READ_ONLY, DiskOptions.LEAST_MEMORY_BYTES)) {
+                    assertEquals(last == 0, read.db().get(Stores.bytes("key")) != null);
+                }
+                assertEquals(last == 0, LogPadding.canComplete(batch));
+            }
+        }
+    }
+
+    @Test
+    void shouldPadOnlyItsOwnLogWhenAnotherFileEndsInLog() throws Exception {
+        final Path data = temp.resolve("data");
+        try (Database database = Database.open(data, Database.Access.CREATE, DiskOptions.LEAST_MEMORY_BYTES)) {
+            final Path log = oldestLog(data);
+            final Path other = Files.writeString(data.resolve("quorate.log"), "text");
+            final LogPadding padding = paddingOf(data);
+
+            put(database, padding, 1);
+            put(database, padding, 2);
+
+            assertEquals(4, Files.size(other));
+            assertEquals(LogPadding.STEP_BYTES, Files.size(log));
+        }
+    }
+
+    @Test
+    void shouldWriteWithoutPaddingWhenMemoryIsShort() throws Exception {
+        final Path data = temp.resolve("data");
+        final Path unlistable = (Path) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Path.class}, (path, method, arguments) -> {
+                    if (method.getName().equals("toString")) {
+                        return data.toString();
+                    }
+                    throw new OutOfMemoryError("as the test wants");
+                });
+        try (Database database = Database.open(data, Database.Access.CREATE, DiskOptions.LEAST_MEMORY_BYTES)) {
+            put(database, new LogPadding(unlistable, new FolderWatch(temp, data), ByteBuffer::allocate), 1);
+
+            assertEquals(1, database.db().getLatestSequenceNumber());
         }
     }
 
