@@ -22,6 +22,9 @@ public abstract class RedisCall {
     int replies;
     long deadlineNs;
 
+    /** Whether it has joined the {@link SentCalls} since it was last given to a connection. */
+    boolean isSent;
+
     /** The command that this call may share with others; null if it goes alone. The fields below count only with one. */
     @Nullable
     RedisBurst burst;

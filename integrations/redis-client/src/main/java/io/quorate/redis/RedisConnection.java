@@ -7,6 +7,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.quorate.redis.IncomingCalls.Pushed;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -40,6 +42,9 @@ public final class RedisConnection {
 
     // The rest belongs to the event loop.
     private final ArrayDeque<RedisCall> waiting = new ArrayDeque<>();
+    /** The calls of the batch that is being filled. Those that gather for a burst are in no other queue. */
+    private final List<RedisCall> batched = new ArrayList<>();
+
     private final SentCalls sent = new SentCalls();
     private final RespReader reader;
     private final ReplyRouter router;
@@ -75,6 +80,7 @@ public final class RedisConnection {
      */
     public boolean send(final RedisCall call, final int replies, final long deadlineNs) {
         call.replies = replies;
+        call.isSent = false;
         call.deadlineNs = deadlineNs;
         final Pushed pushed = incoming.push(call);
         if (pushed == Pushed.FIRST && !(channel.eventLoop().inEventLoop() && reading)) {
@@ -143,22 +149,51 @@ public final class RedisConnection {
                 heardNs = nowNs;
                 planSweep(nowNs + limits.silenceNs());
             }
-            final ByteBuf batch = channel.alloc().directBuffer(FIRST_BATCH_BYTES);
-            while (!waiting.isEmpty() && batch.readableBytes() < BATCH_BYTES) {
-                final RedisCall call = waiting.removeFirst();
-                if (call.deadlineNs - nowNs <= 0) {
-                    failLate(call);
-                } else {
-                    commands.add(call, batch);
-                }
+            final ByteBuf batch;
+            try {
+                batch = nextBatch(nowNs);
+            } catch (final Throwable e) {
+                endWithoutBatch(e);
+                return;
             }
-            commands.finish(batch);
             final var unused = channel.write(batch, channel.voidPromise());
             written = true;
         }
         if (written) {
             channel.flush();
         }
+    }
+
+    private ByteBuf nextBatch(final long nowNs) {
+        final ByteBuf batch = channel.alloc().directBuffer(FIRST_BATCH_BYTES);
+        try {
+            while (!waiting.isEmpty() && batch.readableBytes() < BATCH_BYTES) {
+                final RedisCall call = waiting.getFirst();
+                if (call.deadlineNs - nowNs <= 0) {
+                    failLate(waiting.removeFirst());
+                } else {
+                    batched.add(call);
+                    commands.add(waiting.removeFirst(), batch);
+                }
+            }
+            commands.finish(batch);
+        } catch (final Throwable e) {
+            batch.release();
+            throw e;
+        }
+        batched.clear();
+        return batch;
+    }
+
+    /** A batch is lost, for want of memory for example. Some of its calls wait for replies, and would take those of later ones. */
+    private void endWithoutBatch(final Throwable cause) {
+        for (int i = batched.size() - 1; i >= 0; i--) {
+            if (!batched.get(i).isSent) {
+                waiting.addFirst(batched.get(i));
+            }
+        }
+        batched.clear();
+        end(RedisFailure.DISCONNECTED, "the commands cannot be written: " + cause);
     }
 
     private static void failLate(final RedisCall call) {

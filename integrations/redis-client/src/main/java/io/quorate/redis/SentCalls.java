@@ -38,6 +38,7 @@ final class SentCalls {
     }
 
     void add(final RedisCall call) {
+        call.isSent = true;
         calls.addLast(call);
     }
 

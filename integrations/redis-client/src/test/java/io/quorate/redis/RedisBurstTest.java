@@ -1,8 +1,11 @@
 package io.quorate.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +88,33 @@ class RedisBurstTest {
         receive(reply);
 
         assertEquals(List.of("a UNUSABLE", "b UNUSABLE"), ends.subList(0, 2));
+    }
+
+    /** The buffer ends in the first call, in a burst that a later call pushes out, in that call, and in the last burst. */
+    @ParameterizedTest
+    @ValueSource(ints = {10, 40, 90, 120})
+    void shouldEndEachCallOnceWhenTheBatchCannotGrow(final int room) {
+        final ByteBuf batch = Unpooled.buffer(room, room);
+        channel.config().setAllocator(new Only(batch));
+        send(null, "a", 100);
+        send(READS, "b", 100);
+        send(READS, "c", 100);
+        send(null, "d", 100);
+        send(WRITES, "e", 100);
+        send(WRITES, "f", 100);
+
+        channel.runPendingTasks();
+
+        assertEquals(7, ends.size(), ends::toString);
+        assertEquals(
+                Stream.of("a", "b", "c", "d", "e", "f")
+                        .map(key -> key + " DISCONNECTED")
+                        .toList(),
+                ends.subList(0, 6));
+        assertTrue(ends.get(6).startsWith("the commands cannot be written"), ends::toString);
+        assertEquals(0, batch.refCnt());
+        assertNull(channel.readOutbound());
+        assertFalse(connection.send(new Call(null, "later"), 1, 100));
     }
 
     /** The replies to a burst are together longer than the limit for one, and than any other array. */
@@ -165,6 +196,30 @@ class RedisBurstTest {
                         .replace("\r\n", " ")
                         .trim())
                 .toList();
+    }
+
+    /** Hands out one buffer, whatever is asked for. */
+    private static final class Only extends AbstractByteBufAllocator {
+        private final ByteBuf buffer;
+
+        Only(final ByteBuf buffer) {
+            this.buffer = buffer;
+        }
+
+        @Override
+        protected ByteBuf newHeapBuffer(final int initialCapacity, final int maxCapacity) {
+            return buffer;
+        }
+
+        @Override
+        protected ByteBuf newDirectBuffer(final int initialCapacity, final int maxCapacity) {
+            return buffer;
+        }
+
+        @Override
+        public boolean isDirectBufferPooled() {
+            return false;
+        }
     }
 
     private record Named(String name, int maxCalls) implements RedisBurst {

@@ -227,12 +227,12 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
 
     @Override
     protected void onBurstRefused(final RespReply reply) {
-        if (reply.isError() && !reply.isError("NOPERM")) {
-            onError(current(), reply);
-        } else {
-            // Nothing was applied, because of the identity or of the right to one of the keys. Alone, each request
-            // finds its own outcome.
+        if (reply.isError("NOPERM") || (kind == ReplicaRequest.READ && !reply.isError())) {
+            // Nothing was applied, and the reply says nothing about this key. Alone, each request finds its own
+            // outcome.
             sendAgain();
+        } else {
+            onReply(reply);
         }
     }
 

@@ -181,11 +181,13 @@ class BurstsTest {
     @Test
     void shouldStoreOnlyForTheNewRingWhenEpochWasRaised() throws Exception {
         writeRing(2);
+        final int before = calls("evalsha");
 
         assertEquals(
                 List.of("fate " + ReplicaListener.STALE_EPOCH, "stored after 0"),
                 together(store("a", 1).withRingEpoch(1), store("b", 1).withRingEpoch(2)));
 
+        assertEquals(2, calls("evalsha") - before, "the burst, then b with the identity that the burst has learned");
         assertEquals(List.of("absent", "v1"), together(read("a"), read("b")));
     }
 
