@@ -172,11 +172,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         final NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         listen,
                         credentials == null ? InsecureServerCredentials.create() : credentials.ofServer(access != null))
-                .channelFactory(() -> listening(
-                        connections,
-                        credentials,
-                        new ProtocolChoice(loops, direct, options.handshakeTimeoutNs()),
-                        options))
+                .channelFactory(() -> listening(connections, credentials, loops, direct, options))
                 .bossEventLoopGroup(threads.group())
                 .workerEventLoopGroup(ProtocolChoice.workers(threads.group()))
                 .directExecutor()
@@ -399,7 +395,8 @@ public final class GrpcNodeServer implements AutoCloseable {
     private static ServerChannel listening(
             final ConnectionLimit connections,
             final @Nullable GrpcCredentials credentials,
-            final ProtocolChoice choice,
+            final ServerLoops loops,
+            final DirectServer direct,
             final GrpcNodeServerOptions options) {
         final ServerChannel channel = NettyIo.newServerChannel();
         // A little longer than gRPC needs to find out that nobody answers.
@@ -407,9 +404,12 @@ public final class GrpcNodeServer implements AutoCloseable {
         final ConnectionPace pace =
                 new ConnectionPace(Math.min(options.maxConnections(), options.maxConnectionsPerClient()));
         final Supplier<ChannelHandler> gates = () -> credentials == null
-                ? new PrefaceGate(connections)
-                : new TlsGate(connections, credentials::trustsClient);
-        channel.pipeline().addFirst(new ConnectionGate(connections, pace, gates, silenceNs), choice);
+                ? new PrefaceGate(connections, loops)
+                : new TlsGate(connections, loops, credentials::trustsClient);
+        channel.pipeline()
+                .addFirst(
+                        new ConnectionGate(connections, pace, gates, silenceNs),
+                        new ProtocolChoice(loops, direct, options.handshakeTimeoutNs()));
         return channel;
     }
 

@@ -32,6 +32,7 @@ import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
 import io.quorate.transport.grpc.internal.netty.NettyIo;
 import io.quorate.transport.grpc.internal.netty.TlsFlushes;
 import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import io.quorate.transport.grpc.internal.requests.ServerLoops;
 import io.quorate.transport.grpc.internal.server.gate.ConnectionGate;
 import io.quorate.transport.grpc.internal.server.gate.ConnectionLimit;
 import io.quorate.transport.grpc.internal.server.gate.TlsGate;
@@ -294,7 +295,8 @@ class TlsTest {
                                         new ConnectionGate(
                                                 limit,
                                                 new ConnectionPace(1),
-                                                () -> new TlsGate(limit, credentials::trustsClient),
+                                                () -> new TlsGate(
+                                                        limit, new ServerLoops(threads), credentials::trustsClient),
                                                 Wire.PATIENCE_NS),
                                         new ChannelInboundHandlerAdapter() {
                                             @Override

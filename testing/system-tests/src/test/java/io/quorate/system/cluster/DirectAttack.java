@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.system.NodeTransport;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -66,21 +65,13 @@ enum DirectAttack implements Attack {
 
     PIECES_WITHOUT_END {
         @Override
-        public String run(final int port, final long endNs) throws IOException {
-            // They carry data, so the node takes them. Each frame is given up for the next before it is whole.
-            final byte[] piece = DirectAttacker.packet(DirectAttacker.PIECE, 1, new byte[1]);
-            final ByteBuffer pieces = ByteBuffer.allocate(TINY_PIECES * piece.length);
-            while (pieces.hasRemaining()) {
-                pieces.put(piece);
-            }
-            long frames = 0;
-            try (DirectAttacker attacker = new DirectAttacker(port).begin()) {
-                while (System.nanoTime() - endNs < 0) {
-                    attacker.announce(LARGE, frames++);
-                    attacker.send(pieces.array());
+        public String run(final int port, final long endNs) {
+            return untilClosed(port, endNs, (attacker, number) -> {
+                if (number % TINY_PIECES == 0) {
+                    attacker.announce(LARGE, number);
                 }
-            }
-            return frames + " frames of 1 MB, each given up after " + TINY_PIECES + " pieces of one byte";
+                attacker.send(DirectAttacker.PIECE, new byte[1]);
+            });
         }
     },
 

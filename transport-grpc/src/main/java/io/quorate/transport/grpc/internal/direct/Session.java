@@ -24,6 +24,8 @@ final class Session implements OpenRequests.Protocol {
 
     /** So many bytes of pieces share a write. */
     private static final int PIECES_BYTES = 256 << 10;
+    /** Clients send a smaller piece only at the end of a frame or window. Many of them are a flood. */
+    private static final int MIN_PIECE_BYTES = 1 << 10;
 
     private final Channel channel;
     private final PacketOutput out;
@@ -104,7 +106,7 @@ final class Session implements OpenRequests.Protocol {
                 if (whole != null) {
                     requests.beginLarge(whole, whole.limit(), arrivedNs);
                 }
-                return true;
+                return packet.length() >= MIN_PIECE_BYTES;
             }
             case Packets.CREDIT -> {
                 large.onCredit(packet);

@@ -13,7 +13,7 @@ import java.util.ArrayDeque;
 public final class Share {
 
     /** Room for a few hundred small requests, so that a busy client of those seldom waits. */
-    static final int TURN_BYTES = 64 << 10;
+    public static final int TURN_BYTES = 64 << 10;
 
     private final ServerLoop loop;
     private final ArrayDeque<Runnable> deferred = new ArrayDeque<>(1);

@@ -6,6 +6,8 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.ByteToMessageDecoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2CodecUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.quorate.transport.grpc.internal.requests.ServerLoops;
+import io.quorate.transport.grpc.internal.requests.Share;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,8 +22,10 @@ public final class PrefaceGate extends ByteToMessageDecoder {
     private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
 
     private final ConnectionLimit limit;
+    private final ServerLoops loops;
 
-    public PrefaceGate(final ConnectionLimit limit) {
+    public PrefaceGate(final ConnectionLimit limit, final ServerLoops loops) {
+        this.loops = loops;
         this.limit = limit;
     }
 
@@ -39,6 +43,7 @@ public final class PrefaceGate extends ByteToMessageDecoder {
                 http2.encoder().lifecycleManager(new QuietLifecycle(http2));
                 limit.guard(context.channel(), http2);
             }
+            context.pipeline().addAfter(context.name(), null, new CallPace(new Share(loops.current())));
             // Pass the bytes read so far to the next handler.
             context.pipeline().remove(this);
         }

@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.ByteToMessageDecoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.quorate.transport.grpc.internal.netty.TlsFlushes;
+import io.quorate.transport.grpc.internal.requests.ServerLoops;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
@@ -32,9 +33,11 @@ public final class TlsGate extends ByteToMessageDecoder {
     private static final ByteBuf REFUSAL = refusal();
 
     private final ConnectionLimit limit;
+    private final ServerLoops loops;
     private final Predicate<SSLEngine> isTrusted;
 
-    public TlsGate(final ConnectionLimit limit, final Predicate<SSLEngine> isTrusted) {
+    public TlsGate(final ConnectionLimit limit, final ServerLoops loops, final Predicate<SSLEngine> isTrusted) {
+        this.loops = loops;
         this.limit = limit;
         this.isTrusted = isTrusted;
     }
@@ -45,7 +48,7 @@ public final class TlsGate extends ByteToMessageDecoder {
         final int first = in.getUnsignedByte(in.readerIndex());
         if (first == HANDSHAKE_RECORD) {
             final ChannelHandlerContext tls = guard(context.pipeline(), limit, isTrusted);
-            context.pipeline().addAfter(tls.name(), null, new PrefaceGate(limit));
+            context.pipeline().addAfter(tls.name(), null, new PrefaceGate(limit, loops));
             TlsFlushes.addTo(context.pipeline());
             // Pass the bytes read so far to the next handler.
             context.pipeline().remove(this);
