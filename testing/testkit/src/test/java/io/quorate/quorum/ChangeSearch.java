@@ -93,10 +93,6 @@ final class ChangeSearch {
 
     /** With N = 3 and R = W = 2. */
     ChangeSearch(final Bug bug, final Kind... kinds) {
-        this(bug, ModelReads.ALL_VALUES, kinds);
-    }
-
-    ChangeSearch(final Bug bug, final ModelReads reads, final Kind... kinds) {
         this.bug = bug;
         this.operations = new ModelOperation[kinds.length];
         // Ranks in the changing ring: A, B, D, C.
@@ -108,9 +104,7 @@ final class ChangeSearch {
         for (int i = 0; i < kinds.length; i++) {
             final int writer = kinds[i] == Kind.GET ? 0 : 1;
             operations[i] = new ModelOperation(
-                    new ModelOperation.Setting(kinds[i], writer, 3, QUORUM, QUORUM, false, versions)
-                            .reading(reads, GetMachine.INSTANCE),
-                    rings);
+                    new ModelOperation.Setting(kinds[i], writer, 3, QUORUM, QUORUM, false, versions), rings);
         }
     }
 
@@ -241,9 +235,7 @@ final class ChangeSearch {
         }
         for (int ring = 0; ring <= published(a); ring++) {
             final long known = withOperationRing(a, i, ring);
-            for (final int event : operations[i].begins(ModelOperation.beginIn(ring))) {
-                step(i, event, known, order, depth, "begins in " + RING_NAMES[ring]);
-            }
+            step(i, ModelOperation.beginIn(ring), known, order, depth, "begins in " + RING_NAMES[ring]);
         }
     }
 

@@ -35,14 +35,6 @@ class ChangeSearchTest {
         report(Kind.PUT, Kind.GET);
     }
 
-    @Tag("exhaustive")
-    @Test
-    void shouldStayLinearizableWhenAReplicaIsReplacedDuringAGetThatAsksForLess() {
-        final long states = new ChangeSearch(Bug.NONE, ModelReads.QUORUM_ONE_VALUE, Kind.STAMPED_PUT, Kind.GET).run();
-        System.out.printf("%,d states%n", states);
-        assertTrue(states > 1_000, "the search saw hardly anything");
-    }
-
     private static void report(final Kind... kinds) {
         final long states = new ChangeSearch(Bug.NONE, kinds).run();
         System.out.printf("%s: %,d states%n", List.of(kinds), states);

@@ -156,7 +156,7 @@ final class ModelOperation {
 
     /** The ways in which a begin can happen: a get with a plan may rank its replicas in any order. */
     int[] begins(final int begin) {
-        if (!setting.reads().hasPlan() || placementOf(begin).former() != 0) {
+        if (!setting.reads().hasPlan()) {
             return new int[] {begin};
         }
         return IntStream.range(0, RANKINGS.length)
@@ -333,7 +333,7 @@ final class ModelOperation {
             images.get(state).restore(op, IN_PLACE);
             out.versionMask = op.read.versionMask;
             if (event == TICK) {
-                op.nowNs(op.nowNs() + PATIENCE_NS);
+                op.nowNs((op.planned ? op.nowNs() : BEGIN_NS) + PATIENCE_NS);
                 machine().onTick(op, out);
             } else if (event >= RESTART) {
                 restart(rings.get(event - RESTART), out);
@@ -356,12 +356,8 @@ final class ModelOperation {
         return number() | out.sends << SENDS_SHIFT;
     }
 
-    private Placement placementOf(final int begin) {
-        return rings.get(rings.size() == 1 ? 0 : begin - 1);
-    }
-
     private void reset(final int begin) {
-        final Placement placement = placementOf(begin);
+        final Placement placement = rings.get(rings.size() == 1 ? 0 : begin - 1);
         final int timestamp = rings.size() == 1 ? begin : 1;
         op.reset(placement.n(), setting.required(), setting.confirm(), setting.eventual(), 0);
         op.limits(NEVER_NS, NEVER_NS, 1, 1, 1, PATIENCE_NS);

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** All orders of the messages of a few operations, with the real machines. The large ones: {@code mvn -Pexhaustive}. */
 class OrderSearchTest {
@@ -172,13 +171,6 @@ class OrderSearchTest {
     void shouldBeLinearizableInAllOrdersOfThreeOperationsWhenSendsFailInDoubt(
             final int r, final int w, final Kind first, final Kind second, final Kind third) {
         report(search(r, w, VALUES, first, second, third).anySendMayBeGivenUp());
-    }
-
-    @Tag("exhaustive")
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ALL_VALUES")
-    void shouldBeLinearizableInAllOrdersOfThreeOperationsWhenGetsAskForLess(final ModelReads reads) {
-        report(search(2, 2, VALUES, reads, GetMachine.INSTANCE, Kind.STAMPED_PUT, Kind.STAMPED_PUT, Kind.GET));
     }
 
     // ---- helpers

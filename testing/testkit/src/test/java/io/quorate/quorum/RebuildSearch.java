@@ -72,19 +72,13 @@ final class RebuildSearch {
 
     /** With R = W = 2. */
     RebuildSearch(final Bug bug, final Kind... kinds) {
-        this(bug, ModelReads.ALL_VALUES, kinds);
-    }
-
-    RebuildSearch(final Bug bug, final ModelReads reads, final Kind... kinds) {
         this.bug = bug;
         this.operations = new ModelOperation[kinds.length];
         final ModelVersions versions = new ModelVersions(0);
         for (int i = 0; i < kinds.length; i++) {
             final int writer = kinds[i] == Kind.GET ? 0 : 1;
             operations[i] = new ModelOperation(
-                    new ModelOperation.Setting(kinds[i], writer, N, 2, 2, false, versions)
-                            .reading(reads, GetMachine.INSTANCE),
-                    IN_PLACE);
+                    new ModelOperation.Setting(kinds[i], writer, N, 2, 2, false, versions), IN_PLACE);
         }
     }
 
@@ -185,9 +179,7 @@ final class RebuildSearch {
         }
         for (int known = 0; known < 1 << N; known++) {
             if (isPossible(known, a)) {
-                for (final int event : operations[i].begins(ModelOperation.begin(1))) {
-                    step(i, event, withKnown(a, i, known), order, depth, "begins, knows " + known);
-                }
+                step(i, ModelOperation.begin(1), withKnown(a, i, known), order, depth, "begins, knows " + known);
             }
         }
     }

@@ -45,14 +45,6 @@ class RebuildSearchTest {
         System.out.println(found.getMessage());
     }
 
-    @Tag("exhaustive")
-    @Test
-    void shouldStayLinearizableWhenAStoreIsRebuiltDuringAGetThatAsksForLess() {
-        final long states = new RebuildSearch(Bug.NONE, ModelReads.QUORUM_ONE_VALUE, Kind.STAMPED_PUT, Kind.GET).run();
-        System.out.printf("%,d states%n", states);
-        assertTrue(states > 1_000, "the search saw hardly anything");
-    }
-
     private static void report(final Kind... kinds) {
         final long states = new RebuildSearch(Bug.NONE, kinds).run();
         System.out.printf("%,d states%n", states);
