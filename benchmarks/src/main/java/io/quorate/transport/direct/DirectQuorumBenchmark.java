@@ -36,8 +36,14 @@ public class DirectQuorumBenchmark extends ShortOperation {
     private static final int NODES = 3;
     private static final int VALUE_BYTES = 100;
 
-    /** The allocation gate warms up for only a second, and the JDK's sockets allocate until they are compiled. */
+    /**
+     * The allocation gate warms up for only a second, and pools grow and the JDK's sockets allocate until they are
+     * compiled. So the run-in lasts for a time, and on a busy machine also for a number of operations.
+     */
     private static final long RUN_IN_NS = TimeUnit.SECONDS.toNanos(4);
+
+    private static final int RUN_IN_OPERATIONS = 50_000;
+    private static final int MOST_RUN_INS = 10;
 
     /** What the client does. */
     @Param
@@ -60,7 +66,9 @@ public class DirectQuorumBenchmark extends ShortOperation {
         loop = new QuorateLoop(
                 Clients.connect(nodes.addresses(), DirectTransport.create()), load.keys(), load.value(), mix, inFlight);
         loop.start();
-        loop.runFor(RUN_IN_NS);
+        for (int i = 0; i < MOST_RUN_INS && loop.endedCount() < RUN_IN_OPERATIONS; i++) {
+            loop.runFor(RUN_IN_NS);
+        }
         loop.stop();
     }
 
