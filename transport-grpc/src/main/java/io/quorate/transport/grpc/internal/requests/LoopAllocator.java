@@ -29,11 +29,11 @@ final class LoopAllocator extends AbstractByteBufAllocator {
         super(true);
     }
 
-    /** The buffer cannot grow. */
+    /** Reads and {@link #ioBuffer} both end here. The buffer cannot grow. */
     @Override
-    public ByteBuf ioBuffer(final int bytes) {
+    public ByteBuf directBuffer(final int bytes) {
         if (bytes > BUFFER_BYTES) {
-            return super.ioBuffer(bytes);
+            return super.directBuffer(bytes);
         }
         for (int i = 0; i < buffers.size(); i++) {
             final ByteBuf buffer = buffers.get(i);
@@ -42,7 +42,7 @@ final class LoopAllocator extends AbstractByteBufAllocator {
             }
         }
         if (buffers.size() == MAX_BUFFERS) {
-            return super.ioBuffer(bytes);
+            return super.directBuffer(bytes);
         }
         // The garbage collector frees this memory, when the server is gone.
         final ByteBuf made = Unpooled.wrappedBuffer(ByteBuffer.allocateDirect(BUFFER_BYTES));
