@@ -1,5 +1,7 @@
 package io.quorate.bench;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -43,6 +45,15 @@ public final class AllocationGate {
     private static final int WARMUP_ITERATIONS = 2;
     private static final int ITERATION_MS = 500;
 
+    /**
+     * Benchmarks with this parameter use a network. Their pools grow whenever a replica lags further than ever before,
+     * which is no cost per operation. So they run longer, and their median iteration counts.
+     */
+    private static final String IN_FLIGHT = "inFlight";
+
+    private static final int NETWORK_ITERATIONS = 8;
+    private static final int NETWORK_ITERATION_MS = 1_000;
+
     private AllocationGate() {}
 
     /**
@@ -79,18 +90,40 @@ public final class AllocationGate {
     /** Runs the benchmarks of the baseline, prints a table of their allocations, and returns the problems. */
     static List<String> check(final AllocationBaseline baseline, final Options options, final PrintStream out)
             throws RunnerException {
+        out.println(Allocation.HEADING);
+        final List<String> faults = new ArrayList<>();
+        final Map<Boolean, TreeMap<String, Double>> parts = baseline.allowedBytes().entrySet().stream()
+                .collect(Collectors.partitioningBy(
+                        entry -> entry.getKey().contains(IN_FLIGHT + "="),
+                        Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, same) -> one, TreeMap::new)));
+        if (!parts.get(false).isEmpty()) {
+            faults.addAll(check(new AllocationBaseline(parts.get(false)), options, ITERATIONS, ITERATION_MS, out));
+        }
+        if (!parts.get(true).isEmpty()) {
+            faults.addAll(check(
+                    new AllocationBaseline(parts.get(true)), options, NETWORK_ITERATIONS, NETWORK_ITERATION_MS, out));
+        }
+        return faults;
+    }
+
+    private static List<String> check(
+            final AllocationBaseline baseline,
+            final Options options,
+            final int iterations,
+            final int iterationMs,
+            final PrintStream out)
+            throws RunnerException {
         final ChainedOptionsBuilder all = new OptionsBuilder()
                 .parent(options)
                 .warmupIterations(WARMUP_ITERATIONS)
                 .warmupTime(TimeValue.milliseconds(ITERATION_MS))
-                .measurementIterations(ITERATIONS)
-                .measurementTime(TimeValue.milliseconds(ITERATION_MS))
+                .measurementIterations(iterations)
+                .measurementTime(TimeValue.milliseconds(iterationMs))
                 .addProfiler(GCProfiler.class)
                 .verbosity(VerboseMode.SILENT)
                 .shouldFailOnError(true);
         baseline.patterns().forEach(all::include);
         baseline.parameters().forEach((name, values) -> all.param(name, values.toArray(new String[0])));
-        out.println(Allocation.HEADING);
         final List<String> faults = new ArrayList<>();
         final Set<String> measured = new HashSet<>();
         for (final RunResult result : run(all.build())) {
@@ -125,8 +158,16 @@ public final class AllocationGate {
         final List<IterationResult> iterations = List.copyOf(fork.getIterationResults());
         final String name = nameOf(fork.getParams());
         final Double allowed = baseline.allowedBytes().get(name);
-        return Allocation.mean(
-                name, allowed == null ? Double.NaN : allowed, iterations.subList(0, iterations.size() - 1));
+        final double limit = allowed == null ? Double.NaN : allowed;
+        final List<IterationResult> counted = iterations.subList(0, iterations.size() - 1);
+        if (!fork.getParams().getParamsKeys().contains(IN_FLIGHT)) {
+            return Allocation.mean(name, limit, counted);
+        }
+        return counted.stream()
+                .map(iteration -> Allocation.mean(name, limit, List.of(iteration)))
+                .sorted(Comparator.comparingDouble(Allocation::bytes))
+                .toList()
+                .get(counted.size() / 2);
     }
 
     private static String nameOf(final BenchmarkParams params) {
