@@ -4,6 +4,7 @@ import io.quorate.load.record.Histograms;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the next operation when another one completes, so that the number in flight always equals the in-flight cap. Operations have no
@@ -31,7 +32,13 @@ final class ClosedPacer extends Sender {
     private final AtomicLong measured = new AtomicLong();
 
     private final AtomicLong lastSendNs;
+    /** When the last operation of the {@link #share} was sent; valid once {@link #isShareSent}. */
+    private volatile long shareSentNs;
+
+    private volatile boolean isShareSent;
     private volatile boolean isOver;
+    /** What a send has thrown on a target's thread, which would swallow it. */
+    private volatile @Nullable Throwable fault;
 
     ClosedPacer(final LoadPlan plan, final int number, final SlotPool pool, final NanoClock clock, final long startNs) {
         this.plan = plan;
@@ -42,14 +49,20 @@ final class ClosedPacer extends Sender {
         this.windowEndNs = startNs + plan.totalNs();
         this.share = plan.operations() / plan.pacers() + (number < plan.operations() % plan.pacers() ? 1 : 0);
         this.lastSendNs = new AtomicLong(startNs);
+        this.shareSentNs = startNs;
+        this.isShareSent = share == 0;
         pool.window(measureNs, windowEndNs);
-        pool.continueWith(this::send);
+        pool.continueWith(this::sendFromCallback);
     }
 
     @Override
     long run() {
         final long nowNs = clock.nanoTime();
-        if (nowNs - windowEndNs >= 0 || measured.get() >= share) {
+        final Throwable thrown = fault;
+        if (thrown != null) {
+            throw new IllegalStateException("an operation could not be sent: " + thrown, thrown);
+        }
+        if (nowNs - windowEndNs >= 0 || isShareSent || isOver) {
             return EXHAUSTED;
         }
         final OperationSlot slot = pool.take();
@@ -57,10 +70,19 @@ final class ClosedPacer extends Sender {
             return BLOCKED;
         }
         if (!send(slot)) {
+            // The next call says why. Another thread may still be sending the last operation.
             pool.giveBack(slot);
-            return EXHAUSTED;
         }
         return nowNs;
+    }
+
+    private boolean sendFromCallback(final OperationSlot slot) {
+        try {
+            return fault == null && send(slot);
+        } catch (final RuntimeException | Error e) {
+            fault = e;
+            return false;
+        }
     }
 
     /** Sends the next operation in this slot; false if the load is over. */
@@ -68,8 +90,18 @@ final class ClosedPacer extends Sender {
         plan.workload().plan(number + planned.getAndIncrement() * plan.pacers(), slot.plan());
         final long sendNs = clock.nanoTime();
         final boolean isMeasured = sendNs - measureNs >= 0;
-        if (isOver || sendNs - windowEndNs >= 0 || (isMeasured && measured.incrementAndGet() > share)) {
+        if (isOver || sendNs - windowEndNs >= 0) {
             return false;
+        }
+        final long count = isMeasured ? measured.incrementAndGet() : -1;
+        if (count > share) {
+            return false;
+        }
+        if (count == share) {
+            // Here, since operations go on ending while the pacer's thread wakes up, and would raise the rate.
+            pool.windowEndNs(sendNs);
+            shareSentNs = sendNs;
+            isShareSent = true;
         }
         lastSendNs.setRelease(sendNs);
         countSent();
@@ -85,7 +117,7 @@ final class ClosedPacer extends Sender {
 
     /** When the last operation was sent; of several at about the same time, any. */
     long lastSendNs() {
-        return lastSendNs.get();
+        return isShareSent ? shareSentNs : lastSendNs.get();
     }
 
     @Override

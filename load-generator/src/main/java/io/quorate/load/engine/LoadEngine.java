@@ -234,6 +234,10 @@ public final class LoadEngine {
                 pool.abandonAll();
             } catch (final RuntimeException | Error failure) {
                 fault = failure;
+                if (sender instanceof ClosedPacer) {
+                    // Its callbacks would go on sending.
+                    sender.giveUp(lastDueNs);
+                }
             } finally {
                 ended.countDown();
             }

@@ -206,6 +206,10 @@ public final class ReplicaRecorder implements Recorded {
      * @return nodes by name: the members, and who else was ever asked
      */
     public ReplicaSummary summary(final ReplicaTraffic traffic) {
+        if (!measuring) {
+            // The load has ended in its warm-up.
+            replicas.values().forEach(Replica::forget);
+        }
         final long nowNs = clock.nanoTime();
         final List<ReplicaSummary.Node> nodes = byName().stream()
                 .filter(replica -> replica.member || replica.wasAsked())

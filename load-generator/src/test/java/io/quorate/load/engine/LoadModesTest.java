@@ -2,6 +2,7 @@ package io.quorate.load.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.record.RunRecorder;
@@ -209,6 +210,55 @@ class LoadModesTest {
         assertEquals(0, pool.inFlight());
         assertEquals(Sender.EXHAUSTED, pacer.run());
         assertEquals(3, pacer.offered());
+    }
+
+    @Test
+    void shouldCountNoLaterEndInTheRateWhenACallbackHasSentTheLastOperation() {
+        final LoadPlan plan = plan("get=1", 1, 30_000)
+                .closed(true)
+                .maxInFlight(2)
+                .operations(3)
+                .build();
+        final List<Target.Completion> begun = new ArrayList<>();
+        final long[] nowNs = {0};
+        final SlotPool pool = new SlotPool(
+                plan,
+                TestTarget.of((completion, key) -> begun.add(completion)),
+                OperationCheck.NONE,
+                recorder,
+                () -> nowNs[0]);
+        final ClosedPacer pacer = new ClosedPacer(plan, 0, pool, () -> nowNs[0], 0);
+        pacer.run();
+        pacer.run();
+
+        for (int ended = 0; ended < 3; ended++) {
+            nowNs[0] += MS_NS;
+            begun.get(ended).onDone(Outcome.OK, null);
+        }
+
+        assertEquals(Sender.EXHAUSTED, pacer.run());
+        assertEquals(MS_NS, pacer.lastSendNs());
+        assertEquals(1, recorder.succeededInWindow(OperationType.GET));
+    }
+
+    @Test
+    void shouldFailThePacerWhenASendFromACallbackThrowsAnError() {
+        final LoadPlan plan =
+                plan("get=1", 1, 30_000).closed(true).maxInFlight(1).build();
+        final List<Target.Completion> begun = new ArrayList<>();
+        final Target target = TestTarget.of((completion, key) -> {
+            if (!begun.isEmpty()) {
+                throw new LinkageError("thrown by the test");
+            }
+            begun.add(completion);
+        });
+        final ClosedPacer pacer = new ClosedPacer(
+                plan, 0, new SlotPool(plan, target, OperationCheck.NONE, recorder, () -> 0), () -> 0, 0);
+        pacer.run();
+
+        begun.get(0).onDone(Outcome.OK, null);
+
+        assertTrue(assertThrows(IllegalStateException.class, pacer::run).getCause() instanceof LinkageError);
     }
 
     @Test

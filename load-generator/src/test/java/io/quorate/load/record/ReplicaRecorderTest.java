@@ -94,6 +94,18 @@ class ReplicaRecorderTest {
     }
 
     @Test
+    void shouldCountNothingWhenTheLoadEndsInItsWarmUp() {
+        recorder.seen("a:1", true, null);
+        recorder.lateReply("a:1");
+        recorder.repair("a:1");
+
+        final ReplicaSummary.Node node =
+                recorder.summary(ReplicaTraffic.NONE).nodes().get(0);
+
+        assertEquals(0, node.lateReplies() + node.repairs());
+    }
+
+    @Test
     void shouldSumUpNodeByNode() {
         recorder.startMeasuring(0);
         everything();
