@@ -1,6 +1,6 @@
 package io.quorate.system.release;
 
-import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,11 +21,10 @@ public final class OptionList {
     }
 
     static List<String> facts() throws ReflectiveOperationException {
-        final Constructor<?> program =
-                Class.forName("io.quorate.load.cli.Quorate").getDeclaredConstructor();
+        final Method program = Class.forName("io.quorate.load.cli.Quorate").getDeclaredMethod("commandLine");
         program.setAccessible(true);
         final List<String> facts = new ArrayList<>();
-        add("quorate", new CommandLine(program.newInstance()), facts);
+        add("quorate", (CommandLine) program.invoke(null), facts);
         return facts;
     }
 
