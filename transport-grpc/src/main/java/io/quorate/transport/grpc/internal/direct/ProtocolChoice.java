@@ -5,12 +5,16 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.quorate.transport.grpc.internal.requests.ServerLoop;
 import io.quorate.transport.grpc.internal.requests.ServerLoops;
 import io.quorate.transport.internal.packet.Preface;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -106,8 +110,15 @@ public final class ProtocolChoice extends ChannelInboundHandlerAdapter {
                 }
                 direct.accept(context.channel(), loop);
             } else {
-                // Not through the listening channel's loop: the connection could end before gRPC has seen its bytes.
-                ((ChannelInboundHandler) grpc.handler()).channelRead(grpc, context.channel());
+                final KeepOpen keepOpen = new KeepOpen();
+                context.pipeline().addFirst(keepOpen);
+                try {
+                    // Not through the listening channel's loop: the connection could end before gRPC has seen its
+                    // bytes.
+                    ((ChannelInboundHandler) grpc.handler()).channelRead(grpc, context.channel());
+                } finally {
+                    context.pipeline().remove(keepOpen);
+                }
             }
         }
 
@@ -123,6 +134,33 @@ public final class ProtocolChoice extends ChannelInboundHandlerAdapter {
             if (timeout != null) {
                 timeout.cancel(false);
             }
+        }
+    }
+
+    /**
+     * Holds back whatever could close a connection, until it is removed. Netty sets a connection's options after gRPC's
+     * handlers, and logs warnings if these have closed it: because the node stops, or because the client has gone.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // whoever closes has the promise
+    private static final class KeepOpen extends ChannelOutboundHandlerAdapter {
+
+        private final List<ChannelPromise> closes = new ArrayList<>();
+
+        @Override
+        public void flush(final ChannelHandlerContext context) {}
+
+        @Override
+        public void close(final ChannelHandlerContext context, final ChannelPromise promise) {
+            closes.add(promise);
+        }
+
+        @Override
+        public void handlerRemoved(final ChannelHandlerContext context) {
+            // Later, so that the first bytes still find their handlers.
+            context.executor().execute(() -> {
+                context.flush();
+                closes.forEach(context::close);
+            });
         }
     }
 }
