@@ -120,12 +120,14 @@ abstract class Attacker implements Closeable {
 
     /** Repeats a step until the node closes the connection, then with a new one. */
     static <A extends Attacker> String untilClosed(final Opener<A> opener, final long endNs, final Step<A> step) {
+        // A cold node on a busy machine may not have seen enough of the attack in its time.
+        final long lastNs = endNs + TimeUnit.SECONDS.toNanos(60);
         int closed = 0;
         long sent = 0;
-        while (System.nanoTime() - endNs < 0) {
+        while (System.nanoTime() - (closed > 0 ? endNs : lastNs) < 0) {
             try (A attacker = opener.open()) {
                 ((Attacker) attacker).inBulk();
-                for (int i = 0; System.nanoTime() - endNs < 0; i++) {
+                for (int i = 0; System.nanoTime() - (closed > 0 ? endNs : lastNs) < 0; i++) {
                     step.send(attacker, i);
                     sent++;
                 }

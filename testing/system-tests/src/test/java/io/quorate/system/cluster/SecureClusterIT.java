@@ -49,8 +49,8 @@ class SecureClusterIT {
                 final String over = transport.option();
                 final Cli.Result get = Program.run(temp, "get", target, over, PATIENT, ca, certificate, key, "user/1");
                 assertEquals(new Cli.Result(0, "Ada\n", ""), get);
-                try (Program plain = Program.start(temp, "get", target, over, "user/1");
-                        Program stranger = Program.start(temp, "get", target, over, ca, "user/1")) {
+                try (Program plain = Program.start(temp, "get", target, over, PATIENT, "user/1");
+                        Program stranger = Program.start(temp, "get", target, over, PATIENT, ca, "user/1")) {
                     assertCannotConnect(plain.end(), "the server requires TLS");
                     assertCannotConnect(stranger.end(), "refused this client's certificate, or requires one");
                 }
