@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real node, with the client or with one that the test plays. */
 class RealNodeTest {
@@ -83,6 +85,21 @@ class RealNodeTest {
                     tight.post(Caller.store("k", new byte[1], 2).withFlags(ReplicaRequest.FLAG_WANT_PREVIOUS)),
                     ReplicaListener.MAYBE_APPLIED,
                     ReplicaListener.CODE_TOO_LARGE);
+        }
+    }
+
+    /** The sizes end in a small piece, or meet the end of the window with one. */
+    @ParameterizedTest
+    @ValueSource(ints = {32 << 10, 64 << 10, (128 << 10) - 100})
+    void shouldKeepTheConnectionWhenAClientSendsOnlyLargeValues(final int valueBytes) throws IOException {
+        try (RealNode node = new RealNode(options -> options.maxConcurrentCallsPerConnection(16));
+                Caller caller = new Caller(node.address()).dial()) {
+            final byte[] value = new byte[valueBytes];
+            for (int i = 1; i <= 2_000; i++) {
+                caller.ask(Caller.store("k", value, i));
+            }
+
+            assertEquals(List.of(ReplicaListener.CONNECTED), caller.listener.states());
         }
     }
 

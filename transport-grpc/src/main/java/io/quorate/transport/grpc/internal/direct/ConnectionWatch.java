@@ -76,10 +76,10 @@ final class ConnectionWatch {
         return true;
     }
 
-    /** Counts a packet. One with data earns the right to one without. Returns false if the connection floods the node. */
-    boolean admits(final boolean hasData) {
-        if (hasData) {
-            credit = Math.min(credit + 1, allowance);
+    /** Counts a packet. One with data earns the right to some without. Returns false if the connection floods the node. */
+    boolean admits(final int earned) {
+        if (earned > 0) {
+            credit = Math.min(credit + earned, allowance);
             return true;
         }
         if (heardNs - renewedNs > AddressLimits.WINDOW_NS) {

@@ -162,13 +162,13 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         share.spend(PACKET_COST_BYTES);
-        boolean hasData = false;
+        int earned = 0;
         if (packet.type() == Packets.PING) {
             out.begin(Packets.PONG, 0);
         } else if (packet.type() != Packets.PONG) {
-            hasData = current.onPacket(packet, fedNs);
+            earned = current.onPacket(packet, fedNs);
         }
-        if (!watch.admits(hasData)) {
+        if (!watch.admits(earned)) {
             limit.breached(channel);
             endWith("too many packets without a request");
         }

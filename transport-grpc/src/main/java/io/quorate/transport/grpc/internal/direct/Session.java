@@ -27,6 +27,9 @@ final class Session implements OpenRequests.Protocol {
     /** Clients send a smaller piece only at the end of a frame or window. Many of them are a flood. */
     private static final int MIN_PIECE_BYTES = 1 << 10;
 
+    /** A large frame costs its announcement and up to two small pieces, so its other pieces must earn more than that. */
+    private static final int PIECE_BYTES_PER_CREDIT = 4 << 10;
+
     private final Channel channel;
     private final PacketOutput out;
     private final Runnable serve;
@@ -94,28 +97,28 @@ final class Session implements OpenRequests.Protocol {
         return requests.mayGoOn();
     }
 
-    /** Takes a packet that is about requests or answers. Returns false if it has carried nothing of them. */
-    boolean onPacket(final PacketReader packet, final long arrivedNs) {
+    /** Takes a packet that is about requests or answers. Returns how many packets without data it earns; 0 if it is one. */
+    int onPacket(final PacketReader packet, final long arrivedNs) {
         switch (packet.type()) {
             case Packets.FRAME -> {
                 requests.begin(packet.buffer(), packet.offset(), packet.length(), arrivedNs);
-                return packet.length() > FrameFormat.REQUEST_FRAME_HEADER_BYTES;
+                return packet.length() > FrameFormat.REQUEST_FRAME_HEADER_BYTES ? 1 : 0;
             }
             case Packets.PIECE -> {
                 final ByteBuffer whole = large.onPiece(packet, out);
                 if (whole != null) {
                     requests.beginLarge(whole, whole.limit(), arrivedNs);
                 }
-                return packet.length() >= MIN_PIECE_BYTES;
+                return packet.length() < MIN_PIECE_BYTES ? 0 : 1 + packet.length() / PIECE_BYTES_PER_CREDIT;
             }
             case Packets.CREDIT -> {
                 large.onCredit(packet);
-                return true;
+                return 1;
             }
             case Packets.LARGE -> large.onLarge(packet);
             default -> packet.skip();
         }
-        return false;
+        return 0;
     }
 
     @Override

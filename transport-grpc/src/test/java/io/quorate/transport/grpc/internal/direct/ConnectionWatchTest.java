@@ -62,13 +62,13 @@ class ConnectionWatchTest {
     @Test
     void shouldAdmitMoreEmptyPacketsOnlyWhenDataCameOrTimePassed() {
         for (int i = 0; i < ALLOWANCE; i++) {
-            assertTrue(watch.admits(false));
+            assertTrue(watch.admits(0));
         }
-        assertTrue(watch.admits(true));
-        assertTrue(watch.admits(false));
-        assertFalse(watch.admits(false));
+        assertTrue(watch.admits(1));
+        assertTrue(watch.admits(0));
+        assertFalse(watch.admits(0));
 
         watch.onBytes(AddressLimits.WINDOW_NS + 1);
-        assertTrue(watch.admits(false));
+        assertTrue(watch.admits(0));
     }
 }
