@@ -45,6 +45,7 @@ public final class QuorateClient implements AutoCloseable {
     private final BlockingCalls blocking;
     private final AsyncQuorateClient async;
     private final CallbackQuorateClient callbacks;
+    private final AtomicKeys atomic;
 
     QuorateClient(final Calls calls) {
         this.calls = calls;
@@ -52,6 +53,7 @@ public final class QuorateClient implements AutoCloseable {
         this.blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
         this.async = new AsyncQuorateClient(futures);
         this.callbacks = new CallbackQuorateClient(futures);
+        this.atomic = new AtomicKeys(new AtomicCalls(calls, CallOptions.DEFAULT, 0));
     }
 
     /**
@@ -71,6 +73,11 @@ public final class QuorateClient implements AutoCloseable {
     /** {@return this client with a callback-based API, which allocates nothing; there is nothing more to close} */
     public CallbackQuorateClient callbacks() {
         return callbacks;
+    }
+
+    /** {@return the cluster's atomic keys, a key space of their own with conditional writes, counters, expiry and leases} */
+    public AtomicKeys atomic() {
+        return atomic;
     }
 
     /**

@@ -149,4 +149,16 @@ public interface Engine {
      * @param drainNs longest wait for operations in flight; blocks only slightly longer than that
      */
     void close(long drainNs);
+
+    /**
+     * Finds an internal part of this engine, for the client that is built on it. Parts can change in any release.
+     *
+     * @param <T> the part
+     * @param type its class
+     * @return the part
+     * @throws UnsupportedOperationException if this engine has none
+     */
+    default <T> T part(final Class<T> type) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no " + type.getSimpleName());
+    }
 }

@@ -1,5 +1,6 @@
 package io.quorate.engine;
 
+import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.OperationSlot;
 import io.quorate.engine.internal.operation.ReadRepairer;
@@ -25,6 +26,7 @@ final class Heartbeat {
     private final RingManager rings;
     private final ReadRepairer repairer;
     private final ReadPlanner reads;
+    private final AtomicEngine atomic;
     private final Turns turns;
     private final GuardedListener listener;
     private final Env env;
@@ -35,6 +37,7 @@ final class Heartbeat {
             final RingManager rings,
             final ReadRepairer repairer,
             final ReadPlanner reads,
+            final AtomicEngine atomic,
             final Turns turns,
             final GuardedListener listener,
             final Env env) {
@@ -42,6 +45,7 @@ final class Heartbeat {
         this.rings = rings;
         this.repairer = repairer;
         this.reads = reads;
+        this.atomic = atomic;
         this.turns = turns;
         this.listener = listener;
         this.env = env;
@@ -64,6 +68,7 @@ final class Heartbeat {
             rings.tick(nowNs);
             repairer.run(nowNs);
             reads.tick(nowNs);
+            atomic.tick();
         } catch (final Throwable fault) {
             faultless = false;
             listener.onFault(TIMER, fault);

@@ -1,5 +1,6 @@
 package io.quorate.engine;
 
+import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
@@ -12,6 +13,7 @@ import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.OperationSetup;
 import io.quorate.engine.internal.operation.OperationSlot;
 import io.quorate.engine.internal.operation.OperationStart;
+import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.operation.ReadRepairer;
 import io.quorate.engine.internal.operation.RepairQueue;
 import io.quorate.engine.internal.operation.ReplyRouter;
@@ -76,6 +78,7 @@ public final class QuorumEngine implements Engine {
     private final Lingering lingering;
     private final ReadRepairer repairer;
     private final OperationStart start;
+    private final AtomicEngine atomic;
     private final RingManager rings;
     private final Heartbeat heartbeat;
     private final AtomicBoolean running = new AtomicBoolean(true);
@@ -151,6 +154,20 @@ public final class QuorumEngine implements Engine {
                 turns,
                 listener);
 
+        final PhaseStart phases = new PhaseStart(env, topology, admission, slots, setup);
+        this.atomic = new AtomicEngine(
+                config.policy(),
+                env,
+                running,
+                inFlight,
+                start::noteTimeout,
+                phases,
+                stamps,
+                burst,
+                accounting,
+                metrics,
+                listener);
+
         // Nodes and their ring.
         final ReplyRouter replies = new ReplyRouter(slots, metrics);
         this.rings = new RingManager(
@@ -163,7 +180,7 @@ public final class QuorumEngine implements Engine {
                         new Node(descriptor, config, env, transport, metrics, listener, watcher, replies),
                 start::longestTimeoutNs,
                 () -> slots.forEach(OperationSlot::ringChanged));
-        this.heartbeat = new Heartbeat(slots, rings, repairer, reads, turns, listener, env);
+        this.heartbeat = new Heartbeat(slots, rings, repairer, reads, atomic, turns, listener, env);
 
         slots.makeSlotsWith(index -> new OperationSlot(
                 index,
@@ -310,7 +327,7 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public boolean onTransportThread() {
-        return turns.isTaken() || heartbeat.isCurrent() || transport.onTransportThread();
+        return turns.isTaken() || atomic.isCurrentThread() || heartbeat.isCurrent() || transport.onTransportThread();
     }
 
     @Override
@@ -341,6 +358,11 @@ public final class QuorumEngine implements Engine {
     }
 
     @Override
+    public <T> T part(final Class<T> type) {
+        return type.isInstance(atomic) ? type.cast(atomic) : Engine.super.part(type);
+    }
+
+    @Override
     public ClientMetrics metrics() {
         return metrics;
     }
@@ -351,6 +373,7 @@ public final class QuorumEngine implements Engine {
             return;
         }
         awaitIdle(drainNs);
+        atomic.close();
         slots.forEach(OperationSlot::closeClient);
         repairer.close();
         rings.close();

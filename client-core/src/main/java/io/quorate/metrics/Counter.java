@@ -118,5 +118,15 @@ public enum Counter {
     /** Times that the hedge budget made a late get wait. */
     HEDGES_DENIED,
     /** Values that gets asked a replica for after it had sent only its version. */
-    VALUE_FETCHES
+    VALUE_FETCHES,
+    /** Gets of atomic keys accepted. Those refused at once count only as failures. */
+    ATOMIC_GETS,
+    /** Other operations on atomic keys accepted. Those refused at once count only as failures. */
+    ATOMIC_WRITES,
+    /** Round trips to the replicas of atomic keys: reads, prepares and accepts. */
+    ATOMIC_PHASES,
+    /** Prepares and accepts that lost against another client. */
+    ATOMIC_CONFLICTS,
+    /** Operations on atomic keys that failed, and may have been applied. */
+    FAILED_IN_DOUBT
 }

@@ -13,9 +13,13 @@ public enum OperationKind {
     PUT(2),
 
     /** Writes a tombstone. */
-    DELETE(3);
+    DELETE(3),
+    /** Reads an atomic key. */
+    ATOMIC_GET(4),
+    /** Any other operation on an atomic key, whether or not its condition holds. */
+    ATOMIC_WRITE(5);
 
-    private static final OperationKind[] BY_CODE = {GET, PUT, DELETE};
+    private static final OperationKind[] BY_CODE = {GET, PUT, DELETE, ATOMIC_GET, ATOMIC_WRITE};
 
     private final byte code;
 
@@ -23,7 +27,7 @@ public enum OperationKind {
         this.code = (byte) code;
     }
 
-    /** {@return the byte that stands for this kind on the hot path, 1 to 3} */
+    /** {@return the byte that stands for this kind on the hot path, 1 to 5} */
     public byte code() {
         return code;
     }
@@ -31,7 +35,7 @@ public enum OperationKind {
     /**
      * Finds a kind by its code.
      *
-     * @param code 1 to 3
+     * @param code 1 to 5
      * @return the kind
      * @throws IllegalArgumentException if no kind has that code
      */

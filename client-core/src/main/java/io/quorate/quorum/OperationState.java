@@ -1,6 +1,7 @@
 package io.quorate.quorum;
 
 import io.quorate.transport.ReplicaRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The complete state of one operation, for its state machine.
@@ -24,6 +25,10 @@ public final class OperationState {
     final ReadPlan plan = new ReadPlan();
     /** Whether a get follows {@link #plan}; otherwise it asks every replica for its value. */
     boolean planned;
+
+    /** What a phase of an atomic key has heard; plain operations ignore it. */
+    @Nullable
+    Pairs pairs;
 
     int n;
     int required;
@@ -382,7 +387,8 @@ public final class OperationState {
      * @param kind kind of the last request, one of the constants of {@link ReplicaRequest}
      */
     public boolean isRepeated(final int replica, final byte kind) {
-        final boolean reads = kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION;
+        final boolean reads =
+                kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION || kind == ReplicaRequest.READ_PAIR;
         return (reads ? read : store).sends(replica) > 1;
     }
 

@@ -49,7 +49,7 @@ public sealed interface KeyHash permits Xxh3KeyHash, Murmur3KeyHash, SipKeyHash 
     }
 
     /**
-     * Hashes a range of bytes.
+     * Hashes a range of bytes, without the suffix of {@link AtomicNames} if it ends in one.
      *
      * @param bytes array containing the range; not modified
      * @param offset start of the range

@@ -16,7 +16,8 @@ final class Murmur3KeyHash implements KeyHash {
     @Override
     public long hash(final byte[] bytes, final int offset, final int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
-        return (long) HASHER.hashBytesToInt(bytes, offset, length) << Integer.SIZE;
+        return (long) HASHER.hashBytesToInt(bytes, offset, AtomicNames.keyLength(bytes, offset, length))
+                << Integer.SIZE;
     }
 
     @Override

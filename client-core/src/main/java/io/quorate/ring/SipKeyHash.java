@@ -35,6 +35,10 @@ final class SipKeyHash implements KeyHash {
     @Override
     public long hash(final byte[] bytes, final int offset, final int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
+        return sipHash(bytes, offset, AtomicNames.keyLength(bytes, offset, length));
+    }
+
+    private long sipHash(final byte[] bytes, final int offset, final int length) {
         long v0 = 0x736f6d6570736575L ^ k0;
         long v1 = 0x646f72616e646f6dL ^ k1;
         long v2 = 0x6c7967656e657261L ^ k0;

@@ -16,7 +16,7 @@ final class Xxh3KeyHash implements KeyHash {
     @Override
     public long hash(final byte[] bytes, final int offset, final int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
-        return HASHER.hashBytesToLong(bytes, offset, length);
+        return HASHER.hashBytesToLong(bytes, offset, AtomicNames.keyLength(bytes, offset, length));
     }
 
     @Override

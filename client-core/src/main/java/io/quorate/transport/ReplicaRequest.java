@@ -28,6 +28,22 @@ public interface ReplicaRequest {
     /** Asks for the ring state. Has no key; {@link io.quorate.ring.RingStateCodec} decodes the reply's value. */
     byte RING_STATE = 5;
 
+    /**
+     * Stores the version as the promise of an atomic key, then reads its state with the value.
+     *
+     * <p>All three requests for atomic keys carry the user's key; {@link io.quorate.ring.AtomicNames} names its
+     * records. They are answered with {@link ReplicaReply#STORED}. The reply's version is the promise, (0, 0) for none.
+     * Its {@link ReplicaReply#previous() previous} state is the key's state. If that is absent, its timestamp is the
+     * highest that the replica may have purged. A replica that finds a version too old answers with a higher promise.
+     */
+    byte PREPARE = 6;
+
+    /** Stores the state of an atomic key, then reads its promise. Answered like {@link #PREPARE}, without a value. */
+    byte ACCEPT = 7;
+
+    /** Reads the state of an atomic key with its value, then its promise. Answered like {@link #PREPARE}. */
+    byte READ_PAIR = 8;
+
     /** Flag of a store: the value is a tombstone, {@link #valueLength()} is 0. */
     int FLAG_TOMBSTONE = 1;
 
@@ -148,5 +164,25 @@ public interface ReplicaRequest {
      */
     default long finalDeadlineNs() {
         return 0;
+    }
+
+    /**
+     * Whether a kind of request is for an atomic key.
+     *
+     * @param kind any kind
+     * @return true for {@link #PREPARE}, {@link #ACCEPT} and {@link #READ_PAIR}
+     */
+    static boolean isAtomic(final byte kind) {
+        return kind >= PREPARE && kind <= READ_PAIR;
+    }
+
+    /**
+     * Whether a kind of request is answered like a store: with {@link ReplicaReply#STORED} or a later result.
+     *
+     * @param kind any kind
+     * @return true for stores, repairs and requests for atomic keys
+     */
+    static boolean hasStoreReply(final byte kind) {
+        return kind == STORE || kind == REPAIR || isAtomic(kind);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.transport;
 
+import io.quorate.ring.AtomicNames;
 import io.quorate.version.HybridLogicalClock;
 import java.time.Instant;
 import java.util.function.LongSupplier;
@@ -13,6 +14,8 @@ import java.util.function.LongSupplier;
 public final class RequestValidator {
     private static final int STORE_FLAGS =
             ReplicaRequest.FLAG_TOMBSTONE | ReplicaRequest.FLAG_WANT_PREVIOUS | ReplicaRequest.FLAG_PURGE;
+
+    private static final String RESERVED = "the key ends in bytes that are reserved for the records of atomic keys";
 
     private final int maxKeyBytes;
     private final int maxValueBytes;
@@ -58,9 +61,29 @@ public final class RequestValidator {
     public boolean admitsStore(final ReplicaRequest request, final RefusalSink reply, final long ringEpoch) {
         return admitsEpoch(request, reply, ringEpoch)
                 && admitsKey(request, reply)
-                && admitsFlags(request, reply)
+                && admitsFlags(request, reply, STORE_FLAGS)
                 && admitsValue(request, reply)
+                && admitsName(request, reply)
                 && admitsTimestamp(request, reply);
+    }
+
+    /**
+     * Checks a request for an atomic key.
+     *
+     * @param request the request
+     * @param reply takes the refusal
+     * @param ringEpoch the replica's ring epoch
+     * @return false if the request was refused
+     */
+    public boolean admitsAtomic(final ReplicaRequest request, final RefusalSink reply, final long ringEpoch) {
+        final boolean isAccept = request.kind() == ReplicaRequest.ACCEPT;
+        return admitsEpoch(request, reply, ringEpoch)
+                && admitsKey(request, reply)
+                && admitsFlags(request, reply, isAccept ? ReplicaRequest.FLAG_TOMBSTONE : 0)
+                && (isAccept || request.valueLength() == 0 || invalid(reply, "only an accept has a value"))
+                && admitsValue(request, reply)
+                && (!isReserved(request) || invalid(reply, RESERVED))
+                && (request.kind() == ReplicaRequest.READ_PAIR || admitsVersion(request, reply));
     }
 
     /**
@@ -96,16 +119,30 @@ public final class RequestValidator {
         if (length <= 0) {
             return invalid(reply, "the key is empty");
         }
-        if (length > maxKeyBytes) {
+        final boolean isInside = isInside(request, request.keyOffset(), length);
+        if (length > maxKeyBytes
+                && !(length - AtomicNames.SUFFIX_BYTES <= maxKeyBytes && isInside && isReserved(request))) {
             return tooLarge(reply, "the key has " + length + " bytes, this node takes " + maxKeyBytes);
         }
-        return isInside(request, request.keyOffset(), length)
-                || invalid(reply, "the key reaches beyond the request's bytes");
+        return isInside || invalid(reply, "the key reaches beyond the request's bytes");
+    }
+
+    /** A record of an atomic key may be copied or purged like any other, but only a round may write a new one. */
+    private static boolean admitsName(final ReplicaRequest request, final RefusalSink reply) {
+        return !isReserved(request)
+                || request.kind() == ReplicaRequest.REPAIR
+                || (request.flags() & ReplicaRequest.FLAG_PURGE) != 0
+                || invalid(reply, RESERVED);
+    }
+
+    private static boolean isReserved(final ReplicaRequest request) {
+        return AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength());
     }
 
     private boolean admitsValue(final ReplicaRequest request, final RefusalSink reply) {
         final int length = request.valueLength();
-        if (length > maxValueBytes) {
+        if (length > maxValueBytes
+                && !(length - AtomicStates.MAX_OVERHEAD_BYTES <= maxValueBytes && isState(request))) {
             return tooLarge(reply, "the value has " + length + " bytes, this node takes " + maxValueBytes);
         }
         if (length != 0 && (request.flags() & (ReplicaRequest.FLAG_TOMBSTONE | ReplicaRequest.FLAG_PURGE)) != 0) {
@@ -116,9 +153,13 @@ public final class RequestValidator {
                 || invalid(reply, "the value reaches beyond the request's bytes");
     }
 
+    private static boolean isState(final ReplicaRequest request) {
+        return request.kind() == ReplicaRequest.ACCEPT || isReserved(request);
+    }
+
     /** Refuses unknown flags: one could be a condition, and a store that ignores it could be wrong. */
-    private boolean admitsFlags(final ReplicaRequest request, final RefusalSink reply) {
-        final int unknown = request.flags() & ~STORE_FLAGS;
+    private boolean admitsFlags(final ReplicaRequest request, final RefusalSink reply, final int known) {
+        final int unknown = request.flags() & ~known;
         if (unknown != 0) {
             reply.fail(
                     ReplicaListener.REFUSED,
@@ -138,7 +179,11 @@ public final class RequestValidator {
         if ((request.flags() & ReplicaRequest.FLAG_PURGE) != 0) {
             return admitsPurge(request, reply);
         }
-        if (maxAheadMs == Long.MAX_VALUE || request.kind() != ReplicaRequest.STORE || request.ringEpoch() == 0) {
+        return request.kind() != ReplicaRequest.STORE || request.ringEpoch() == 0 || admitsVersion(request, reply);
+    }
+
+    private boolean admitsVersion(final ReplicaRequest request, final RefusalSink reply) {
+        if (maxAheadMs == Long.MAX_VALUE) {
             return true;
         }
         final long wallMs = wallClock.getAsLong();

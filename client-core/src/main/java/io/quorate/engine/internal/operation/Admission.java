@@ -9,6 +9,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
 import io.quorate.error.ValidationException;
 import io.quorate.quorum.Consistency;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.Capabilities;
 import io.quorate.validation.KeyText;
@@ -78,6 +79,9 @@ public final class Admission {
         if (common == Capabilities.QUORATE_NODE) {
             return null;
         }
+        if (OperationCodes.isPhase(operation)) {
+            return unsupported("atomic keys", describe(operation, key, keyOffset, keyLength));
+        }
         if (config.consistency() == Consistency.LINEARIZABLE) {
             return unsupported("linearizable operations", describe(operation, key, keyOffset, keyLength));
         }
@@ -112,7 +116,17 @@ public final class Admission {
         return null;
     }
 
-    static OverloadedException overloaded(final String what) {
+    /** Refuses the names of the records of atomic keys. On Redis servers, nobody else does. */
+    public static @Nullable QuorateException reserved(final byte[] key, final int keyOffset, final int keyLength) {
+        return AtomicNames.isReserved(key, keyOffset, keyLength)
+                ? new ValidationException(
+                        "key \"" + KeyText.of(key, keyOffset, keyLength) + "\" ends in " + AtomicNames.SUFFIX_BYTES
+                                + " bytes that are reserved for the records of atomic keys: use another key",
+                        ErrorDetails.PERMANENT)
+                : null;
+    }
+
+    public static OverloadedException overloaded(final String what) {
         return new OverloadedException(
                 "the client is full: " + what + "; slow down, or raise the limit", ErrorDetails.TRANSIENT);
     }

@@ -4,6 +4,8 @@ import io.quorate.engine.OperationView;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.Decision;
 import io.quorate.quorum.OperationState;
+import io.quorate.quorum.PhaseMachine;
+import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.transport.ReplicaReply;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -97,5 +99,11 @@ final class DecisionView implements OperationView {
     /** Whether there is a result. A failed get may have found an unconfirmed value, which must not be returned. */
     private boolean isOk() {
         return state.decision() == Decision.OK;
+    }
+
+    /** The end of a phase of an atomic key. */
+    PhaseResult phaseResult() {
+        final QuorateException failure = error();
+        return failure == null ? PhaseMachine.resultOf(state) : new PhaseResult.Failed(failure, state.mayHaveApplied());
     }
 }

@@ -59,16 +59,18 @@ final class Failures {
     }
 
     static QuorateException of(final OperationFacts facts, final OperationState state) {
-        final boolean isWrite = facts.operation() != OperationCodes.GET;
+        // Whether an operation on an atomic key is in doubt is not for one of its phases to say.
+        final boolean isWrite = facts.operation() != OperationCodes.GET && !OperationCodes.isPhase(facts.operation());
         final Outcome outcome = isWrite && state.mayHaveApplied() ? Outcome.INDETERMINATE : Outcome.NOT_APPLIED;
         final Version version = isWrite && state.write().isStoring()
                 ? new Version(state.write().timestamp(), state.write().writerId())
                 : null;
         final List<NodeAnswer> answers = answers(facts, state);
         final String what = describe(facts, outcome, isWrite);
-        if (version != null && isRefusedByClocks(facts, state)) {
+        if (state.write().isStoring() && isRefusedByClocks(facts, state)) {
             return new ClockSkewException(
-                    what + " was refused: its version is dated " + dateOf(version.timestamp())
+                    what + " was refused: its version is dated "
+                            + dateOf(state.write().timestamp())
                             + ", too far ahead of the nodes' clocks; correct the wrong clock" + list(answers),
                     details(outcome, version, false, answers));
         }
@@ -143,13 +145,23 @@ final class Failures {
         }
         if (unsupported >= 0) {
             return new UnsupportedException(
-                    what + " is not supported by " + facts.node(unsupported).name() + list(details.answers()),
+                    what + " is not supported by " + facts.node(unsupported).name() + list(details.answers())
+                            + adviceOnAtomicKeys(facts, unsupported),
                     permanent);
         }
         if (overloaded > 0 && overloaded == failed) {
             return new OverloadedException(what + " met nodes without room" + list(details.answers()), details);
         }
         return quorumNotMet(facts, state, what, isDenied ? permanent : details);
+    }
+
+    /** An older release cannot say what to do. A later one does. */
+    private static String adviceOnAtomicKeys(final OperationFacts facts, final int replica) {
+        final boolean hasAdvice =
+                String.valueOf(facts.failures().detail(replica)).contains("atomic keys");
+        return OperationCodes.isPhase(facts.operation()) && !hasAdvice
+                ? "; for atomic keys, upgrade all nodes, then restart one with --atomic"
+                : "";
     }
 
     private static QuorumNotMetException quorumNotMet(

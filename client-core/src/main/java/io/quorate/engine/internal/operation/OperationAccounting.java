@@ -8,6 +8,7 @@ import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.ReplyMedian;
 import io.quorate.error.ClockSkewException;
+import io.quorate.error.InDoubtException;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.OverloadedException;
@@ -73,7 +74,7 @@ public final class OperationAccounting {
                         : operation == OperationCodes.PUT ? Counter.PUTS : Counter.DELETES);
     }
 
-    void refused(final byte operation, final QuorateException error) {
+    public void refused(final byte operation, final QuorateException error) {
         metrics.increment(failureCounter(error));
         if (error instanceof OverloadedException) {
             metrics.increment(Counter.OVERLOADED);
@@ -205,25 +206,30 @@ public final class OperationAccounting {
         }
     }
 
-    void decided(
-            final byte operation,
-            final int decision,
-            final OperationState state,
-            final OperationView view,
-            final long latencyNs) {
-        final boolean ok = decision == Decision.OK;
-        metrics.recordDecision(operation, ok, latencyNs);
+    void decided(final byte operation, final OperationState state, final OperationView view, final long latencyNs) {
         final QuorateException error = view.error();
+        if (error instanceof ClockSkewException) {
+            stamps.refused();
+        }
+        if (OperationCodes.isPhase(operation)) {
+            return;
+        }
+        if (error == null && operation == OperationCodes.GET && !state.confirmed()) {
+            metrics.increment(Counter.UNCONFIRMED_GETS);
+        } else if (error == null
+                && operation != OperationCodes.GET
+                && state.write().superseded()) {
+            metrics.increment(Counter.SUPERSEDED_WRITES);
+        }
+        ended(operation, error, latencyNs);
+    }
+
+    /** Records the end of a caller's operation. */
+    public void ended(final byte operation, final @Nullable QuorateException error, final long latencyNs) {
+        metrics.recordDecision(operation, error == null, latencyNs);
         FlightEvents.operation(operation, latencyNs, error);
         if (error != null) {
             metrics.increment(failureCounter(error));
-            if (error instanceof ClockSkewException) {
-                stamps.refused();
-            }
-        } else if (operation == OperationCodes.GET && !state.confirmed()) {
-            metrics.increment(Counter.UNCONFIRMED_GETS);
-        } else if (operation != OperationCodes.GET && state.write().superseded()) {
-            metrics.increment(Counter.SUPERSEDED_WRITES);
         }
         if (!listener.isSilent()) {
             if (error == null) {
@@ -255,6 +261,9 @@ public final class OperationAccounting {
                 case DEADLINE -> Counter.FAILED_DEADLINE;
                 case CONFIRM -> Counter.FAILED_CONFIRM;
             };
+        }
+        if (error instanceof InDoubtException) {
+            return Counter.FAILED_IN_DOUBT;
         }
         if (error instanceof ValidationException) {
             return Counter.FAILED_VALIDATION;

@@ -76,9 +76,12 @@ public final class OperationSetup {
         return operation == OperationCodes.GET || !hasVersion ? config.readQuorum() : config.writeQuorum();
     }
 
-    /** The number of replicas that must hold a get's result, or of acks that a put finally needs. */
+    /** The number of replicas that must hold a get's result, or of acks that a put or a phase finally needs. */
     int confirmCount(final byte operation, final RingSnapshot ring) {
         final int n = Math.max(ring.replicaCount(), ring.formerReplicaCount());
+        if (OperationCodes.isPhase(operation)) {
+            return n / 2 + 1;
+        }
         final int readers = config.readQuorum();
         return operation == OperationCodes.GET ? protocol.confirmCount().applyAsInt(n, readers) : config.writeQuorum();
     }

@@ -269,7 +269,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         isLingering = false;
         if (trace != null) {
             final GuardedTrace follower =
-                    trace.begin(newOperation == OperationCodes.REPAIR ? null : OperationKind.of(newOperation));
+                    trace.begin(newOperation > OperationCodes.DELETE ? null : OperationKind.of(newOperation));
             if (follower != null) {
                 request.requestId(follower.requestId());
             }
@@ -802,7 +802,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         // Before it leaves the count of undecided operations, so that a drain never misses it in both counts.
         markDecided();
         final DecisionHandler answered = handler;
-        if (answered != null) {
+        if (answered != null && !OperationCodes.isPhase(operation)) {
             inFlight.leave(accountedBytes);
         }
         try {
@@ -810,7 +810,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
                 trace.decided(decision, view);
             }
             if (answered != null) {
-                accounting.decided(operation, decision, state, view, elapsedNs());
+                accounting.decided(operation, state, view, elapsedNs());
             }
             if (state.isPlanned() && decision == Decision.OK) {
                 reads.succeeded(keyHash, elapsedNs());

@@ -97,6 +97,12 @@ public final class OperationStart {
         return longestTimeoutNs;
     }
 
+    public void noteTimeout(final long timeoutNs) {
+        if (timeoutNs > longestTimeoutNs) {
+            longestTimeoutNs = timeoutNs;
+        }
+    }
+
     /** Starts or refuses an operation; see the engine's methods that call this. */
     public long begin(
             final byte operation,
@@ -118,6 +124,9 @@ public final class OperationStart {
         final Topology current = topology.get();
         QuorateException error =
                 admission.invalid(operation, key, keyOffset, keyLength, value, valueOffset, valueLength);
+        if (error == null && operation != OperationCodes.GET && intent != Intent.PURGE) {
+            error = Admission.reserved(key, keyOffset, keyLength);
+        }
         if (error == null) {
             error = notReady(current);
         }
@@ -200,9 +209,7 @@ public final class OperationStart {
             inFlight.leave(bytes);
             throw fault;
         }
-        if (timeoutNs > longestTimeoutNs) {
-            longestTimeoutNs = timeoutNs;
-        }
+        noteTimeout(timeoutNs);
         slot.answerTo(operation, handler, attachment, bytes);
         accounting.begun(operation);
         slot.begin(isGet ? protocol.get() : stampedLater ? protocol.linearizablePut() : protocol.put(), nowNs);

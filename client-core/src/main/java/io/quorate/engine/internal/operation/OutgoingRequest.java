@@ -227,6 +227,6 @@ final class OutgoingRequest implements ReplicaRequest {
     }
 
     private boolean isStore() {
-        return kind == STORE || kind == REPAIR;
+        return kind == STORE || kind == REPAIR || kind == ACCEPT;
     }
 }

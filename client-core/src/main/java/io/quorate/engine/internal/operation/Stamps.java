@@ -19,7 +19,7 @@ public final class Stamps {
     }
 
     /** The clock for new writes. */
-    HybridLogicalClock clock() {
+    public HybridLogicalClock clock() {
         return clock;
     }
 

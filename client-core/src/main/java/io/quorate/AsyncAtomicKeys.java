@@ -1,0 +1,258 @@
+package io.quorate;
+
+import io.quorate.call.CallFuture;
+import io.quorate.error.InDoubtException;
+import io.quorate.error.ValidationException;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.version.Version;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link AtomicKeys} with futures.
+ *
+ * <p><b>Threads.</b> Immutable and thread-safe; never blocks. Futures complete on a thread that the client needs, unless
+ * the {@linkplain #with options} have an executor. Changes of one key that one thread starts in a row are applied in that
+ * order, unless they fail.
+ *
+ * <p><b>Errors.</b> Futures fail with what the blocking calls throw. Cancelling one stops its operation, which may have
+ * been applied.
+ */
+public final class AsyncAtomicKeys {
+
+    private final AtomicCalls calls;
+
+    AsyncAtomicKeys(final AtomicCalls calls) {
+        this.calls = calls;
+    }
+
+    /**
+     * Returns a view whose writes expire.
+     *
+     * @param ttl how long a value lives from its write, 1 ms to 100 years
+     * @return the view; this one stays as it is
+     * @throws IllegalArgumentException if the TTL is out of range
+     */
+    public AsyncAtomicKeys withTtl(final Duration ttl) {
+        return new AsyncAtomicKeys(calls.withTtl(ttl));
+    }
+
+    /**
+     * Returns a view with another timeout or executor.
+     *
+     * @param options settings for its calls
+     * @return the view; this one stays as it is
+     */
+    public AsyncAtomicKeys with(final CallOptions options) {
+        return new AsyncAtomicKeys(calls.with(options));
+    }
+
+    /**
+     * Like {@link AtomicKeys#get(String)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @return the value, if any, and its version
+     */
+    public CompletableFuture<AtomicValue> get(final String key) {
+        return started(() -> calls.get(calls.key(key)));
+    }
+
+    /**
+     * Like {@link AtomicKeys#get(String)}, for bytes.
+     *
+     * @param key bytes
+     * @return the value, if any, and its version
+     */
+    public CompletableFuture<AtomicValue> get(final byte[] key) {
+        return calls.get(key);
+    }
+
+    /**
+     * Like {@link AtomicKeys#put(String, String)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return the new value and the previous one
+     */
+    public CompletableFuture<AtomicResult> put(final String key, final String value) {
+        return started(() -> calls.put(calls.key(key), calls.value(value), UnaryOperator.identity()));
+    }
+
+    /**
+     * Like {@link AtomicKeys#put(String, String)}, for bytes.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @return the new value and the previous one
+     */
+    public CompletableFuture<AtomicResult> put(final byte[] key, final byte[] value) {
+        return calls.put(key, value, UnaryOperator.identity());
+    }
+
+    /**
+     * Like {@link AtomicKeys#putIfAbsent(String, String)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return whether it was written, and what the key holds
+     */
+    public CompletableFuture<AtomicResult> putIfAbsent(final String key, final String value) {
+        return started(() -> calls.put(calls.key(key), calls.value(value), Changes::ifAbsent));
+    }
+
+    /**
+     * Like {@link AtomicKeys#putIfAbsent(String, String)}, for bytes.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @return whether it was written, and what the key holds
+     */
+    public CompletableFuture<AtomicResult> putIfAbsent(final byte[] key, final byte[] value) {
+        return calls.put(key, value, Changes::ifAbsent);
+    }
+
+    /**
+     * Like {@link AtomicKeys#replace(String, String, Version)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param expected the version of the value that is replaced
+     * @return whether it was written, and what the key holds
+     */
+    public CompletableFuture<AtomicResult> replace(final String key, final String value, final Version expected) {
+        return started(() -> calls.put(calls.key(key), calls.value(value), put -> Changes.ifVersion(expected, put)));
+    }
+
+    /**
+     * Like {@link AtomicKeys#replace(String, String, Version)}, for bytes.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @param expected the version of the value that is replaced
+     * @return whether it was written, and what the key holds
+     */
+    public CompletableFuture<AtomicResult> replace(final byte[] key, final byte[] value, final Version expected) {
+        return calls.put(key, value, put -> Changes.ifVersion(expected, put));
+    }
+
+    /**
+     * Like {@link AtomicKeys#delete(String)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @return whether there was one, and which
+     */
+    public CompletableFuture<AtomicResult> delete(final String key) {
+        return started(() -> calls.change(calls.key(key), null, Changes.DELETE));
+    }
+
+    /**
+     * Like {@link AtomicKeys#delete(String)}, for bytes.
+     *
+     * @param key bytes
+     * @return whether there was one, and which
+     */
+    public CompletableFuture<AtomicResult> delete(final byte[] key) {
+        return calls.change(key, null, Changes.DELETE);
+    }
+
+    /**
+     * Like {@link AtomicKeys#delete(String, Version)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param expected the version of the value to delete
+     * @return whether it was deleted, and what the key holds
+     */
+    public CompletableFuture<AtomicResult> delete(final String key, final Version expected) {
+        return started(() -> calls.change(calls.key(key), null, Changes.ifVersion(expected, Changes.DELETE)));
+    }
+
+    /**
+     * Like {@link AtomicKeys#delete(String, Version)}, for bytes.
+     *
+     * @param key bytes
+     * @param expected the version of the value to delete
+     * @return whether it was deleted, and what the key holds
+     */
+    public CompletableFuture<AtomicResult> delete(final byte[] key, final Version expected) {
+        return calls.change(key, null, Changes.ifVersion(expected, Changes.DELETE));
+    }
+
+    /**
+     * Like {@link AtomicKeys#update(String, UnaryOperator)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param function maps the present value to the new one; null stands for no value
+     * @return the new value and the previous one
+     */
+    public CompletableFuture<AtomicResult> update(final String key, final UnaryOperator<@Nullable String> function) {
+        return started(() -> calls.update(calls.key(key), calls.onText(function)));
+    }
+
+    /**
+     * Like {@link AtomicKeys#update(String, UnaryOperator)}, for bytes.
+     *
+     * @param key bytes
+     * @param function maps the present value to the new one; null stands for no value
+     * @return the new value and the previous one
+     */
+    public CompletableFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
+        return calls.update(key, function);
+    }
+
+    /**
+     * Like {@link AtomicKeys#increment(String, long)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param delta what to add; may be negative
+     * @return the new {@linkplain AtomicValue#number() number} and the previous one
+     */
+    public CompletableFuture<AtomicResult> increment(final String key, final long delta) {
+        return started(() -> calls.increment(calls.key(key), delta));
+    }
+
+    /**
+     * Like {@link AtomicKeys#increment(String, long)}, for bytes.
+     *
+     * @param key bytes
+     * @param delta what to add; may be negative
+     * @return the new {@linkplain AtomicValue#number() number} and the previous one
+     */
+    public CompletableFuture<AtomicResult> increment(final byte[] key, final long delta) {
+        return calls.increment(key, delta);
+    }
+
+    /**
+     * Like {@link AtomicKeys#fateOf(String, List)}.
+     *
+     * @param key text, encoded as UTF-8
+     * @param attempts {@link InDoubtException#attempts()} of the failure
+     * @return what became of the change
+     */
+    public CompletableFuture<AtomicFate> fateOf(final String key, final List<Version> attempts) {
+        return started(() -> calls.fateOf(calls.key(key), attempts));
+    }
+
+    /**
+     * Like {@link AtomicKeys#fateOf(String, List)}, for bytes.
+     *
+     * @param key bytes
+     * @param attempts {@link InDoubtException#attempts()} of the failure
+     * @return what became of the change
+     */
+    public CompletableFuture<AtomicFate> fateOf(final byte[] key, final List<Version> attempts) {
+        return calls.fateOf(key, attempts);
+    }
+
+    /** Text that cannot be encoded fails the future, like any other invalid key or value. */
+    private static <T> CompletableFuture<T> started(final Supplier<CallFuture<T>> start) {
+        try {
+            return start.get();
+        } catch (final ValidationException invalid) {
+            return CompletableFuture.failedFuture(invalid);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.quorate;
+
+import io.quorate.call.CallFuture;
+import io.quorate.call.Calls;
+import io.quorate.call.ManagedFuture;
+import io.quorate.engine.internal.atomic.AtomicCall;
+import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.error.QuorateException;
+import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.Lineage;
+import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.transport.AtomicStates;
+import io.quorate.version.Version;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts every operation on an atomic key, for the blocking and the future-based API.
+ *
+ * <p><b>Threads.</b> Thread-safe; never blocks.
+ *
+ * @param calls the client's calls
+ * @param options timeout and executor
+ * @param ttlMs the TTL of writes, 0 for none
+ */
+record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
+
+    private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
+    private static final Duration LONGEST_TTL = Duration.ofDays(36_500);
+
+    AtomicCalls withTtl(final Duration ttl) {
+        if (ttl.compareTo(SHORTEST_TTL) < 0 || ttl.compareTo(LONGEST_TTL) > 0) {
+            throw new IllegalArgumentException(
+                    "ttl=" + ttl + " must be 1 ms to 100 years: leave it out for a value that never expires");
+        }
+        return new AtomicCalls(
+                calls, options, ttl.plusNanos(SHORTEST_TTL.toNanos() - 1).toMillis());
+    }
+
+    AtomicCalls with(final CallOptions newOptions) {
+        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttlMs);
+    }
+
+    /** A thread that waits needs no executor. */
+    AtomicCalls withoutExecutor() {
+        return with(CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())));
+    }
+
+    long timeoutNs() {
+        return options.timeoutNsOr(calls.requestTimeoutNs());
+    }
+
+    AtomicEngine engine() {
+        return calls.engine().part(AtomicEngine.class);
+    }
+
+    byte[] key(final String key) {
+        return calls.encode("key", key);
+    }
+
+    byte[] value(final String value) {
+        return calls.encode("value", value);
+    }
+
+    CallFuture<AtomicValue> get(final byte[] key) {
+        return begin(verdict -> valueOf(verdict.after()), handler -> engine().get(key.clone(), timeoutNs(), handler));
+    }
+
+    CallFuture<AtomicResult> put(final byte[] key, final byte[] value, final UnaryOperator<Change> condition) {
+        final byte[] copy = value.clone();
+        return change(key, copy, condition.apply(Changes.put(copy, ttlMs)));
+    }
+
+    CallFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
+        Objects.requireNonNull(function, "function");
+        return change(key, null, Changes.update(function, ttlMs, engine()::invalid));
+    }
+
+    UnaryOperator<byte @Nullable []> onText(final UnaryOperator<@Nullable String> function) {
+        Objects.requireNonNull(function, "function");
+        return bytes -> {
+            final String text = function.apply(bytes == null ? null : new String(bytes, StandardCharsets.UTF_8));
+            return text == null ? null : value(text);
+        };
+    }
+
+    CallFuture<AtomicResult> increment(final byte[] key, final long delta) {
+        return change(key, null, Changes.increment(delta, ttlMs));
+    }
+
+    CallFuture<AtomicResult> change(final byte[] key, final byte @Nullable [] value, final Change change) {
+        return begin(
+                verdict -> new AtomicResult(verdict.isApplied(), valueOf(verdict.after()), valueOf(verdict.before())),
+                handler -> engine().change(key.clone(), value, change, timeoutNs(), handler));
+    }
+
+    CallFuture<AtomicFate> fateOf(final byte[] key, final List<Version> attempts) {
+        final List<Version> asked = List.copyOf(attempts);
+        if (asked.isEmpty()) {
+            throw new IllegalArgumentException("attempts is empty: pass the attempts() of the InDoubtException");
+        }
+        return begin(verdict -> fateOf(asked, verdict.lineage()), handler -> engine().settle(
+                        key.clone(), timeoutNs(), handler));
+    }
+
+    private static AtomicFate fateOf(final List<Version> attempts, final Lineage lineage) {
+        if (lineage.listsAny(attempts)) {
+            return AtomicFate.APPLIED;
+        }
+        return lineage.mayHaveForgottenAny(attempts) ? AtomicFate.UNKNOWN : AtomicFate.NOT_APPLIED;
+    }
+
+    private <T> CallFuture<T> begin(
+            final Function<Verdict, T> reader, final Function<AtomicCall.Handler, AtomicCall> start) {
+        final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
+        final AtomicCall call = start.apply(new AtomicCall.Handler() {
+            @Override
+            public void onVerdict(final Verdict verdict) {
+                final Throwable fault = verdict.fault();
+                if (fault != null) {
+                    future.reject(fault);
+                    return;
+                }
+                try {
+                    future.resolve(reader.apply(verdict));
+                } catch (final OutOfMemoryError e) {
+                    future.reject(e);
+                }
+            }
+
+            @Override
+            public void onError(final QuorateException error) {
+                future.reject(error);
+            }
+        });
+        future.onAbort(() -> engine().cancel(call));
+        return future;
+    }
+
+    private static AtomicValue valueOf(final @Nullable Entry entry) {
+        if (entry == null) {
+            return AtomicValue.ABSENT;
+        }
+        final Instant expiry =
+                entry.expiresAtMs() == AtomicStates.NEVER ? null : Instant.ofEpochMilli(entry.expiresAtMs());
+        return new AtomicValue(entry.value().clone(), entry.version(), expiry);
+    }
+}

@@ -1,0 +1,18 @@
+package io.quorate;
+
+/**
+ * What became of a change of an atomic key that was in doubt.
+ *
+ * <p><b>Threads.</b> Immutable.
+ */
+public enum AtomicFate {
+    /** It took effect, once. */
+    APPLIED,
+    /** It did not take effect, and never will. It is safe to repeat. */
+    NOT_APPLIED,
+    /**
+     * The key no longer remembers. It does for a minute, unless 128 other clients change it or its value expires. If the
+     * change has not taken effect by now, it never will.
+     */
+    UNKNOWN
+}

@@ -1,0 +1,293 @@
+package io.quorate;
+
+import io.quorate.call.BlockingCalls;
+import io.quorate.call.CallFuture;
+import io.quorate.error.InDoubtException;
+import io.quorate.error.QuorateException;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.version.Version;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The atomic keys of a cluster: conditional writes, counters, expiry and leases, without a leader. They are a key space
+ * of their own, so {@code client.get("k")} and {@code client.atomic().get("k")} read different keys.
+ *
+ * <p><b>Guarantee.</b> Every operation is linearizable, whatever the client's quorums and consistency level are. It
+ * needs a majority of the key's replicas. A change applies at most once. A failed condition is a result, not an
+ * exception.
+ *
+ * <p><b>Errors.</b> An operation that fails with the outcome {@link io.quorate.error.Outcome#NOT_APPLIED} has changed
+ * nothing. An {@link InDoubtException} says that it may have; {@link #fateOf(String, List)} finds out.
+ *
+ * <p><b>Threads.</b> Immutable and thread-safe. Calls block like those of {@link QuorateClient}. Callers that change the
+ * same key at the same time share their round trips.
+ *
+ * <p><b>Units.</b> Keys and values follow the client's {@linkplain QuorateClientBuilder#policy policy}.
+ *
+ * <p><b>Ownership.</b> The client copies keys and values. Results belong to the caller.
+ */
+public final class AtomicKeys {
+
+    private final AtomicCalls settings;
+    private final AtomicCalls calls;
+    private final BlockingCalls blocking;
+
+    AtomicKeys(final AtomicCalls settings) {
+        this.settings = settings;
+        this.calls = settings.withoutExecutor();
+        this.blocking = new BlockingCalls(settings.calls(), BlockingCalls.MARGIN_NS);
+    }
+
+    /** {@return these keys with a future-based API, with the same TTL and options} */
+    public AsyncAtomicKeys async() {
+        return new AsyncAtomicKeys(settings);
+    }
+
+    /**
+     * Returns a view whose writes expire.
+     *
+     * @param ttl how long a value lives from its write, 1 ms to 100 years
+     * @return the view; this one stays as it is
+     * @throws IllegalArgumentException if the TTL is out of range
+     */
+    public AtomicKeys withTtl(final Duration ttl) {
+        return new AtomicKeys(settings.withTtl(ttl));
+    }
+
+    /**
+     * Returns a view with another timeout.
+     *
+     * @param options settings for its calls
+     * @return the view; this one stays as it is
+     */
+    public AtomicKeys with(final CallOptions options) {
+        return new AtomicKeys(settings.with(options));
+    }
+
+    /**
+     * Reads a key. Without a write under way, that takes one round trip.
+     *
+     * @param key text, encoded as UTF-8
+     * @return the value, if any, and its version
+     */
+    public AtomicValue get(final String key) {
+        return await("get", () -> calls.get(calls.key(key)));
+    }
+
+    /**
+     * Like {@link #get(String)}, for bytes.
+     *
+     * @param key bytes
+     * @return the value, if any, and its version
+     */
+    public AtomicValue get(final byte[] key) {
+        return await("get", () -> calls.get(key));
+    }
+
+    /**
+     * Writes a value, whatever the key holds.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return the new value and the previous one
+     */
+    public AtomicResult put(final String key, final String value) {
+        return await("put", () -> calls.put(calls.key(key), calls.value(value), UnaryOperator.identity()));
+    }
+
+    /**
+     * Like {@link #put(String, String)}, for bytes.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @return the new value and the previous one
+     */
+    public AtomicResult put(final byte[] key, final byte[] value) {
+        return await("put", () -> calls.put(key, value, UnaryOperator.identity()));
+    }
+
+    /**
+     * Writes a value if the key has none.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @return whether it was written, and what the key holds
+     */
+    public AtomicResult putIfAbsent(final String key, final String value) {
+        return await("putIfAbsent", () -> calls.put(calls.key(key), calls.value(value), Changes::ifAbsent));
+    }
+
+    /**
+     * Like {@link #putIfAbsent(String, String)}, for bytes.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @return whether it was written, and what the key holds
+     */
+    public AtomicResult putIfAbsent(final byte[] key, final byte[] value) {
+        return await("putIfAbsent", () -> calls.put(key, value, Changes::ifAbsent));
+    }
+
+    /**
+     * Writes a value if the present one has a certain version: a compare-and-set.
+     *
+     * @param key text, encoded as UTF-8
+     * @param value the new value
+     * @param expected the version of the value that is replaced
+     * @return whether it was written, and what the key holds
+     */
+    public AtomicResult replace(final String key, final String value, final Version expected) {
+        return await(
+                "replace",
+                () -> calls.put(calls.key(key), calls.value(value), put -> Changes.ifVersion(expected, put)));
+    }
+
+    /**
+     * Like {@link #replace(String, String, Version)}, for bytes.
+     *
+     * @param key bytes
+     * @param value the new value
+     * @param expected the version of the value that is replaced
+     * @return whether it was written, and what the key holds
+     */
+    public AtomicResult replace(final byte[] key, final byte[] value, final Version expected) {
+        return await("replace", () -> calls.put(key, value, put -> Changes.ifVersion(expected, put)));
+    }
+
+    /**
+     * Deletes the value of a key.
+     *
+     * @param key text, encoded as UTF-8
+     * @return whether there was one, and which
+     */
+    public AtomicResult delete(final String key) {
+        return await("delete", () -> calls.change(calls.key(key), null, Changes.DELETE));
+    }
+
+    /**
+     * Like {@link #delete(String)}, for bytes.
+     *
+     * @param key bytes
+     * @return whether there was one, and which
+     */
+    public AtomicResult delete(final byte[] key) {
+        return await("delete", () -> calls.change(key, null, Changes.DELETE));
+    }
+
+    /**
+     * Deletes the value of a key if it has a certain version.
+     *
+     * @param key text, encoded as UTF-8
+     * @param expected the version of the value to delete
+     * @return whether it was deleted, and what the key holds
+     */
+    public AtomicResult delete(final String key, final Version expected) {
+        return await("delete", () -> calls.change(calls.key(key), null, Changes.ifVersion(expected, Changes.DELETE)));
+    }
+
+    /**
+     * Like {@link #delete(String, Version)}, for bytes.
+     *
+     * @param key bytes
+     * @param expected the version of the value to delete
+     * @return whether it was deleted, and what the key holds
+     */
+    public AtomicResult delete(final byte[] key, final Version expected) {
+        return await("delete", () -> calls.change(key, null, Changes.ifVersion(expected, Changes.DELETE)));
+    }
+
+    /**
+     * Replaces a value by a function of it. Without a {@linkplain #withTtl TTL}, the key keeps its expiry.
+     *
+     * <p>The function may run several times, on threads that the client needs. It must be quick, and have no side effects.
+     * If it throws, nothing is changed, and the operation fails with that exception.
+     *
+     * @param key text, encoded as UTF-8
+     * @param function maps the present value to the new one; null stands for no value
+     * @return the new value and the previous one
+     */
+    public AtomicResult update(final String key, final UnaryOperator<@Nullable String> function) {
+        return await("update", () -> calls.update(calls.key(key), calls.onText(function)));
+    }
+
+    /**
+     * Like {@link #update(String, UnaryOperator)}, for bytes.
+     *
+     * @param key bytes
+     * @param function maps the present value to the new one; null stands for no value
+     * @return the new value and the previous one
+     */
+    public AtomicResult update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
+        return await("update", () -> calls.update(key, function));
+    }
+
+    /**
+     * Adds to a counter, which is stored as a decimal number. An absent key counts as 0. Without a
+     * {@linkplain #withTtl TTL}, the key keeps its expiry.
+     *
+     * @param key text, encoded as UTF-8
+     * @param delta what to add; may be negative
+     * @return the new {@linkplain AtomicValue#number() number} and the previous one
+     */
+    public AtomicResult increment(final String key, final long delta) {
+        return await("increment", () -> calls.increment(calls.key(key), delta));
+    }
+
+    /**
+     * Like {@link #increment(String, long)}, for bytes.
+     *
+     * @param key bytes
+     * @param delta what to add; may be negative
+     * @return the new {@linkplain AtomicValue#number() number} and the previous one
+     */
+    public AtomicResult increment(final byte[] key, final long delta) {
+        return await("increment", () -> calls.increment(key, delta));
+    }
+
+    /**
+     * Settles a change that was in doubt, in this client or any other. Ask within a minute.
+     *
+     * @param key text, encoded as UTF-8
+     * @param attempts {@link InDoubtException#attempts()} of the failure
+     * @return what became of the change
+     */
+    public AtomicFate fateOf(final String key, final List<Version> attempts) {
+        return await("fateOf", () -> calls.fateOf(calls.key(key), attempts));
+    }
+
+    /**
+     * Like {@link #fateOf(String, List)}, for bytes.
+     *
+     * @param key bytes
+     * @param attempts {@link InDoubtException#attempts()} of the failure
+     * @return what became of the change
+     */
+    public AtomicFate fateOf(final byte[] key, final List<Version> attempts) {
+        return await("fateOf", () -> calls.fateOf(key, attempts));
+    }
+
+    /**
+     * Acquires a lease, and renews it in the background until it is closed or lost. Read what a {@link Lease} cannot
+     * promise.
+     *
+     * @param name the atomic key that stands for the lease; write it in no other way
+     * @param ttl how long the lease outlasts its last renewal, 100 ms to 24 hours
+     * @param wait how long to wait while another holds it, 0 to 24 hours
+     * @return the lease; empty if another has held it all the time
+     * @throws QuorateException if the cluster has failed the last try, or the thread is interrupted
+     * @throws IllegalArgumentException if a time is out of range
+     */
+    public Optional<Lease> acquire(final String name, final Duration ttl, final Duration wait) {
+        return new LeaseAcquisition(calls, blocking, name, ttl).await(wait);
+    }
+
+    private <T> T await(final String what, final Supplier<CallFuture<T>> start) {
+        blocking.check(what);
+        return blocking.await(start.get(), calls.timeoutNs(), what);
+    }
+}

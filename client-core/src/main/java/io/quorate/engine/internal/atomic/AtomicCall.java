@@ -1,0 +1,50 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.engine.internal.observe.GuardedTrace;
+import io.quorate.error.QuorateException;
+import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Proposal;
+import io.quorate.quorum.internal.atomic.Verdict;
+import org.jspecify.annotations.Nullable;
+
+/** An operation on an atomic key, from its start to its caller's answer. */
+public final class AtomicCall extends Proposal {
+
+    /** Takes the end of an operation, once, on a thread that the client needs. Must not block. */
+    public interface Handler {
+
+        void onVerdict(Verdict verdict);
+
+        void onError(QuorateException error);
+    }
+
+    final OperationKind kind;
+    final byte[] key;
+    final long bytes;
+    final long beginNs;
+    final Handler handler;
+
+    @Nullable
+    GuardedTrace trace;
+
+    /** Where it waits; null before it has begun, and after its end. Confined to the {@link Mailbox}. */
+    @Nullable
+    Lane lane;
+
+    AtomicCall(
+            final OperationKind kind,
+            final byte[] key,
+            final long bytes,
+            final Change change,
+            final long beginNs,
+            final long timeoutNs,
+            final Handler handler) {
+        super(change, beginNs + timeoutNs);
+        this.kind = kind;
+        this.key = key;
+        this.bytes = bytes;
+        this.beginNs = beginNs;
+        this.handler = handler;
+    }
+}

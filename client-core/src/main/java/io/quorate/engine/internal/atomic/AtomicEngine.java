@@ -1,0 +1,180 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.operation.Admission;
+import io.quorate.engine.internal.operation.Burst;
+import io.quorate.engine.internal.operation.OperationAccounting;
+import io.quorate.engine.internal.operation.PhaseStart;
+import io.quorate.engine.internal.operation.Stamps;
+import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.QuorateException;
+import io.quorate.error.ValidationException;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.time.Env;
+import io.quorate.validation.KeyValuePolicy;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a client's operations on atomic keys.
+ *
+ * <p><b>Threads.</b> Thread-safe; never blocks. <b>Guarantee.</b> Every operation ends once, by its deadline plus the
+ * delay of a timer wake-up.
+ */
+public final class AtomicEngine {
+
+    private final KeyValuePolicy policy;
+    private final Env env;
+    private final AtomicBoolean running;
+    private final InFlight inFlight;
+    private final LongConsumer onTimeout;
+    private final OperationAccounting accounting;
+    private final ClientMetrics metrics;
+    private final GuardedListener listener;
+    private final Lanes lanes;
+
+    /** {@code onTimeout} is told the timeout of each operation. */
+    public AtomicEngine(
+            final KeyValuePolicy policy,
+            final Env env,
+            final AtomicBoolean running,
+            final InFlight inFlight,
+            final LongConsumer onTimeout,
+            final PhaseStart phases,
+            final Stamps stamps,
+            final Burst burst,
+            final OperationAccounting accounting,
+            final ClientMetrics metrics,
+            final GuardedListener listener) {
+        this.policy = policy;
+        this.env = env;
+        this.running = running;
+        this.inFlight = inFlight;
+        this.onTimeout = onTimeout;
+        this.accounting = accounting;
+        this.metrics = metrics;
+        this.listener = listener;
+        final BallotSource ballots = new BallotSource(env, stamps);
+        final Answers answers = new Answers(env, inFlight, ballots, accounting, listener);
+        this.lanes = new Lanes(
+                env, phases, ballots, answers, burst, metrics, fault -> listener.onFault("an atomic key", fault));
+    }
+
+    /** Starts a get. The key must never change. */
+    public AtomicCall get(final byte[] key, final long timeoutNs, final AtomicCall.Handler handler) {
+        return begin(OperationKind.ATOMIC_GET, key, null, Change.NONE, timeoutNs, handler);
+    }
+
+    /**
+     * Starts an operation that takes part in a round.
+     *
+     * @param key the key, which must never change
+     * @param value what the change writes, if that is known: it is checked and counted before anything is sent
+     */
+    public AtomicCall change(
+            final byte[] key,
+            final byte @Nullable [] value,
+            final Change change,
+            final long timeoutNs,
+            final AtomicCall.Handler handler) {
+        return begin(OperationKind.ATOMIC_WRITE, key, value, change, timeoutNs, handler);
+    }
+
+    /**
+     * Starts an operation whose verdict has a lineage that tells the fate of earlier attempts. It is a round, not a get:
+     * only a state that is chosen after the attempts ends their chances.
+     */
+    public AtomicCall settle(final byte[] key, final long timeoutNs, final AtomicCall.Handler handler) {
+        return change(key, null, Change.NONE, timeoutNs, handler);
+    }
+
+    private AtomicCall begin(
+            final OperationKind kind,
+            final byte[] key,
+            final byte @Nullable [] value,
+            final Change change,
+            final long timeoutNs,
+            final AtomicCall.Handler handler) {
+        final long bytes = (long) key.length + (value == null ? 0 : value.length);
+        final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler);
+        QuorateException error = refusalOf(key, value);
+        if (error == null && !inFlight.enter(bytes)) {
+            error = Admission.overloaded(inFlight.describe());
+        }
+        if (error != null) {
+            accounting.refused(kind.code(), error);
+            handler.onError(error);
+            return call;
+        }
+        onTimeout.accept(timeoutNs);
+        metrics.increment(kind == OperationKind.ATOMIC_GET ? Counter.ATOMIC_GETS : Counter.ATOMIC_WRITES);
+        call.trace = listener.onStart(kind);
+        lanes.mailbox.post(() -> lanes.begin(call));
+        return call;
+    }
+
+    private @Nullable QuorateException refusalOf(final byte[] key, final byte @Nullable [] value) {
+        final String problem = policy.validateKey(key, 0, key.length);
+        if (problem != null) {
+            return new ValidationException(problem, ErrorDetails.PERMANENT);
+        }
+        QuorateException error = value == null ? null : invalid(value);
+        if (error == null) {
+            error = Admission.reserved(key, 0, key.length);
+        }
+        return error != null || running.get() ? error : AtomicErrors.closed();
+    }
+
+    /** The error of a value that the client's policy refuses, or null. */
+    public @Nullable QuorateException invalid(final byte[] value) {
+        final String problem = policy.validateValue(value, 0, value.length);
+        return problem == null ? null : new ValidationException(problem, ErrorDetails.PERMANENT);
+    }
+
+    /** Fails an operation as cancelled, unless it has ended. */
+    public void cancel(final AtomicCall call) {
+        lanes.mailbox.post(() -> {
+            if (call.lane != null) {
+                call.lane.abandon(call, AtomicErrors.cancelled(call));
+            }
+        });
+    }
+
+    /**
+     * Runs a task at an instant, or when the client is closed, on a thread that the client needs.
+     *
+     * @return cancels the timer
+     */
+    public Runnable schedule(final long atNs, final Runnable task) {
+        final AtomicReference<Mailbox.Timer> timer = new AtomicReference<>();
+        lanes.mailbox.post(() -> timer.set(lanes.mailbox.schedule(atNs, task)));
+        return () -> lanes.mailbox.post(() -> lanes.mailbox.cancel(Objects.requireNonNull(timer.get())));
+    }
+
+    /** Whether the client still takes operations. */
+    public boolean isRunning() {
+        return running.get();
+    }
+
+    /** Does what is due. For the timer thread. */
+    public void tick() {
+        lanes.mailbox.onTick();
+    }
+
+    /** Whether this thread is at work for atomic keys, and so must not wait for one. */
+    public boolean isCurrentThread() {
+        return lanes.mailbox.isCurrent();
+    }
+
+    /** Fails all operations that have not ended. */
+    public void close() {
+        lanes.mailbox.post(lanes::close);
+    }
+}

@@ -1,0 +1,83 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.error.ClientClosedException;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.InDoubtException;
+import io.quorate.error.OperationCancelledException;
+import io.quorate.error.Outcome;
+import io.quorate.error.OverloadedException;
+import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
+import io.quorate.error.UnsupportedException;
+import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.internal.atomic.KeyEffects;
+import io.quorate.validation.KeyText;
+import io.quorate.version.Version;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the exceptions of operations on atomic keys. */
+final class AtomicErrors {
+
+    private AtomicErrors() {}
+
+    /** Why an operation has failed, whether or not it is in doubt. */
+    static QuorateException causeOf(
+            final AtomicCall call,
+            final KeyEffects.Reason reason,
+            final @Nullable QuorateException error,
+            final long nowNs) {
+        if (error != null && (reason == KeyEffects.Reason.REPLICAS || reason == KeyEffects.Reason.DEADLINE)) {
+            return error;
+        }
+        if (reason == KeyEffects.Reason.UNREADABLE) {
+            return new UnsupportedException(
+                    describe(call) + " found a state that is damaged, or of a later release: upgrade this client",
+                    ErrorDetails.PERMANENT);
+        }
+        final String why = reason == KeyEffects.Reason.OVERTAKEN
+                ? " was overtaken by so many changes that the key no longer remembers it: use fewer clients on one key"
+                : " was not chosen within " + TimeUnit.NANOSECONDS.toMillis(nowNs - call.beginNs)
+                        + " ms, because other clients change the key or replicas are slow: raise the timeout";
+        return new QuorumNotMetException(
+                describe(call) + why, QuorumNotMetException.Reason.DEADLINE, 0, 0, ErrorDetails.TRANSIENT);
+    }
+
+    /** The error that the caller gets. */
+    static QuorateException of(final AtomicCall call, final QuorateException cause) {
+        final List<Version> attempts = call.attempts();
+        if (attempts.isEmpty()) {
+            return cause;
+        }
+        final InDoubtException doubt = new InDoubtException(
+                "the change may have been applied (" + Outcome.INDETERMINATE + "): " + cause.getMessage(),
+                attempts,
+                cause);
+        // Callers that are interrupted rely on the class.
+        return cause instanceof OperationCancelledException
+                ? new OperationCancelledException(
+                        String.valueOf(doubt.getMessage()),
+                        new ErrorDetails(Outcome.INDETERMINATE, null, false, List.of(), doubt))
+                : doubt;
+    }
+
+    static QuorateException cancelled(final AtomicCall call) {
+        return new OperationCancelledException(describe(call) + " was cancelled", ErrorDetails.TRANSIENT);
+    }
+
+    static QuorateException closed() {
+        return new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
+    }
+
+    static QuorateException broken(final AtomicCall call, final Throwable fault) {
+        return new OverloadedException(
+                describe(call) + " could not go on, for example for lack of memory: " + fault,
+                new ErrorDetails(Outcome.NOT_APPLIED, null, true, List.of(), fault));
+    }
+
+    private static String describe(final AtomicCall call) {
+        return (call.kind == OperationKind.ATOMIC_GET ? "atomic get" : "atomic write") + " of key \""
+                + KeyText.of(call.key) + '"';
+    }
+}

@@ -1,0 +1,176 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.engine.internal.operation.Burst;
+import io.quorate.engine.internal.operation.PhaseStart;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.internal.atomic.Phase;
+import io.quorate.quorum.internal.atomic.PhaseResult;
+import io.quorate.quorum.internal.atomic.Proposal;
+import io.quorate.quorum.internal.atomic.Proposer;
+import io.quorate.quorum.internal.atomic.Reader;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The state machines of a client's atomic keys, and what they share. It keeps the proposers of recently written keys,
+ * because their next round needs no prepare.
+ *
+ * <p><b>Threads.</b> Confined to its {@link Mailbox}.
+ */
+final class Lanes {
+
+    private static final int MAX_KEPT_KEYS = 16_384;
+    private static final long MAX_KEPT_BYTES = 16 << 20;
+    private static final long FIRST_ROUND_TRIP_NS = 1_000_000;
+    private static final long MIN_ROUND_TRIP_NS = 50_000;
+    private static final int ROUND_TRIP_WEIGHT = 16;
+
+    final Env env;
+    final Mailbox mailbox;
+    final PhaseStart phases;
+    final BallotSource ballots;
+    final Answers answers;
+    final ClientMetrics metrics;
+
+    private final Burst burst;
+    private final Map<ByteBuffer, Lane> writing = new LinkedHashMap<>();
+    private final Set<Lane> reading = new LinkedHashSet<>();
+
+    /** Idle proposers, the least recently used first. */
+    private final Map<ByteBuffer, Proposer> kept = new LinkedHashMap<>();
+
+    private final Queue<Lane> due = new ArrayDeque<>();
+    private long keptBytes;
+    private long roundTripNs = FIRST_ROUND_TRIP_NS;
+    private boolean isClosed;
+
+    Lanes(
+            final Env env,
+            final PhaseStart phases,
+            final BallotSource ballots,
+            final Answers answers,
+            final Burst burst,
+            final ClientMetrics metrics,
+            final Consumer<Throwable> onFault) {
+        this.env = env;
+        this.phases = phases;
+        this.ballots = ballots;
+        this.answers = answers;
+        this.burst = burst;
+        this.metrics = metrics;
+        this.mailbox = new Mailbox(env, this::proceed, onFault);
+    }
+
+    void begin(final AtomicCall call) {
+        if (isClosed) {
+            answers.fail(call, AtomicErrors.closed());
+        } else if (call.kind == OperationKind.ATOMIC_GET) {
+            final Lane lane = new Lane(call.key, new Reader(call), this);
+            reading.add(lane);
+            call.lane = lane;
+            due(lane);
+        } else {
+            propose(call);
+        }
+    }
+
+    void propose(final AtomicCall call) {
+        final Lane lane =
+                writing.computeIfAbsent(ByteBuffer.wrap(call.key), key -> new Lane(call.key, proposerOf(key), this));
+        ((Proposer) lane.machine()).add(call);
+        call.lane = lane;
+        due(lane);
+    }
+
+    /** Lets a lane proceed once the present series of events has been handled. */
+    void due(final Lane lane) {
+        if (!lane.isDue) {
+            lane.isDue = true;
+            due.add(lane);
+        }
+    }
+
+    private void proceed() {
+        final boolean hasBurst = due.size() > 1 && burst.begin();
+        try {
+            for (Lane lane = due.poll(); lane != null; lane = due.poll()) {
+                lane.isDue = false;
+                lane.proceed();
+                if (lane.machine().isIdle()) {
+                    retire(lane);
+                }
+            }
+        } finally {
+            if (hasBurst) {
+                burst.end();
+            }
+        }
+    }
+
+    private void retire(final Lane lane) {
+        final ByteBuffer key = ByteBuffer.wrap(lane.key());
+        if (!(lane.machine() instanceof Proposer proposer)) {
+            reading.remove(lane);
+        } else if (writing.remove(key, lane) && proposer.keptBytes() >= 0) {
+            kept.put(key, proposer);
+            keptBytes += bytesOf(key, proposer);
+            while (kept.size() > MAX_KEPT_KEYS || keptBytes > MAX_KEPT_BYTES) {
+                proposerOf(kept.keySet().iterator().next());
+            }
+        }
+    }
+
+    /** Takes a key's proposer from those that are kept, or makes one. */
+    private Proposer proposerOf(final ByteBuffer key) {
+        final Proposer proposer = kept.remove(key);
+        if (proposer == null) {
+            return new Proposer();
+        }
+        keptBytes -= bytesOf(key, proposer);
+        return proposer;
+    }
+
+    private static long bytesOf(final ByteBuffer key, final Proposer proposer) {
+        return (long) key.capacity() + proposer.keptBytes();
+    }
+
+    void learn(final Phase phase, final PhaseResult result) {
+        if (result instanceof PhaseResult.Answered answered && phase.kind() != ReplicaRequest.READ_PAIR) {
+            // One stall must not make every pause long.
+            final long tookNs =
+                    Math.min(answered.clocks().answeredNs() - answered.clocks().askedNs(), 4 * roundTripNs());
+            roundTripNs += (tookNs - roundTripNs) / ROUND_TRIP_WEIGHT;
+            if (!answered.isWon()) {
+                metrics.increment(Counter.ATOMIC_CONFLICTS);
+            }
+        }
+    }
+
+    long roundTripNs() {
+        return Math.max(roundTripNs, MIN_ROUND_TRIP_NS);
+    }
+
+    void close() {
+        isClosed = true;
+        mailbox.close();
+        final List<Lane> all = new ArrayList<>(reading);
+        all.addAll(writing.values());
+        for (final Lane lane : all) {
+            for (final Proposal proposal : lane.machine().waiting()) {
+                lane.abandon((AtomicCall) proposal, AtomicErrors.closed());
+            }
+        }
+    }
+}

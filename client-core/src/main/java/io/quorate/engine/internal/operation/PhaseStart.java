@@ -1,0 +1,119 @@
+package io.quorate.engine.internal.operation;
+
+import io.quorate.engine.DecisionHandler;
+import io.quorate.engine.Engine;
+import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.node.Correlation;
+import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.NoNodesException;
+import io.quorate.error.QuorateException;
+import io.quorate.quorum.PhaseMachine;
+import io.quorate.quorum.internal.atomic.Phase;
+import io.quorate.quorum.internal.atomic.PhaseResult;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaRequest;
+import java.util.Objects;
+
+/**
+ * Starts the phases of atomic keys. Each runs in a slot, like a plain operation, and so has its retries, its checks of
+ * votes, and follows a change of the ring.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class PhaseStart {
+
+    /** Hears of the end of a phase, once, on any thread. Must not block. */
+    public interface Listener {
+        void onEnd(PhaseResult result);
+    }
+
+    private static final byte[] NO_BYTES = {};
+    private static final DecisionHandler HANDLER = (view, listener) -> ((Listener) listener).onEnd(resultOf(view));
+
+    private final Env env;
+    private final CurrentTopology topology;
+    private final Admission admission;
+    private final SlotPool<OperationSlot> slots;
+    private final OperationSetup setup;
+
+    public PhaseStart(
+            final Env env,
+            final CurrentTopology topology,
+            final Admission admission,
+            final SlotPool<OperationSlot> slots,
+            final OperationSetup setup) {
+        this.env = env;
+        this.topology = topology;
+        this.admission = admission;
+        this.slots = slots;
+        this.setup = setup;
+    }
+
+    /** Starts or refuses a phase. If this throws, nothing was sent, and the listener is not called. */
+    public long begin(final byte[] key, final Phase phase, final long deadlineNs, final Listener listener) {
+        final byte operation =
+                phase.kind() == ReplicaRequest.READ_PAIR ? OperationCodes.ATOMIC_GET : OperationCodes.ATOMIC_WRITE;
+        final Topology current = topology.get();
+        if (current == null) {
+            return refuse(new NoNodesException("the client is not connected yet", ErrorDetails.TRANSIENT), listener);
+        }
+        final RingSnapshot ring = current.ring();
+        final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
+        QuorateException error = admission.tooFewMembers(operation, ring, key, 0, key.length);
+        if (error == null) {
+            error = admission.incapable(operation, current, ringSlot, key, 0, key.length, NO_BYTES, 0, 0);
+        }
+        if (error != null) {
+            return refuse(error, listener);
+        }
+        final OperationSlot slot = slots.acquire();
+        if (slot == null) {
+            return refuse(Admission.overloaded("every slot is in use"), listener);
+        }
+        final long nowNs = env.nowNs();
+        final long operationId = slot.occupyUntil(deadlineNs);
+        try {
+            final int majority = setup.confirmCount(operation, ring);
+            setup.prepare(slot.state(), slot.request(), ring.replicaCount(ringSlot), majority, majority, deadlineNs);
+            PhaseMachine.prepare(slot.state(), phase.kind(), phase.version(), env.wallMs(), nowNs);
+            final byte[] state = Objects.requireNonNullElse(phase.state(), NO_BYTES);
+            slot.request().key(key, 0, key.length);
+            slot.request().value(state, 0, state.length, phase.state() == null);
+            setup.identify(slot.request(), ring.epoch());
+            slot.replicas(current, ringSlot);
+        } catch (final Throwable fault) {
+            slot.giveUp();
+            throw fault;
+        }
+        slot.answerTo(operation, HANDLER, listener, 0);
+        slot.begin(PhaseMachine.INSTANCE, nowNs);
+        return operationId;
+    }
+
+    /** Ends a phase whose result nobody needs. */
+    public void cancel(final long operationId) {
+        final OperationSlot slot =
+                operationId == Engine.NO_OPERATION ? null : slots.getIfMade(Correlation.slot(operationId));
+        if (slot != null) {
+            slot.cancel(operationId);
+        }
+    }
+
+    private static PhaseResult resultOf(final OperationView view) {
+        try {
+            return ((DecisionView) view).phaseResult();
+        } catch (final OutOfMemoryError e) {
+            // Operations wait for the end of their phase, not for a timer.
+            return new PhaseResult.Failed(Admission.overloaded("there is no memory for a reply"), true);
+        }
+    }
+
+    private static long refuse(final QuorateException error, final Listener listener) {
+        listener.onEnd(new PhaseResult.Failed(error, false));
+        return Engine.NO_OPERATION;
+    }
+}

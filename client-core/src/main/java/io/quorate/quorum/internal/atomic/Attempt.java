@@ -1,0 +1,84 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.transport.AtomicStates;
+import io.quorate.version.Version;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The next state of a key, computed from a {@link Base}, and what becomes of each operation if it is chosen.
+ *
+ * @param version its last step
+ * @param state the state to accept
+ * @param verdicts for each operation that it answers, in their order
+ * @param isListed whether it has changed the key, so that lineages list it
+ */
+record Attempt(Version version, Envelope state, Map<Proposal, Verdict> verdicts, boolean isListed) {
+
+    /**
+     * Applies operations one after the other. Each change takes a step of its own, and so has its own version.
+     *
+     * @param adopted the verdicts of an earlier attempt that the base was built from; these are not applied again
+     */
+    static Attempt of(
+            final Base base,
+            final List<Proposal> proposals,
+            final Map<Proposal, Verdict> adopted,
+            final KeyEffects out) {
+        final Lineage lineage = base.state().lineage();
+        final long latestMs = base.clocks().latestMs(out.nowNs(), out.wallMs());
+        Entry entry = base.state().entry();
+        if (entry != null && entry.expiresAtMs() <= base.clocks().earliestMs(out.nowNs(), out.wallMs())) {
+            entry = null;
+        }
+        final Map<Proposal, Verdict> verdicts = new LinkedHashMap<>();
+        Version step = base.step();
+        for (final Proposal proposal : proposals) {
+            Verdict verdict = adopted.get(proposal);
+            if (verdict == null) {
+                verdict = apply(proposal.change, entry, Ballots.nextStep(step), latestMs, lineage);
+                entry = verdict.after();
+                step = verdict.isApplied() ? Ballots.nextStep(step) : step;
+            }
+            verdicts.put(proposal, verdict);
+        }
+        final boolean isChanged = !step.equals(base.step());
+        // An attempt that changes nothing must be chosen too: no answer comes from a state that is not.
+        final Version version = isChanged ? step : Ballots.nextStep(step);
+        final Envelope state = new Envelope(
+                entry,
+                isChanged ? lineage.with(version, out.isCurrentWriter(version)) : lineage,
+                entry == null ? latestMs + Lineage.MEMORY_MS : entry.expiresAtMs());
+        return new Attempt(version, state, verdicts, isChanged);
+    }
+
+    private static Verdict apply(
+            final Change change,
+            final @Nullable Entry present,
+            final Version step,
+            final long nowMs,
+            final Lineage lineage) {
+        final Change.Edit edit;
+        try {
+            edit = change.editOf(present);
+        } catch (final Throwable fault) {
+            // The user's function must not take the other operations of the round with it.
+            return new Verdict(false, present, present, lineage, fault);
+        }
+        if (edit == null) {
+            return new Verdict(false, present, present, lineage, null);
+        }
+        final byte[] value = edit.value();
+        final Entry next = value == null ? null : new Entry(value, step, expiryOf(edit, present, nowMs));
+        return new Verdict(true, present, next, lineage, null);
+    }
+
+    private static long expiryOf(final Change.Edit edit, final @Nullable Entry present, final long nowMs) {
+        if (edit.ttlMs() == Change.Edit.AS_BEFORE) {
+            return present == null ? AtomicStates.NEVER : present.expiresAtMs();
+        }
+        return edit.ttlMs() == Change.Edit.FOR_EVER ? AtomicStates.NEVER : nowMs + edit.ttlMs();
+    }
+}

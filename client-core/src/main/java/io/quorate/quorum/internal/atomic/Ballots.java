@@ -1,0 +1,42 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.transport.AtomicStates;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+
+/**
+ * Ballots and their steps. A ballot is a version whose writer id ends in 16 zero bits. These bits count its steps, so
+ * no other ballot sorts between them.
+ */
+public final class Ballots {
+
+    private static final long STEP_MASK = 0xFFFF;
+
+    private Ballots() {}
+
+    public static Version of(final long timestamp, final long writer) {
+        return new Version(timestamp, writer & ~STEP_MASK);
+    }
+
+    /** The part of a ballot or step that names its client. */
+    public static long writerOf(final Version step) {
+        return step.writerId() & ~STEP_MASK;
+    }
+
+    static Version nextStep(final Version step) {
+        return new Version(step.timestamp(), step.writerId() + 1);
+    }
+
+    /** How many steps may follow. The last one is kept for {@link AtomicStates#afterExpiry}. */
+    static long stepsLeft(final Version step) {
+        return STEP_MASK - 1 - (step.writerId() & STEP_MASK);
+    }
+
+    static long wallMsOf(final Version step) {
+        return HybridLogicalClock.wallMsOf(step.timestamp());
+    }
+
+    static Version max(final Version first, final Version second) {
+        return first.compareTo(second) >= 0 ? first : second;
+    }
+}

@@ -1,0 +1,51 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state on which this client may take the next step: the highest one that its prepare has found, or its own last
+ * step, once that is chosen.
+ *
+ * @param step the ballot, or its last step
+ * @param state what to build on
+ * @param clocks the replicas' clocks when it became the base
+ * @param ownMs the client's wall clock at that time
+ * @param preparedNs when the ballot was won
+ */
+record Base(Version step, Envelope state, Clocks clocks, long ownMs, long preparedNs) {
+
+    /** Keeps versions close to the time. */
+    private static final long BALLOT_LIFE_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long MAX_DISAGREEMENT_MS = 250;
+
+    /** Builds on what a prepare has found. Returns null if that cannot be read. */
+    static @Nullable Base of(final Version ballot, final PhaseResult.Answered found, final KeyEffects out) {
+        final byte[] bytes = found.state();
+        final Envelope state = bytes == null ? Envelope.empty(floorOf(ballot, found)) : Envelope.decode(bytes);
+        return state == null ? null : new Base(ballot, state, found.clocks(), out.wallMs(), out.nowNs());
+    }
+
+    /** A tombstone has replaced a lineage, and may itself have been purged. */
+    private static Version floorOf(final Version ballot, final PhaseResult.Answered found) {
+        final long forgottenMs = Math.max(0, Ballots.wallMsOf(ballot) - Lineage.MEMORY_MS);
+        final Version purged =
+                Ballots.max(new Version(found.purgedUpTo(), -1), new Version(HybridLogicalClock.of(forgottenMs, 0), 0));
+        return Ballots.max(found.version(), purged);
+    }
+
+    boolean isUsable(final int steps, final KeyEffects out) {
+        // A machine that has slept has stopped its monotonic clock, so it would take the replicas' clocks for later.
+        final long sinceMs = TimeUnit.NANOSECONDS.toMillis(ageNs(out));
+        return out.nowNs() - preparedNs < BALLOT_LIFE_NS
+                && Ballots.stepsLeft(step) >= steps
+                && Math.abs(out.wallMs() - ownMs - sinceMs) < MAX_DISAGREEMENT_MS;
+    }
+
+    long ageNs(final KeyEffects out) {
+        return out.nowNs() - clocks.answeredNs();
+    }
+}

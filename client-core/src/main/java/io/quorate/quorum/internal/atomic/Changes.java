@@ -1,0 +1,90 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.Outcome;
+import io.quorate.error.QuorateException;
+import io.quorate.error.ValidationException;
+import io.quorate.version.Version;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** What the operations on atomic keys do to the value that they find. A TTL of 0 stands for none. */
+public final class Changes {
+
+    public static final Change DELETE = present -> present == null ? null : Change.Edit.DELETE;
+
+    private Changes() {}
+
+    public static Change put(final byte[] value, final long ttlMs) {
+        final Change.Edit edit = new Change.Edit(value, ttlMs);
+        return present -> edit;
+    }
+
+    public static Change ifAbsent(final Change change) {
+        return present -> present == null ? change.editOf(null) : null;
+    }
+
+    public static Change ifVersion(final Version expected, final Change change) {
+        Objects.requireNonNull(expected, "expected is null, as the version of an absent value is: use putIfAbsent");
+        return present -> present != null && present.version().equals(expected) ? change.editOf(present) : null;
+    }
+
+    public static Change ifValue(final byte[] expected, final Change change) {
+        return present -> present != null && Arrays.equals(present.value(), expected) ? change.editOf(present) : null;
+    }
+
+    /** {@code check} returns the error of a value that must not be written. */
+    public static Change update(
+            final UnaryOperator<byte @Nullable []> function,
+            final long ttlMs,
+            final Function<byte[], @Nullable QuorateException> check) {
+        return present -> {
+            final byte[] value =
+                    function.apply(present == null ? null : present.value().clone());
+            if (value == null) {
+                return DELETE.editOf(present);
+            }
+            final QuorateException invalid = check.apply(value);
+            if (invalid != null) {
+                throw invalid;
+            }
+            return new Change.Edit(value.clone(), keepsExpiryUnless(ttlMs));
+        };
+    }
+
+    public static Change increment(final long delta, final long ttlMs) {
+        return present -> {
+            final long before = present == null ? 0 : numberOf(present.value());
+            final long after;
+            try {
+                after = Math.addExact(before, delta);
+            } catch (final ArithmeticException e) {
+                throw new ValidationException(
+                        "adding " + delta + " would take the counter beyond 64 bits: put a smaller number first",
+                        new ErrorDetails(Outcome.NOT_APPLIED, null, false, List.of(), e));
+            }
+            return new Change.Edit(Long.toString(after).getBytes(StandardCharsets.US_ASCII), keepsExpiryUnless(ttlMs));
+        };
+    }
+
+    @SuppressWarnings("UnusedException") // its message would show the value
+    public static long numberOf(final byte[] value) {
+        try {
+            return Long.parseLong(new String(value, StandardCharsets.US_ASCII));
+        } catch (final NumberFormatException e) {
+            throw new ValidationException(
+                    "the key's value of " + value.length
+                            + " bytes is no whole number of 64 bits: put one, or use another key for the counter",
+                    ErrorDetails.PERMANENT);
+        }
+    }
+
+    private static long keepsExpiryUnless(final long ttlMs) {
+        return ttlMs == Change.Edit.FOR_EVER ? Change.Edit.AS_BEFORE : ttlMs;
+    }
+}

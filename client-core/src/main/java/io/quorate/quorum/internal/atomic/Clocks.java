@@ -1,0 +1,39 @@
+package io.quorate.quorum.internal.atomic;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What the replicas' wall clocks said during a phase. Expiry goes by the median of these and the client's own clock, so
+ * one wrong clock expires nothing early.
+ *
+ * @param replicaMs their readings, in milliseconds since 1970
+ * @param askedNs no reading was taken before this instant
+ * @param answeredNs none was taken after this one
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
+
+    /** It is at least this late. An expiry is judged by it. */
+    long earliestMs(final long nowNs, final long ownMs) {
+        final long[] sorted = sortedNow(nowNs - answeredNs, ownMs);
+        return sorted[(sorted.length - 1) / 2];
+    }
+
+    /** It is at most this late. A TTL counts from it. */
+    long latestMs(final long nowNs, final long ownMs) {
+        final long[] sorted = sortedNow(nowNs - askedNs, ownMs);
+        // Both a reading and the time since were rounded down.
+        return sorted[sorted.length / 2] + 2;
+    }
+
+    private long[] sortedNow(final long sinceNs, final long ownMs) {
+        final long[] now = new long[replicaMs.length + 1];
+        for (int i = 0; i < replicaMs.length; i++) {
+            now[i] = replicaMs[i] + TimeUnit.NANOSECONDS.toMillis(sinceNs);
+        }
+        now[replicaMs.length] = ownMs;
+        Arrays.sort(now);
+        return now;
+    }
+}

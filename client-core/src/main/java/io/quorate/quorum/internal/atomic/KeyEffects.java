@@ -1,0 +1,52 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.error.QuorateException;
+import io.quorate.version.Version;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@link KeyMachine} asks of its driver. No call re-enters the machine. */
+public interface KeyEffects {
+
+    /** Begins a phase. Its result follows by the deadline; that of an earlier phase never does. */
+    void begin(Phase phase, long deadlineNs);
+
+    /** Requests a call of {@link KeyMachine#proceed}. The earliest request wins, and the call clears it. */
+    void wakeAt(long atNs);
+
+    /** Makes a ballot that no client has had, above a timestamp unless that is too far in the future. */
+    Version newBallot(long aboveTimestamp);
+
+    /**
+     * Whether the client still makes ballots as the writer of this one. It becomes another writer whenever it leaves an
+     * operation in doubt, so that lineages keep the attempts of that operation.
+     */
+    boolean isCurrentWriter(Version ballot);
+
+    long nowNs();
+
+    long wallMs();
+
+    long random();
+
+    /** How long a phase usually takes. */
+    long roundTripNs();
+
+    void succeed(Proposal proposal, Verdict verdict);
+
+    void fail(Proposal proposal, Reason reason, @Nullable QuorateException error);
+
+    /** Hands a get to the key's {@link Proposer}. */
+    void propose(Proposal get);
+
+    /** Why an operation has failed. */
+    enum Reason {
+        /** A phase has failed, with an error. */
+        REPLICAS,
+        /** Its time is up. The error, if there is one, is that of the last phase that has failed. */
+        DEADLINE,
+        /** So many other changes have followed its attempt that the state no longer says whether that has applied. */
+        OVERTAKEN,
+        /** The key's state is no envelope that this client can read. */
+        UNREADABLE
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.version.Version;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Which attempts a state was built from. By it, a client that has lost a round learns whether another client has
+ * adopted its change, so that the change applies at most once.
+ *
+ * @param attempts the version of each writer's latest attempt that changed the key, in ascending order
+ * @param floor the lineage says nothing of attempts up to this version
+ */
+public record Lineage(List<Version> attempts, Version floor) {
+
+    static final int MAX_ATTEMPTS = 128;
+
+    /** About what one attempt takes on the heap. */
+    static final int BYTES_IN_MEMORY = 40;
+
+    /** How long a state remembers an attempt, in milliseconds. */
+    static final long MEMORY_MS = 60_000;
+
+    /** Whether the state was built from one of an operation's attempts. */
+    public boolean listsAny(final List<Version> asked) {
+        return !Collections.disjoint(attempts, asked);
+    }
+
+    /** Whether it may have been, although it lists none. */
+    public boolean mayHaveForgottenAny(final List<Version> asked) {
+        return !asked.isEmpty() && Collections.min(asked).compareTo(floor) <= 0;
+    }
+
+    boolean lists(final Version attempt) {
+        return attempts.contains(attempt);
+    }
+
+    /**
+     * Adds an attempt, and forgets the oldest ones.
+     *
+     * @param replacesOwn whether nobody will ask for the earlier attempts of its writer
+     */
+    Lineage with(final Version attempt, final boolean replacesOwn) {
+        final List<Version> next = new ArrayList<>(attempts.size() + 1);
+        for (final Version earlier : attempts) {
+            if (!replacesOwn || Ballots.writerOf(earlier) != Ballots.writerOf(attempt)) {
+                next.add(earlier);
+            }
+        }
+        next.add(attempt);
+        Version nextFloor = floor;
+        while (next.size() > MAX_ATTEMPTS || Ballots.wallMsOf(attempt) - Ballots.wallMsOf(next.get(0)) > MEMORY_MS) {
+            nextFloor = Ballots.max(nextFloor, next.remove(0));
+        }
+        return new Lineage(next, nextFloor);
+    }
+
+    /** How many writers have changed the key since a time. */
+    int writersSince(final long wallMs) {
+        int count = 0;
+        for (final Version attempt : attempts) {
+            count += Ballots.wallMsOf(attempt) >= wallMs ? 1 : 0;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,26 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.Version;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request to all replicas of an atomic key, which needs a majority.
+ *
+ * @param kind {@link ReplicaRequest#PREPARE}, {@link ReplicaRequest#ACCEPT} or {@link ReplicaRequest#READ_PAIR}
+ * @param version the ballot to promise, or the version of the state to accept
+ * @param state the envelope to accept; null for a tombstone, and for the other kinds
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record Phase(byte kind, Version version, byte @Nullable [] state) {
+
+    static final Phase READ = new Phase(ReplicaRequest.READ_PAIR, Version.NONE, null);
+
+    static Phase prepare(final Version ballot) {
+        return new Phase(ReplicaRequest.PREPARE, ballot, null);
+    }
+
+    static Phase accept(final Version step, final byte @Nullable [] state) {
+        return new Phase(ReplicaRequest.ACCEPT, step, state);
+    }
+}

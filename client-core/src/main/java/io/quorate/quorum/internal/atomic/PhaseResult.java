@@ -1,0 +1,39 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.error.QuorateException;
+import io.quorate.version.Version;
+import org.jspecify.annotations.Nullable;
+
+/** How a {@link Phase} has ended. */
+public sealed interface PhaseResult {
+
+    /**
+     * A majority has answered.
+     *
+     * @param isWon a prepare has the promises of a majority; the state of an accept or a read is chosen
+     * @param version that of the highest state reported; {@link Version#NONE} if all are absent
+     * @param state its envelope; null if it is a tombstone or absent, and for an accept
+     * @param promise the highest promise reported
+     * @param outbidTimestamp a ballot with a higher timestamp beats all that stood against this phase
+     * @param purgedUpTo the highest timestamp that a replica without a state may have purged
+     * @param clocks the replicas' clocks
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Answered(
+            boolean isWon,
+            Version version,
+            byte @Nullable [] state,
+            Version promise,
+            long outbidTimestamp,
+            long purgedUpTo,
+            Clocks clocks)
+            implements PhaseResult {}
+
+    /**
+     * Too few replicas have answered.
+     *
+     * @param error why
+     * @param mayBeStored false if no replica has stored the request, or ever will
+     */
+    record Failed(QuorateException error, boolean mayBeStored) implements PhaseResult {}
+}

@@ -1,0 +1,314 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.error.QuorateException;
+import io.quorate.transport.AtomicStates;
+import io.quorate.version.Version;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes one atomic key, by rounds of CASPaxos. All operations that wait share the next round.
+ *
+ * <ol>
+ *   <li><b>Prepare</b> a new ballot: a majority promises to count no lower one, and reports its states. The highest is
+ *       the {@link Base}.
+ *   <li><b>Compute</b> the next state from it, an {@link Attempt}.
+ *   <li><b>Accept</b> it. If a majority has promised nothing higher, it is chosen, and the callers get their answers.
+ *       It is also the base of the next round, which so needs no prepare.
+ * </ol>
+ *
+ * <p><b>At most once.</b> An attempt that has lost may still be adopted by another client. So the proposer remembers all
+ * its attempts, and looks for them in the {@link Lineage} of each new base. Operations of an attempt that is listed keep
+ * their verdicts. Those that are surely not listed are applied anew; once that is chosen, their earlier attempts are
+ * dead. If the lineage cannot tell, the operation is in doubt, and is never applied again.
+ *
+ * <p>Source: D. Rystsov, "CASPaxos: Replicated State Machines without logs", arXiv 1802.07000, 2018.
+ */
+public final class Proposer implements KeyMachine {
+
+    private static final int MAX_PER_ROUND = 1_024;
+
+    /** A base that has rested so long was probably not lost to a client that still works on the key. */
+    private static final int RESTED_ROUND_TRIPS = 4;
+
+    private final Set<Proposal> waiting = new LinkedHashSet<>();
+
+    /** The attempts that may yet be chosen, and have operations that wait; oldest first. */
+    private final List<Attempt> open = new ArrayList<>(2);
+
+    private final Contention contention = new Contention();
+
+    private @Nullable Base base;
+    private @Nullable Turn turn;
+    private @Nullable QuorateException lastError;
+    private long outbidTimestamp;
+
+    /** No operation that waits has an earlier deadline. */
+    private long firstDeadlineNs;
+
+    private boolean isPaused;
+    private long pausedUntilNs;
+    private boolean hasRetriedAtOnce;
+
+    /**
+     * The phase that is under way.
+     *
+     * @param phase the phase
+     * @param proposals the operations that it is for
+     * @param deadlineNs the latest of their deadlines
+     * @param from the base of an accept
+     * @param attempt what an accept proposes
+     * @param mayBeOutdated whether a loss says only that the ballot was too low, not that another client is at work
+     */
+    private record Turn(
+            Phase phase,
+            List<Proposal> proposals,
+            long deadlineNs,
+            @Nullable Base from,
+            @Nullable Attempt attempt,
+            boolean mayBeOutdated) {}
+
+    public void add(final Proposal proposal) {
+        if (waiting.isEmpty() || proposal.deadlineNs - firstDeadlineNs < 0) {
+            firstDeadlineNs = proposal.deadlineNs;
+        }
+        waiting.add(proposal);
+    }
+
+    @Override
+    public void proceed(final KeyEffects out) {
+        failOverdue(out);
+        if (turn == null && !isIdle() && isPaused && out.nowNs() - pausedUntilNs < 0) {
+            out.wakeAt(pausedUntilNs);
+        } else if (turn == null && !isIdle()) {
+            isPaused = false;
+            final Base known = base;
+            // A base is used once, so that no version ever has two values.
+            base = null;
+            if (known != null && known.isUsable(MAX_PER_ROUND, out)) {
+                failOvertaken(known.state().lineage(), out);
+                accept(known, out);
+            } else {
+                prepare(out);
+            }
+        }
+        if (!isIdle() && !endsWithPhase(firstDeadlineNs)) {
+            out.wakeAt(firstDeadlineNs);
+        }
+    }
+
+    private void prepare(final KeyEffects out) {
+        final Phase phase = Phase.prepare(out.newBallot(outbidTimestamp));
+        final List<Proposal> proposals = nextRound();
+        begin(new Turn(phase, proposals, lastDeadlineNs(proposals), null, null, !hasRetriedAtOnce), out);
+    }
+
+    private void accept(final Base known, final KeyEffects out) {
+        if (isIdle()) {
+            return;
+        }
+        final Attempt listed = listedIn(known.state().lineage());
+        final List<Proposal> proposals = nextRound();
+        final Attempt attempt =
+                Attempt.of(known, proposals, listed == null ? Collections.emptyMap() : listed.verdicts(), out);
+        if (attempt.isListed()) {
+            open.add(attempt);
+            attempt.verdicts().forEach((proposal, verdict) -> {
+                if (verdict.isApplied()) {
+                    proposal.attempts.add(attempt.version());
+                }
+            });
+        }
+        final Phase phase = Phase.accept(attempt.version(), attempt.state().encode());
+        final boolean hasRested = known.ageNs(out) > RESTED_ROUND_TRIPS * out.roundTripNs();
+        begin(new Turn(phase, proposals, lastDeadlineNs(proposals), known, attempt, hasRested), out);
+    }
+
+    private void begin(final Turn next, final KeyEffects out) {
+        turn = next;
+        out.begin(next.phase(), next.deadlineNs());
+    }
+
+    /** The operations that have waited longest. So every operation of an open attempt is among them. */
+    private List<Proposal> nextRound() {
+        final List<Proposal> proposals = new ArrayList<>(Math.min(waiting.size(), MAX_PER_ROUND));
+        for (Iterator<Proposal> all = waiting.iterator(); all.hasNext() && proposals.size() < MAX_PER_ROUND; ) {
+            proposals.add(all.next());
+        }
+        return proposals;
+    }
+
+    /** The latest own attempt that a state was built from. It has the verdicts of earlier ones that it was built from. */
+    private @Nullable Attempt listedIn(final Lineage lineage) {
+        for (int i = open.size() - 1; i >= 0; i--) {
+            if (lineage.lists(open.get(i).version())) {
+                return open.get(i);
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void onResult(final PhaseResult result, final KeyEffects out) {
+        final Turn ended = turn;
+        turn = null;
+        if (ended == null) {
+            return;
+        }
+        if (result instanceof PhaseResult.Failed failed) {
+            onFailed(ended, failed, out);
+        } else if (result instanceof PhaseResult.Answered answered) {
+            lastError = null;
+            if (!answered.isWon()) {
+                onLost(ended, answered, out);
+            } else if (ended.attempt() == null) {
+                onPrepared(ended, answered, out);
+            } else {
+                onChosen(Objects.requireNonNull(ended.from()), ended.attempt(), answered, out);
+            }
+        }
+    }
+
+    private void onPrepared(final Turn ended, final PhaseResult.Answered found, final KeyEffects out) {
+        base = Base.of(ended.phase().version(), found, out);
+        if (base == null) {
+            ended.proposals().forEach(proposal -> fail(proposal, KeyEffects.Reason.UNREADABLE, out));
+        } else {
+            contention.onPrepared(base);
+        }
+    }
+
+    private void onChosen(
+            final Base from, final Attempt chosen, final PhaseResult.Answered answered, final KeyEffects out) {
+        open.clear();
+        contention.onWin();
+        hasRetriedAtOnce = false;
+        // The step after a state that expires belongs to its tombstone.
+        if (chosen.state().expiresAtMs() == AtomicStates.NEVER && out.isCurrentWriter(chosen.version())) {
+            base = new Base(chosen.version(), chosen.state(), answered.clocks(), out.wallMs(), from.preparedNs());
+        }
+        chosen.verdicts().forEach((proposal, verdict) -> {
+            if (waiting.remove(proposal)) {
+                out.succeed(proposal, verdict);
+            }
+        });
+    }
+
+    private void onLost(final Turn ended, final PhaseResult.Answered answered, final KeyEffects out) {
+        outbidTimestamp = answered.outbidTimestamp();
+        // Without this, a client whose clock is behind would come back from every pause with a ballot that is too low.
+        hasRetriedAtOnce = ended.mayBeOutdated() && ended.attempt() == null;
+        if (!ended.mayBeOutdated()) {
+            pause(ended, out);
+        }
+    }
+
+    /** Operations that are in doubt go on while that may help. The others fail, as plain operations would. */
+    private void onFailed(final Turn ended, final PhaseResult.Failed failed, final KeyEffects out) {
+        lastError = failed.error();
+        if (ended.attempt() != null && !failed.mayBeStored()) {
+            final Version withdrawn = ended.attempt().version();
+            open.removeIf(attempt -> attempt.version().equals(withdrawn));
+            ended.proposals().forEach(proposal -> proposal.attempts.remove(withdrawn));
+        }
+        for (final Proposal proposal : ended.proposals()) {
+            if (proposal.attempts.isEmpty() || !failed.error().retryable()) {
+                fail(proposal, KeyEffects.Reason.REPLICAS, out);
+            }
+        }
+        pause(ended, out);
+    }
+
+    private void pause(final Turn ended, final KeyEffects out) {
+        isPaused = !isIdle();
+        pausedUntilNs = out.nowNs() + contention.pauseNs(ended.deadlineNs() - out.nowNs(), out);
+    }
+
+    private void failOvertaken(final Lineage lineage, final KeyEffects out) {
+        if (open.isEmpty()) {
+            return;
+        }
+        final Attempt listed = listedIn(lineage);
+        for (final Proposal proposal : nextRound()) {
+            final boolean isAnswered = listed != null && listed.verdicts().containsKey(proposal);
+            if (!isAnswered && lineage.mayHaveForgottenAny(proposal.attempts)) {
+                fail(proposal, KeyEffects.Reason.OVERTAKEN, out);
+            }
+        }
+    }
+
+    private void failOverdue(final KeyEffects out) {
+        if (isIdle() || out.nowNs() - firstDeadlineNs < 0 || endsWithPhase(firstDeadlineNs)) {
+            return;
+        }
+        boolean isFirst = true;
+        for (final Proposal proposal : waiting()) {
+            if (out.nowNs() - proposal.deadlineNs >= 0 && !endsWithPhase(proposal.deadlineNs)) {
+                fail(proposal, KeyEffects.Reason.DEADLINE, out);
+            } else if (isFirst || proposal.deadlineNs - firstDeadlineNs < 0) {
+                firstDeadlineNs = proposal.deadlineNs;
+                isFirst = false;
+            }
+        }
+    }
+
+    /** Whether the phase under way ends by a deadline. Its error says more than a timer could. */
+    private boolean endsWithPhase(final long deadlineNs) {
+        return turn != null && turn.deadlineNs() - deadlineNs <= 0;
+    }
+
+    private static long lastDeadlineNs(final List<Proposal> proposals) {
+        long lastNs = proposals.get(0).deadlineNs;
+        for (final Proposal proposal : proposals) {
+            lastNs = proposal.deadlineNs - lastNs > 0 ? proposal.deadlineNs : lastNs;
+        }
+        return lastNs;
+    }
+
+    private void fail(final Proposal proposal, final KeyEffects.Reason reason, final KeyEffects out) {
+        if (waiting.contains(proposal)) {
+            final QuorateException error = lastError;
+            drop(proposal);
+            out.fail(proposal, reason, error);
+        }
+    }
+
+    @Override
+    public void drop(final Proposal proposal) {
+        waiting.remove(proposal);
+        // An attempt is of use as long as one of its operations waits.
+        open.removeIf(attempt -> attempt.verdicts().containsKey(proposal)
+                && Collections.disjoint(waiting, attempt.verdicts().keySet()));
+        if (isIdle()) {
+            turn = null;
+            lastError = null;
+            isPaused = false;
+        }
+    }
+
+    @Override
+    public List<Proposal> waiting() {
+        return List.copyOf(waiting);
+    }
+
+    @Override
+    public boolean isIdle() {
+        return waiting.isEmpty();
+    }
+
+    /** The size of the value that it keeps for its next round, in bytes; -1 if that needs a prepare anyway. */
+    public int keptBytes() {
+        if (base == null) {
+            return -1;
+        }
+        final Entry entry = base.state().entry();
+        return (entry == null ? 0 : entry.value().length)
+                + base.state().lineage().attempts().size() * Lineage.BYTES_IN_MEMORY;
+    }
+}
