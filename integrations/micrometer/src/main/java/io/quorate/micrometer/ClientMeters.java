@@ -90,7 +90,7 @@ final class ClientMeters {
     /** The name of a counter without its prefix: {@code FAILED_X} is one meter with a tag, and so are gets, puts and deletes. */
     private static String nameOf(final Counter counter) {
         return switch (counter) {
-            case GETS, PUTS, DELETES -> PREFIX + "operations";
+            case GETS, PUTS, DELETES, ATOMIC_GETS, ATOMIC_WRITES -> PREFIX + "operations";
             default ->
                 counter.name().startsWith(FAILED)
                         ? PREFIX + "failures"
@@ -100,7 +100,8 @@ final class ClientMeters {
 
     private static String descriptionOf(final Counter counter) {
         return switch (counter) {
-            case GETS, PUTS, DELETES -> "Operations accepted. Those refused at once count only as failures.";
+            case GETS, PUTS, DELETES, ATOMIC_GETS, ATOMIC_WRITES ->
+                "Operations accepted. Those refused at once count only as failures.";
             default ->
                 counter.name().startsWith(FAILED)
                         ? "Operations that failed, by cause."
@@ -113,6 +114,8 @@ final class ClientMeters {
             case GETS -> Tags.of("operation", "get");
             case PUTS -> Tags.of("operation", "put");
             case DELETES -> Tags.of("operation", "delete");
+            case ATOMIC_GETS -> Tags.of("operation", "atomic_get");
+            case ATOMIC_WRITES -> Tags.of("operation", "atomic_write");
             default ->
                 counter.name().startsWith(FAILED)
                         ? Tags.of(

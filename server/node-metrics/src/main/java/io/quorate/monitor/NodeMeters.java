@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** What a node tells about itself, how long its answers take, and the state of its JVM. */
 final class NodeMeters implements MeterBinder, AutoCloseable {
     /** By the constants of {@link io.quorate.transport.ReplicaRequest}. */
-    private static final String[] KINDS = {"other", "read", "read_version", "store", "repair", "ring_state"};
+    private static final String[] KINDS = {
+        "other", "read", "read_version", "store", "repair", "ring_state", "prepare", "accept", "read_pair"
+    };
     /** By {@link #outcome}. */
     private static final String[] OUTCOMES = {"answered", "refused", "overloaded", "stale_epoch", "maybe_applied"};
 

@@ -134,8 +134,15 @@ public final class NodeServer implements AutoCloseable {
             node = new StorageNode(config, engine, env);
             // Before the server listens: a node without its sync would vote at once.
             sync = new StoreSync(node, peers, settings.syncOptions(), env, follower);
+            if (settings.atomicKeys()) {
+                sync.allowAtomicKeys();
+            }
         } catch (final UncheckedIOException e) {
             throw cannotOpen(Objects.requireNonNull(e.getCause()));
+        }
+        final String whyNoAtomicKeys = settings.whyNoAtomicKeys();
+        if (whyNoAtomicKeys != null) {
+            node.refuseAtomicKeys(whyNoAtomicKeys);
         }
         sync.onAdvice(settings.onWaiting());
         NodeWarmup.once(config.placement(), settings.warmup());

@@ -36,6 +36,7 @@ public final class NodeServerBuilder {
     private SyncMode sync = SyncMode.ALWAYS;
     private long dataMemoryBytes = DiskOptions.DEFAULT_MEMORY_BYTES;
     private boolean allowDataLoss;
+    private boolean atomicKeys;
     private SyncOptions syncOptions = SyncOptions.DEFAULT;
     private @Nullable Duration tombstoneGrace;
     private Consumer<GrpcNodeServerOptions.Builder> grpc = options -> {};
@@ -179,6 +180,18 @@ public final class NodeServerBuilder {
     }
 
     /**
+     * Turns atomic keys on for a cluster that an older release has founded, once all its members are upgraded. The
+     * cluster remembers it, so one start of one node is enough. A new cluster has them anyway. Default: false.
+     *
+     * @param value whether to turn them on; false turns nothing off
+     * @return this builder
+     */
+    public NodeServerBuilder atomicKeys(final boolean value) {
+        atomicKeys = value;
+        return this;
+    }
+
+    /**
      * Sets how the node pulls missing data and repairs its keys. Default: {@link SyncOptions#DEFAULT}.
      *
      * @param value the options
@@ -299,6 +312,7 @@ public final class NodeServerBuilder {
                 sync,
                 dataMemoryBytes,
                 allowDataLoss,
+                atomicKeys,
                 syncOptions,
                 tombstoneGrace,
                 grpc,

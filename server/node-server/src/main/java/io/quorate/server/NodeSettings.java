@@ -39,6 +39,7 @@ record NodeSettings(
         SyncMode sync,
         long dataMemoryBytes,
         boolean allowDataLoss,
+        boolean atomicKeys,
         SyncOptions syncOptions,
         @Nullable Duration tombstoneGrace,
         Consumer<GrpcNodeServerOptions.Builder> grpc,
@@ -66,6 +67,10 @@ record NodeSettings(
         if (dataMemoryBytes < DiskOptions.LEAST_MEMORY_BYTES) {
             throw new IllegalArgumentException("dataMemoryBytes(" + dataMemoryBytes + ") must be "
                     + DiskOptions.LEAST_MEMORY_BYTES + " or more, which is 8 MiB");
+        }
+        if (atomicKeys && !sync.equals(SyncMode.ALWAYS)) {
+            throw new IllegalArgumentException("sync(" + syncText() + ") can lose acknowledged writes, and"
+                    + " atomicKeys() needs every one: use sync(always)");
         }
         if (linearizablePuts && !allowDataLoss && !sync.equals(SyncMode.ALWAYS)) {
             throw new IllegalArgumentException("sync(" + syncText() + ") can lose acknowledged writes, and"
@@ -147,6 +152,15 @@ record NodeSettings(
         return tls == null || peerCa == null
                 ? tls
                 : new GrpcTls(peerCa, tls.certificate(), tls.key(), tls.passwordFile());
+    }
+
+    /** Why this node cannot serve atomic keys, or null. */
+    @Nullable
+    String whyNoAtomicKeys() {
+        return sync.equals(SyncMode.ALWAYS)
+                ? null
+                : "atomic keys need --sync always, and this node runs with --sync " + syncText()
+                        + ": restart it without";
     }
 
     private long tombstoneGraceMs() {

@@ -45,6 +45,7 @@ public final class HistoryDocument {
         out.addProperty("writeQuorum", history.writeQuorum());
         out.addProperty("purgedUpTo", HexFormat.of().toHexDigits(history.purgedUpTo()));
         out.addProperty("lossAcceptedMs", history.lossAcceptedMs());
+        out.addProperty("allowsAtomicKeys", history.allowsAtomicKeys());
         final JsonArray stores = new JsonArray();
         for (final StoreRecord store : record.stores()) {
             final JsonObject one = new JsonObject();
@@ -84,7 +85,9 @@ public final class HistoryDocument {
                             ClusterHistory.Origin.valueOf(textOf(in, "origin").toUpperCase(Locale.ROOT)),
                             RingDocument.field(in, "writeQuorum").getAsInt(),
                             HexFormat.fromHexDigitsToLong(textOf(in, "purgedUpTo")),
-                            RingDocument.field(in, "lossAcceptedMs").getAsLong()),
+                            RingDocument.field(in, "lossAcceptedMs").getAsLong(),
+                            in.has("allowsAtomicKeys")
+                                    && in.get("allowsAtomicKeys").getAsBoolean()),
                     stores);
         } catch (final JsonParseException
                 | IllegalStateException

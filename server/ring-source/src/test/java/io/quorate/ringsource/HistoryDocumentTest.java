@@ -27,7 +27,7 @@ class HistoryDocumentTest {
     void shouldSkipUnknownFieldsWhenTheFormatIsKnown() throws IOException {
         assertEquals(
                 new HistoryRecord(
-                        new ClusterHistory(new UUID(1, 2), ClusterHistory.Origin.FOUNDED, 2, -1, 7),
+                        new ClusterHistory(new UUID(1, 2), ClusterHistory.Origin.FOUNDED, 2, -1, 7, false),
                         List.of(new StoreRecord("a:1", 3, 4, 5, 6, 16))),
                 HistoryDocument.parse(FORMAT_1));
     }
@@ -68,7 +68,8 @@ class HistoryDocumentTest {
                         ClusterHistory.Origin.values()[random.nextInt(3)],
                         random.nextInt(4),
                         random.nextLong(),
-                        random.nextLong(Long.MAX_VALUE)),
+                        random.nextLong(Long.MAX_VALUE),
+                        random.nextBoolean()),
                 IntStream.range(0, random.nextInt(4))
                         .mapToObj(i -> new StoreRecord(
                                 "node-" + i + ":1",

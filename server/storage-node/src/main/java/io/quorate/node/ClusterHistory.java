@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param writeQuorum the smallest W that an operator has declared; 0 if none has
  * @param purgedUpTo no tombstone with a higher timestamp has been purged, compared unsigned; 0 if none has
  * @param lossAcceptedMs when a store last got its vote without all its data, in milliseconds since 1970; 0 if none has
+ * @param allowsAtomicKeys whether an operator has turned atomic keys on; a cluster that was founded with its ID needs none
  */
-public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purgedUpTo, long lossAcceptedMs) {
+public record ClusterHistory(
+        UUID id, Origin origin, int writeQuorum, long purgedUpTo, long lossAcceptedMs, boolean allowsAtomicKeys) {
 
     /** Nothing is known. */
-    public static final ClusterHistory UNKNOWN = new ClusterHistory(new UUID(0, 0), Origin.PROPOSED, 0, 0, 0);
+    public static final ClusterHistory UNKNOWN = new ClusterHistory(new UUID(0, 0), Origin.PROPOSED, 0, 0, 0, false);
 
     /** How a cluster got its ID. */
     public enum Origin {
@@ -66,7 +68,7 @@ public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purge
      */
     public ClusterHistory withWriteQuorum(final int declared) {
         final int lowest = writeQuorum == 0 || declared == 0 ? writeQuorum + declared : Math.min(writeQuorum, declared);
-        return new ClusterHistory(id, origin, lowest, purgedUpTo, lossAcceptedMs);
+        return new ClusterHistory(id, origin, lowest, purgedUpTo, lossAcceptedMs, allowsAtomicKeys);
     }
 
     /**
@@ -77,7 +79,7 @@ public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purge
      * @return the changed copy
      */
     public ClusterHistory withId(final UUID newId, final Origin newOrigin) {
-        return new ClusterHistory(newId, newOrigin, writeQuorum, purgedUpTo, lossAcceptedMs);
+        return new ClusterHistory(newId, newOrigin, writeQuorum, purgedUpTo, lossAcceptedMs, allowsAtomicKeys);
     }
 
     /**
@@ -88,7 +90,7 @@ public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purge
      */
     public ClusterHistory withPurge(final long timestamp) {
         return Long.compareUnsigned(timestamp, purgedUpTo) > 0
-                ? new ClusterHistory(id, origin, writeQuorum, timestamp, lossAcceptedMs)
+                ? new ClusterHistory(id, origin, writeQuorum, timestamp, lossAcceptedMs, allowsAtomicKeys)
                 : this;
     }
 
@@ -99,7 +101,8 @@ public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purge
      * @return the changed copy
      */
     public ClusterHistory withLoss(final long atMs) {
-        return new ClusterHistory(id, origin, writeQuorum, purgedUpTo, Math.max(lossAcceptedMs, atMs));
+        return new ClusterHistory(
+                id, origin, writeQuorum, purgedUpTo, Math.max(lossAcceptedMs, atMs), allowsAtomicKeys);
     }
 
     /**
@@ -109,6 +112,18 @@ public record ClusterHistory(UUID id, Origin origin, int writeQuorum, long purge
      * @return a copy with this ID and the facts of both
      */
     public ClusterHistory withFactsOf(final ClusterHistory other) {
-        return withWriteQuorum(other.writeQuorum).withPurge(other.purgedUpTo).withLoss(other.lossAcceptedMs);
+        final ClusterHistory both =
+                withWriteQuorum(other.writeQuorum).withPurge(other.purgedUpTo).withLoss(other.lossAcceptedMs);
+        return other.allowsAtomicKeys ? both.withAtomicKeys() : both;
+    }
+
+    /** {@return a copy in which an operator has turned atomic keys on} */
+    public ClusterHistory withAtomicKeys() {
+        return new ClusterHistory(id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, true);
+    }
+
+    /** {@return whether nodes serve atomic keys. An ID proves that all members have run a release that can} */
+    public boolean hasAtomicKeys() {
+        return origin == Origin.FOUNDED || (isSettled() && allowsAtomicKeys);
     }
 }

@@ -155,7 +155,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
         // A client that asks for the ring may have an old epoch, which must not fail the request.
         askedEpoch = request.kind() == ReplicaRequest.RING_STATE ? 0 : request.ringEpoch();
         askedRoster = request.roster();
-        stores = request.kind() == ReplicaRequest.STORE || request.kind() == ReplicaRequest.REPAIR;
+        stores = ReplicaRequest.hasStoreReply(request.kind()) && request.kind() != ReplicaRequest.READ_PAIR;
         setNodeWallMs(0);
         clear();
     }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param isDamaged whether the records from the start of the page to {@code next} are unreadable, and so missing
  * @param fingerprint that of the ring that the node serves; null from a release that does not send it
  * @param history the history of its store; null from a release that has none
+ * @param wallMs its wall clock, in milliseconds since 1970; 0 from a release that does not send it
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerAnswer(
@@ -49,7 +50,8 @@ public record PeerAnswer(
         long tombstoneGraceMs,
         boolean isDamaged,
         @Nullable String fingerprint,
-        @Nullable ClusterHistory history) {
+        @Nullable ClusterHistory history,
+        long wallMs) {
     private static final int FIXED_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES + 1;
 
     /**
@@ -102,7 +104,8 @@ public record PeerAnswer(
                 tombstoneGraceMs,
                 false,
                 null,
-                null);
+                null,
+                0);
     }
 
     /** {@return the name of the member that answers} */

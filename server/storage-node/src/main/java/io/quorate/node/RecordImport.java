@@ -1,6 +1,8 @@
 package io.quorate.node;
 
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
+import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -114,12 +116,14 @@ public final class RecordImport {
      * @return why the node would refuse it, or null
      */
     public static @Nullable String problemOf(final PeerEntry record, final int maxKeyBytes, final int maxValueBytes) {
-        final int keyBytes = record.key().length;
+        // The limits are for what users write, without what an atomic key adds to it.
+        final boolean isAtomic = AtomicNames.isReserved(record.key(), 0, record.key().length);
+        final int keyBytes = record.key().length - (isAtomic ? AtomicNames.SUFFIX_BYTES : 0);
         final int valueBytes = record.value().length;
         if (keyBytes == 0 || keyBytes > maxKeyBytes) {
             return "a key has " + keyBytes + " bytes, and the node takes 1 to " + maxKeyBytes;
         }
-        if (valueBytes > maxValueBytes) {
+        if (valueBytes - (isAtomic ? AtomicStates.MAX_OVERHEAD_BYTES : 0) > maxValueBytes) {
             return "a value has " + valueBytes + " bytes, and the node takes " + maxValueBytes;
         }
         return record.tombstone() && valueBytes > 0 ? "a tombstone has a value, and must have none" : null;

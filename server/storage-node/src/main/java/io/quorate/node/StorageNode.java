@@ -12,6 +12,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.RequestValidator;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +41,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class StorageNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StorageNode.class);
+    private static final String ATOMIC_KEYS_ARE_OFF =
+            "atomic keys are off, since an older release founded this cluster:"
+                    + " upgrade all nodes, then restart one with --atomic";
 
     private final NodeConfig config;
     private final StorageEngine engine;
@@ -49,6 +53,10 @@ public final class StorageNode implements AutoCloseable {
     private final LocalStore store;
     private volatile @Nullable AnswerListener listener;
     private volatile @Nullable StoreSync sync;
+    private volatile @Nullable String whyNoAtomicKeys;
+
+    /** Without a {@link StoreSync} no older release copies its records, so nothing speaks against them. */
+    private volatile boolean hasClusterAtomicKeys = true;
     /**
      * Creates a node that is ready to serve.
      *
@@ -110,6 +118,8 @@ public final class StorageNode implements AutoCloseable {
                         engine.store(isLate ? onlyIfHeld(request) : request, reply);
                     }
                 }
+                case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR ->
+                    handleAtomic(request, reply, current);
                 case ReplicaRequest.RING_STATE -> {
                     reply.setHeld(ReplicaReply.VALUE, 0, 0);
                     final ByteBuffer encoded = (request.flags() & ReplicaRequest.FLAG_WANT_CLUSTER) == 0
@@ -125,6 +135,29 @@ public final class StorageNode implements AutoCloseable {
             reply.fail(
                     ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the storage engine failed: " + e);
         }
+    }
+
+    private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
+        // Not as a store, which a joining node would take: each of these requests contains a read.
+        if (!validator.admitsAtomic(request, reply, current.epoch) || !current.admits(request, reply, false)) {
+            return;
+        }
+        final String refusal = hasClusterAtomicKeys ? whyNoAtomicKeys : ATOMIC_KEYS_ARE_OFF;
+        if (refusal == null) {
+            AtomicExchange.serve(engine, store.grace(), request, reply);
+        } else {
+            reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, refusal);
+        }
+    }
+
+    /**
+     * Makes the node refuse requests for atomic keys. Call it if the engine can lose a write that it has acknowledged,
+     * and keep its identity: a forgotten promise lets two clients win.
+     *
+     * @param reason what clients are told, with what the operator can do
+     */
+    public void refuseAtomicKeys(final String reason) {
+        whyNoAtomicKeys = Objects.requireNonNull(reason, "reason");
     }
 
     private static ReplicaRequest onlyIfHeld(final ReplicaRequest request) {
@@ -324,6 +357,10 @@ public final class StorageNode implements AutoCloseable {
     /** Sets who answers other members. */
     void attach(final StoreSync newSync) {
         sync = newSync;
+    }
+
+    void setClusterHasAtomicKeys(final boolean hasAtomicKeys) {
+        hasClusterAtomicKeys = hasAtomicKeys;
     }
 
     NodeRing ring() {

@@ -29,6 +29,7 @@ public final class StoreSync {
 
     private final PeerRequestHandler handler;
     private final SyncMachine machine;
+    private final StoreHistory history;
 
     /**
      * Attaches to a node whose members are fixed. It serves nothing from now on until it may.
@@ -61,7 +62,7 @@ public final class StoreSync {
         final LocalStore store = node.store();
         final NodeRing ring = node.ring();
         final StoreRoster roster = new StoreRoster(store.engine(), config.selfName(), env, ring::setRoster);
-        final StoreHistory history = new StoreHistory(
+        this.history = new StoreHistory(
                 store.engine(),
                 store.grace().purgeLimitOf(config.tombstoneGraceMs()),
                 roster.phase(),
@@ -83,6 +84,7 @@ public final class StoreSync {
         final UUID id = history.isSettled() ? history.id() : null;
         final ClientQuorums quorums = new ClientQuorums(options.readQuorum(), history.writeQuorum());
         node.store().grace().setPurgedUpTo(history.purgedUpTo());
+        node.setClusterHasAtomicKeys(history.hasAtomicKeys());
         node.ring().describeCluster(replicas -> new ClusterFacts(id, quorums.safeWriteQuorum(replicas)));
     }
 
@@ -93,6 +95,16 @@ public final class StoreSync {
      */
     public void onAdvice(final Consumer<String> listener) {
         machine.onAdvice(listener);
+    }
+
+    /**
+     * Turns atomic keys on for a cluster that an older release has founded, for good. They are on once all members have
+     * run this release. A new cluster has them anyway. Call it before {@link #start}, which tells the other members.
+     *
+     * @throws java.io.UncheckedIOException if the store cannot remember it
+     */
+    public void allowAtomicKeys() {
+        history.allowAtomicKeys();
     }
 
     /** Starts the protocol. A node that is alone in its ring, and has lost nothing, votes at once. */

@@ -4,6 +4,7 @@ import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncMode;
+import io.quorate.ring.AtomicNames;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -42,6 +43,7 @@ final class Committer implements Runnable {
     private final Damages damages;
     private final FolderWatch watch;
     private final DamageMark mark;
+    private final StoreIdentity identity;
     private final Consumer<String> onFailure;
 
     private final Object lock = new Object();
@@ -49,6 +51,8 @@ final class Committer implements Runnable {
     private StoreBatch committing;
     private boolean isClosing;
     private volatile boolean isFailed;
+    private volatile boolean expectsAtomicRecords;
+    private boolean hasRaisedFormat;
 
     private final WriteBatch writes = new WriteBatch();
     private final Lookup lookup;
@@ -82,6 +86,7 @@ final class Committer implements Runnable {
             final Damages damages,
             final FolderWatch watch,
             final DamageMark mark,
+            final StoreIdentity identity,
             final Consumer<String> onFailure,
             final IntFunction<ByteBuffer> allocator) {
         this.database = database;
@@ -93,6 +98,7 @@ final class Committer implements Runnable {
         this.damages = damages;
         this.watch = watch;
         this.mark = mark;
+        this.identity = identity;
         this.onFailure = onFailure;
         this.lookup = new Lookup(allocator);
         this.filling = new StoreBatch(maxBatchBytes, allocator);
@@ -101,6 +107,9 @@ final class Committer implements Runnable {
 
     /** Takes a store, or refuses it at once. */
     void submit(final long token, final byte[] key, final ReplicaRequest request, final NodeReply reply) {
+        if (!expectsAtomicRecords && AtomicNames.isReserved(key, 0, request.keyLength())) {
+            expectsAtomicRecords = true;
+        }
         final boolean isOpen;
         boolean isTaken = false;
         synchronized (lock) {
@@ -234,6 +243,10 @@ final class Committer implements Runnable {
         final int count = batch.count();
         final long keys;
         try {
+            if (!hasRaisedFormat && expectsAtomicRecords && hasSpace) {
+                identity.allowAtomicRecords();
+                hasRaisedFormat = true;
+            }
             keys = decideAll(batch);
         } catch (final Throwable e) {
             // For want of memory, for example. Nothing was written.

@@ -4,6 +4,7 @@ import io.quorate.node.DiskOptions;
 import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
+import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.SyncMode;
 import io.quorate.ring.KeyHash;
@@ -85,6 +86,7 @@ final class RocksEngine implements StorageEngine {
                 damages,
                 watch,
                 folder.damageMark(),
+                folder.identity(),
                 options.onFailure(),
                 allocator);
         this.lookups = new LookupPool(allocator);

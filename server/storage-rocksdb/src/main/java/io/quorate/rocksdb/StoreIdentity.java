@@ -30,7 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class StoreIdentity implements StoreFacts {
     static final String FILE = "store.properties";
 
-    private static final int FORMAT = 1;
+    private static final int FIRST_FORMAT = 1;
+
+    /** The same, once it has records of atomic keys. Older releases would not find these, so they must refuse it. */
+    private static final int FORMAT = 2;
+
     private static final String HEADING =
             "# The store of a Quorate node. Do not edit: the last line protects the others.";
     private static final String FORMAT_KEY = "format";
@@ -65,7 +69,7 @@ final class StoreIdentity implements StoreFacts {
     static StoreIdentity create(final Path folder, final String member, final String hash, final UUID store)
             throws IOException {
         final Map<String, String> lines = new TreeMap<>();
-        lines.put(FORMAT_KEY, Integer.toString(FORMAT));
+        lines.put(FORMAT_KEY, Integer.toString(FIRST_FORMAT));
         lines.put(MEMBER, member);
         lines.put(HASH, hash);
         lines.put(STORE, store.toString());
@@ -117,7 +121,9 @@ final class StoreIdentity implements StoreFacts {
                         line -> lines.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
         // First, since a later version may protect its lines in another way.
         final String format = lines.get(FORMAT_KEY);
-        if (format != null && !format.equals(Integer.toString(FORMAT))) {
+        if (format != null
+                && !format.equals(Integer.toString(FIRST_FORMAT))
+                && !format.equals(Integer.toString(FORMAT))) {
             throw new StoreRefusedException(folder + " has format " + format + ", this version of Quorate reads format "
                     + FORMAT + ": start the version that wrote it, or a later one");
         }
@@ -186,6 +192,19 @@ final class StoreIdentity implements StoreFacts {
     @Override
     public synchronized long bootCount() {
         return Long.parseLong(line(BOOTS));
+    }
+
+    /** Raises the format for records of atomic keys. When this returns, it is durable. */
+    synchronized void allowAtomicRecords() throws IOException {
+        final String before = lines.put(FORMAT_KEY, Integer.toString(FORMAT));
+        if (!Integer.toString(FORMAT).equals(before)) {
+            try {
+                write();
+            } catch (final IOException e) {
+                lines.put(FORMAT_KEY, Integer.toString(FIRST_FORMAT));
+                throw e;
+            }
+        }
     }
 
     /** Counts a start. When this returns, the new count is durable. */

@@ -56,7 +56,7 @@ class ModuleRulesTest {
             "transport.frame",
             "transport.internal..",
             "metrics",
-            "quorum",
+            "quorum..",
             "engine..",
             "call");
 

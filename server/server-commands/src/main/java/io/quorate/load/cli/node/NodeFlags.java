@@ -13,6 +13,7 @@ final class NodeFlags {
             Map.entry("a CA in tls", "--tls-client-ca"),
             Map.entry("access", "--access"),
             Map.entry("advertise", "--advertise"),
+            Map.entry("atomicKeys", "--atomic"),
             Map.entry("allowDataLoss", "--allow-data-loss"),
             Map.entry("data", "--data"),
             Map.entry("epoch", "--epoch"),

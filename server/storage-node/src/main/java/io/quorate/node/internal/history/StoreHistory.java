@@ -27,6 +27,7 @@ public final class StoreHistory {
     private static final int LOSS = 4;
     private static final int LOSS_AT_VOTE = 5;
     private static final int BOOT = 6;
+    private static final int ATOMIC_KEYS = 7;
 
     private final StoreFacts facts;
     private final Consumer<ClusterHistory> publisher;
@@ -73,7 +74,8 @@ public final class StoreHistory {
                 Origin.valueOf(words[1]),
                 Integer.parseInt(words[2]),
                 Long.parseLong(words[PURGED]),
-                Long.parseLong(words[LOSS]));
+                Long.parseLong(words[LOSS]),
+                words.length > ATOMIC_KEYS && Boolean.parseBoolean(words[ATOMIC_KEYS]));
     }
 
     /**
@@ -137,6 +139,10 @@ public final class StoreHistory {
         change(history.withWriteQuorum(writeQuorum), lossAtVoteMs);
     }
 
+    public synchronized void allowAtomicKeys() {
+        change(history.withAtomicKeys(), lossAtVoteMs);
+    }
+
     /** Records that these tombstones may be purged. Call it before any of them is. */
     public synchronized void notePurge(final List<PeerEntry> tombstones) {
         ClusterHistory next = history;
@@ -180,7 +186,8 @@ public final class StoreHistory {
                 Long.toString(next.purgedUpTo()),
                 Long.toString(next.lossAcceptedMs()),
                 Long.toString(nextLossAtVoteMs),
-                Long.toString(facts.bootCount()));
+                Long.toString(facts.bootCount()),
+                Boolean.toString(next.allowsAtomicKeys()));
         facts.remember(FACT, text);
         history = next;
         lossAtVoteMs = nextLossAtVoteMs;

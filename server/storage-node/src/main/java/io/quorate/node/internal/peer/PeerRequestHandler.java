@@ -16,6 +16,7 @@ import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PageReader;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import io.quorate.time.Env;
@@ -80,6 +81,11 @@ public final class PeerRequestHandler {
             throw new IllegalStateException(
                     "a record is damaged, and the release of " + from.member() + " cannot skip it");
         }
+        if (call.history() == null && hasAtomicRecords(result.page())) {
+            // It would keep them at other tokens, and purge promises too early.
+            throw new IllegalStateException("this cluster has atomic keys, which the release of " + from.member()
+                    + " cannot copy: upgrade that node");
+        }
         final boolean isAboutStores = request instanceof PeerRequest.Greeting || request instanceof PeerRequest.Fence;
         // Read before the stores: a peer that learns of a settled history must get its founders too.
         final ClusterHistory own = history.get();
@@ -100,7 +106,12 @@ public final class PeerRequestHandler {
                 store.config().tombstoneGraceMs(),
                 result.page().isDamaged(),
                 served.state.fingerprintText(),
-                own);
+                own,
+                store.wallMs());
+    }
+
+    private static boolean hasAtomicRecords(final PageReader.Page page) {
+        return page.entries().stream().anyMatch(entry -> AtomicNames.isReserved(entry.key(), 0, entry.key().length));
     }
 
     /** Remembers the caller's store, and what it knows of the cluster. */

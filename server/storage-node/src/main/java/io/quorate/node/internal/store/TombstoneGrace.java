@@ -33,6 +33,22 @@ public final class TombstoneGrace {
         purgedUpTo = timestamp;
     }
 
+    public long purgedUpTo() {
+        return purgedUpTo;
+    }
+
+    /** Whether a promise above this prepare or accept may have been purged, or may be before the request is stored. */
+    public boolean isTooOldForBallot(final long timestamp) {
+        return Long.compareUnsigned(timestamp, purgedUpTo) <= 0 || (isFinite() && ageMs(timestamp) > graceMs / 2);
+    }
+
+    /** A timestamp for a client to beat whose ballot is too old. It is not below that ballot's. */
+    public long youngTimestampAbove(final long timestamp) {
+        final long now = HybridLogicalClock.of(Math.max(0, env.wallMs()), 0);
+        final long limit = Long.compareUnsigned(now, purgedUpTo) > 0 ? now : purgedUpTo;
+        return Long.compareUnsigned(limit, timestamp) > 0 ? limit : timestamp;
+    }
+
     /** False if tombstones are kept for ever. */
     public boolean isFinite() {
         return graceMs != NodeConfig.KEEP_TOMBSTONES;

@@ -55,6 +55,7 @@ final class ReplicaRepair implements Puller {
     private final List<String> skipped = new ArrayList<>();
 
     private @Nullable StorePull pull;
+    private @Nullable ExpirySweep expiry;
     private RepairScope scope = RepairScope.DEFAULT;
     private long writesBefore;
     private long bytesBefore;
@@ -106,6 +107,9 @@ final class ReplicaRepair implements Puller {
 
     void stop() {
         scheduleCount++;
+        if (expiry != null) {
+            expiry.stop();
+        }
         purge.stop();
         setPull(null);
         setRunning(false);
@@ -184,7 +188,13 @@ final class ReplicaRepair implements Puller {
         }
         // A full repair stays due until the purge has ended too.
         dueNs = peers.nowNs();
-        // Purge only after the pulls: a pulled version may be older than a tombstone that is purged.
+        final ExpirySweep sweep = new ExpirySweep(store, peers, ring.snapshot(), this::purge);
+        expiry = sweep;
+        sweep.run();
+    }
+
+    /** Only after the pulls: a pulled version may be older than a tombstone that is purged. */
+    private void purge() {
         final int scheduledAs = scheduleCount;
         purge.run(options.repairEveryNs() / PURGE_SHARE, () -> {
             if (scheduledAs == scheduleCount) {

@@ -3,6 +3,7 @@ package io.quorate.node.internal.upkeep;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PeerNetwork;
+import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
@@ -11,9 +12,14 @@ import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PullCounts;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.version.Versions;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +41,10 @@ import org.slf4j.LoggerFactory;
  *       have been purged, and discards the old values that its sources lack ({@code StaleRecords}).
  * </ul>
  *
+ * <p><b>The promise of an atomic key</b> is a tombstone too, but it goes by the key's <em>state</em>. A promise above a
+ * state says that the state may not be chosen. So it goes only if every replica's state is at or above it, or if no member
+ * has a state at all. Nodes refuse ballots that are as old as a purged promise.
+ *
  * <p>If a replica misses the request to purge, the next repair copies its tombstone back to the others, and a later
  * purge removes it.
  *
@@ -48,6 +58,9 @@ final class TombstonePurge implements KeySweep.Rules {
     private final StoreHistory history;
     private final CurrentRing ring;
     private final Peers peers;
+    /** The promises of the current page whose key has no state in this store. */
+    private final Set<ByteBuffer> withoutState = new TreeSet<>();
+
     private @Nullable KeySweep sweep;
     private Runnable onEnded = () -> {};
     private long deadlineNs;
@@ -110,13 +123,35 @@ final class TombstonePurge implements KeySweep.Rules {
     @Override
     public void onCandidates(final List<PeerEntry> keys) {
         history.notePurge(keys);
+        withoutState.clear();
+        keys.removeIf(own -> AtomicNames.isPromise(own.key()) && !mayGoHere(own));
+    }
+
+    private boolean mayGoHere(final PeerEntry promise) {
+        final List<PeerEntry> state = new ArrayList<>(1);
+        store.lookUp(List.of(questionOf(promise)), state);
+        return state.isEmpty() ? withoutState.add(ByteBuffer.wrap(promise.key())) : isAtLeast(state.get(0), promise);
+    }
+
+    @Override
+    public PeerEntry questionOf(final PeerEntry own) {
+        if (!AtomicNames.isPromise(own.key())) {
+            return own;
+        }
+        final byte[] state = AtomicNames.stateOf(AtomicNames.keyOf(own.key()));
+        return new PeerEntry(state, true, own.timestamp(), own.writerId(), own.value());
+    }
+
+    private static boolean isAtLeast(final PeerEntry held, final PeerEntry own) {
+        return Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
     }
 
     @Override
     public boolean confirms(final PeerEntry own, final @Nullable PeerEntry held, final String member, final int slot) {
-        return held == null
-                ? !isReplica(member, slot)
-                : Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
+        if (withoutState.contains(ByteBuffer.wrap(own.key()))) {
+            return held == null;
+        }
+        return held == null ? !isReplica(member, slot) : isAtLeast(held, own);
     }
 
     /** A peer with a longer grace would accept late writes that this purge assumes are refused. */

@@ -303,7 +303,7 @@ public final class Calls {
 
     /** Whether it is a reply of the right kind, from a store that names itself. */
     private boolean fits(final ReplyFrameReader answer) {
-        final boolean isStore = claimedKind == ReplicaRequest.STORE || claimedKind == ReplicaRequest.REPAIR;
+        final boolean isStore = ReplicaRequest.hasStoreReply(claimedKind);
         return !answer.isFailure()
                 && !answer.isTooLarge()
                 && isStore == (answer.result() >= ReplicaReply.STORED)

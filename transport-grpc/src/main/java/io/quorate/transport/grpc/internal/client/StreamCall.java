@@ -127,7 +127,7 @@ final class StreamCall {
     }
 
     boolean isStore() {
-        return kind == ReplicaRequest.STORE || kind == ReplicaRequest.REPAIR;
+        return ReplicaRequest.hasStoreReply(kind);
     }
 
     /** The state word, for {@link #stage} and {@link #callId}. */

@@ -13,6 +13,8 @@ import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.PutRequest;
 import io.quorate.proto.kvstore.PutResponse;
 import io.quorate.proto.kvstore.RingStateRequest;
+import io.quorate.proto.v1.AtomicRequest;
+import io.quorate.proto.v1.AtomicResponse;
 import io.quorate.proto.v1.ReadVersionRequest;
 import io.quorate.proto.v1.ReadVersionResponse;
 import io.quorate.proto.v1.ReplicaGrpc;
@@ -29,6 +31,7 @@ import io.quorate.transport.grpc.internal.client.message.TimeoutHeader;
 import io.quorate.transport.grpc.internal.client.message.UnaryRequest;
 import io.quorate.transport.grpc.internal.client.message.UnaryRequests;
 import io.quorate.transport.grpc.internal.wire.Failure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends every request as a unary call.
@@ -104,6 +107,9 @@ final class UnarySession implements Session {
             case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> {
                 return store(correlationId, request, deadline);
             }
+            case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR -> {
+                return atomic(correlationId, request, deadline);
+            }
             case ReplicaRequest.RING_STATE ->
                 start(
                         newCall(correlationId, request, deadline, ByteString.EMPTY, Answers::ringState),
@@ -136,17 +142,10 @@ final class UnarySession implements Session {
     }
 
     private int store(final long correlationId, final ReplicaRequest request, final SendDeadline deadline) {
-        if (!connection.calls().acquireBytes(request.valueLength())) {
+        final UnaryRequest outgoing = requests.of(request, peer.older());
+        final UnaryCall<PutResponse> call = newCountedCall(correlationId, request, deadline, outgoing, Answers::put);
+        if (call == null) {
             return ReplicaConnection.BACK_PRESSURED;
-        }
-        final UnaryRequest outgoing;
-        final UnaryCall<PutResponse> call;
-        try {
-            outgoing = requests.of(request, peer.older());
-            call = newCall(correlationId, request, deadline, outgoing.value(), Answers::put);
-        } catch (final Throwable e) {
-            connection.calls().releaseBytes(request.valueLength());
-            throw e;
         }
         if (request.kind() == ReplicaRequest.REPAIR && peer.stamping()) {
             call.fail(Failure.refused(
@@ -161,6 +160,37 @@ final class UnarySession implements Session {
             start(call, KVStoreGrpc.getPutMethod(), (PutRequest) outgoing.message());
         }
         return ReplicaConnection.ACCEPTED;
+    }
+
+    private int atomic(final long correlationId, final ReplicaRequest request, final SendDeadline deadline) {
+        final UnaryRequest outgoing = requests.of(request, peer.older());
+        final UnaryCall<AtomicResponse> call =
+                newCountedCall(correlationId, request, deadline, outgoing, Answers::atomic);
+        if (call == null) {
+            return ReplicaConnection.BACK_PRESSURED;
+        }
+        if (takes(Capabilities.QUORATE_NODE, "atomic keys", call)) {
+            start(call, ReplicaGrpc.getAtomicMethod(), (AtomicRequest) outgoing.message());
+        }
+        return ReplicaConnection.ACCEPTED;
+    }
+
+    /** A call whose value counts as in flight; null if there is no room for it. */
+    private <M> @Nullable UnaryCall<M> newCountedCall(
+            final long correlationId,
+            final ReplicaRequest request,
+            final SendDeadline deadline,
+            final UnaryRequest outgoing,
+            final Answers.Reader<M> reader) {
+        if (!connection.calls().acquireBytes(request.valueLength())) {
+            return null;
+        }
+        try {
+            return newCall(correlationId, request, deadline, outgoing.value(), reader);
+        } catch (final Throwable e) {
+            connection.calls().releaseBytes(request.valueLength());
+            throw e;
+        }
     }
 
     private boolean takesKey(final UnaryRequest outgoing, final UnaryCall<?> call) {
@@ -181,7 +211,7 @@ final class UnarySession implements Session {
             final SendDeadline deadline,
             final ByteString value,
             final Answers.Reader<M> reader) {
-        final boolean cancellable = request.kind() != ReplicaRequest.STORE && request.kind() != ReplicaRequest.REPAIR;
+        final boolean cancellable = !ReplicaRequest.hasStoreReply(request.kind());
         final UnaryCall<M> call = new UnaryCall<>(
                 connection, this, correlationId, deadline, request.timestamp(), cancellable, value, reader);
         connection.calls().add(call);

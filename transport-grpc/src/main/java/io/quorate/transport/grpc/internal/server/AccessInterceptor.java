@@ -43,6 +43,7 @@ public final class AccessInterceptor extends ServerTransportFilter implements Se
             KVStoreGrpc.getPutMethod().getFullMethodName(),
             KVStoreGrpc.getGetRingStateMethod().getFullMethodName(),
             ReplicaGrpc.getReadVersionMethod().getFullMethodName(),
+            ReplicaGrpc.getAtomicMethod().getFullMethodName(),
             ReplicaGrpc.getGetRingMethod().getFullMethodName(),
             StreamMethod.OPERATE.getFullMethodName());
 

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc.internal.server;
 
+import com.google.protobuf.ByteString;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ServerCalls;
@@ -8,6 +9,8 @@ import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.RepairState;
 import io.quorate.node.StorageNode;
+import io.quorate.proto.v1.AtomicRequest;
+import io.quorate.proto.v1.AtomicResponse;
 import io.quorate.proto.v1.GetRingRequest;
 import io.quorate.proto.v1.GetRingResponse;
 import io.quorate.proto.v1.Held;
@@ -34,6 +37,7 @@ public final class ReplicaMethods {
             final StorageNode node, final NodeHandler handler, final ScanService scans) {
         return ServerServiceDefinition.builder(ReplicaGrpc.SERVICE_NAME)
                 .addMethod(ReplicaGrpc.getReadVersionMethod(), NodeCall.handler(new ReadVersion(), handler))
+                .addMethod(ReplicaGrpc.getAtomicMethod(), NodeCall.handler(new Atomic(), handler))
                 .addMethod(ReplicaGrpc.getGetRingMethod(), NodeCall.handler(new GetRing(), handler))
                 .addMethod(ReplicaGrpc.getScanMethod(), scans.handler())
                 .addMethod(
@@ -111,6 +115,39 @@ public final class ReplicaMethods {
                 case ReplicaReply.TOMBSTONE -> Held.HELD_TOMBSTONE;
                 default -> throw new IllegalStateException("a read of a version ended with result " + result);
             };
+        }
+    }
+
+    private static final class Atomic implements NodeMethod<AtomicRequest, AtomicResponse> {
+
+        /** No kind of request, so the node refuses it. */
+        private static final byte UNKNOWN = 0;
+
+        @Override
+        public NodeRequest request(final AtomicRequest message) {
+            final byte kind = (byte) message.getKind();
+            return new NodeRequest()
+                    .begin(kind == message.getKind() && ReplicaRequest.isAtomic(kind) ? kind : UNKNOWN)
+                    .flags(message.getTombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0)
+                    .version(message.getTimestamp(), message.getWriterId())
+                    .origin(message.getRequestId(), message.getRingEpoch())
+                    .roster(message.getRoster())
+                    .keyAndValue(
+                            message.getKey().asReadOnlyByteBuffer(),
+                            message.getState().asReadOnlyByteBuffer());
+        }
+
+        @Override
+        public AtomicResponse response(final AtomicRequest message, final NodeReply reply) {
+            return AtomicResponse.newBuilder()
+                    .setPromiseTimestamp(reply.timestamp())
+                    .setPromiseWriterId(reply.writerId())
+                    .setHeld(ReadVersion.heldOf(reply.previous()))
+                    .setTimestamp(reply.previousTimestamp())
+                    .setWriterId(reply.previousWriterId())
+                    .setState(ByteString.copyFrom(reply.bytes().slice(reply.valueOffset(), reply.valueLength())))
+                    .setNode(infoOf(reply))
+                    .build();
         }
     }
 

@@ -57,6 +57,7 @@ public final class StoreMessages {
                 .setWriteQuorum(history.writeQuorum())
                 .setPurgedUpTo(history.purgedUpTo())
                 .setLossAcceptedMs(history.lossAcceptedMs())
+                .setAllowsAtomicKeys(history.allowsAtomicKeys())
                 .build();
     }
 
@@ -71,7 +72,8 @@ public final class StoreMessages {
                 },
                 history.getWriteQuorum(),
                 history.getPurgedUpTo(),
-                history.getLossAcceptedMs());
+                history.getLossAcceptedMs(),
+                history.getAllowsAtomicKeys());
     }
 
     public static ScanRequest of(final PeerCall call) {
@@ -138,6 +140,7 @@ public final class StoreMessages {
                 .setTombstoneGraceMs(answer.tombstoneGraceMs())
                 .setDamaged(answer.isDamaged())
                 .setFingerprint(Objects.requireNonNullElse(answer.fingerprint(), ""))
+                .setWallMs(answer.wallMs())
                 .setHelp(answer.isHelp());
         final ClusterHistory history = answer.history();
         if (history != null) {
@@ -177,7 +180,8 @@ public final class StoreMessages {
                 peer.getTombstoneGraceMs(),
                 peer.getDamaged(),
                 peer.getFingerprint().isEmpty() ? null : peer.getFingerprint(),
-                peer.hasHistory() ? of(peer.getHistory()) : null);
+                peer.hasHistory() ? of(peer.getHistory()) : null,
+                peer.getWallMs());
     }
 
     public static RepairedRange of(final RepairScope scope) {

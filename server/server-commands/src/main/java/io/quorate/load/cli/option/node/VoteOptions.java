@@ -82,9 +82,15 @@ public final class VoteOptions {
                             + " --ring, or with a --sync that can lose writes: for ever).")
     private @Nullable Duration tombstoneGrace;
 
+    @Option(
+            names = "--atomic",
+            description = "Turn atomic keys on for a cluster that an older release has founded, once all its nodes are"
+                    + " upgraded. Needed once, on one node. A new cluster has them anyway.")
+    private boolean atomic;
+
     /** Sets what these options say; a usage error if one is out of range. */
     public void apply(final NodeServerBuilder node) {
-        node.syncOptions(options());
+        node.syncOptions(options()).atomicKeys(atomic);
         if (tombstoneGrace != null) {
             node.tombstoneGrace(tombstoneGrace);
         }

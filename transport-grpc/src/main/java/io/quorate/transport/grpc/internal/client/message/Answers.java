@@ -5,6 +5,8 @@ import io.quorate.proto.kvstore.GetResponse;
 import io.quorate.proto.kvstore.PreviousState;
 import io.quorate.proto.kvstore.PutResponse;
 import io.quorate.proto.kvstore.RingStateResponse;
+import io.quorate.proto.v1.AtomicResponse;
+import io.quorate.proto.v1.Held;
 import io.quorate.proto.v1.NodeInfo;
 import io.quorate.proto.v1.ReadVersionResponse;
 import io.quorate.ring.RingStateCodec;
@@ -89,18 +91,33 @@ public final class Answers {
     public static void version(
             final ReadVersionResponse answer, final PeerKind peer, final long sentTimestamp, final ReplyFields out)
             throws BadAnswerException {
-        final NodeInfo node = answer.getNode();
+        setNode(answer.getNode(), peer, out);
+        out.setHeld(stateOf(answer.getHeld()), answer.getTimestamp(), answer.getWriterId());
+    }
+
+    public static void atomic(
+            final AtomicResponse answer, final PeerKind peer, final long sentTimestamp, final ReplyFields out)
+            throws BadAnswerException {
+        setNode(answer.getNode(), peer, out);
+        out.setHeld(ReplicaReply.STORED, answer.getPromiseTimestamp(), answer.getPromiseWriterId());
+        out.setPrevious(stateOf(answer.getHeld()), answer.getTimestamp(), answer.getWriterId());
+        setValue(out, answer.getState());
+    }
+
+    private static void setNode(final NodeInfo node, final PeerKind peer, final ReplyFields out)
+            throws BadAnswerException {
         checkPeer(peer, node.getIncarnationHigh(), node.getIncarnationLow());
         out.setNode(node.getIncarnationHigh(), node.getIncarnationLow(), node.getRingEpoch());
         out.setNodeWallMs(node.getWallMs());
-        final int result =
-                switch (answer.getHeld()) {
-                    case HELD_ABSENT -> ReplicaReply.ABSENT;
-                    case HELD_VALUE -> ReplicaReply.VALUE;
-                    case HELD_TOMBSTONE -> ReplicaReply.TOMBSTONE;
-                    default -> throw protocol("the node does not say what it holds");
-                };
-        out.setHeld(result, answer.getTimestamp(), answer.getWriterId());
+    }
+
+    private static int stateOf(final Held held) throws BadAnswerException {
+        return switch (held) {
+            case HELD_ABSENT -> ReplicaReply.ABSENT;
+            case HELD_VALUE -> ReplicaReply.VALUE;
+            case HELD_TOMBSTONE -> ReplicaReply.TOMBSTONE;
+            default -> throw protocol("the node does not say what it holds");
+        };
     }
 
     public static void ringState(

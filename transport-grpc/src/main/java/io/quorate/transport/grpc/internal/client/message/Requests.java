@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.proto.kvstore.GetRequest;
 import io.quorate.proto.kvstore.PutRequest;
+import io.quorate.proto.v1.AtomicRequest;
 import io.quorate.proto.v1.ReadVersionRequest;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
@@ -75,6 +76,20 @@ public final class Requests {
         return ReadVersionRequest.newBuilder()
                 .setKey(key)
                 .setClientId(request.writerId())
+                .setRequestId(request.requestId())
+                .setRingEpoch(request.ringEpoch())
+                .setRoster(request.roster())
+                .build();
+    }
+
+    static AtomicRequest atomic(final ReplicaRequest request, final ByteString key, final ByteString state) {
+        return AtomicRequest.newBuilder()
+                .setKind(request.kind())
+                .setKey(key)
+                .setTimestamp(request.timestamp())
+                .setWriterId(request.writerId())
+                .setState(state)
+                .setTombstone(isTombstone(request))
                 .setRequestId(request.requestId())
                 .setRingEpoch(request.ringEpoch())
                 .setRoster(request.roster())

@@ -24,7 +24,7 @@ public final class UnaryRequest {
     private final boolean textValue;
     private final AbstractMessage message;
 
-    /** Copies a read, a version read or a store. {@code older} selects the format for older servers. */
+    /** Copies a request for a key. {@code older} selects the format for older servers. */
     UnaryRequest(final ReplicaRequest request, final boolean older) {
         this.older = older;
         this.kind = request.kind();
@@ -43,6 +43,8 @@ public final class UnaryRequest {
         this.message = switch (kind) {
             case ReplicaRequest.READ -> Requests.get(request, key, older);
             case ReplicaRequest.READ_VERSION -> Requests.readVersion(request, key);
+            case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR ->
+                Requests.atomic(request, key, value);
             default -> Requests.put(request, key, value, older);
         };
     }
@@ -79,7 +81,7 @@ public final class UnaryRequest {
     }
 
     private boolean isStore() {
-        return kind == ReplicaRequest.STORE || kind == ReplicaRequest.REPAIR;
+        return ReplicaRequest.hasStoreReply(kind);
     }
 
     private static boolean areSame(final byte[] mine, final ByteBuffer source, final int offset, final int length) {
