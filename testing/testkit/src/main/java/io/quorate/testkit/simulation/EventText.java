@@ -25,10 +25,13 @@ final class EventText {
                     case ReplicaRequest.READ_VERSION -> "READ_VERSION";
                     case ReplicaRequest.STORE -> "STORE";
                     case ReplicaRequest.REPAIR -> "REPAIR";
+                    case ReplicaRequest.PREPARE -> "PREPARE";
+                    case ReplicaRequest.ACCEPT -> "ACCEPT";
+                    case ReplicaRequest.READ_PAIR -> "READ_PAIR";
                     case ReplicaRequest.RING_STATE -> "RING_STATE";
                     default -> "kind " + request.kind();
                 };
-        final boolean isStore = request.kind() == ReplicaRequest.STORE || request.kind() == ReplicaRequest.REPAIR;
+        final boolean isStore = ReplicaRequest.hasStoreReply(request.kind());
         return kind + " " + key(request)
                 + (isStore ? " version " + new Version(request.timestamp(), request.writerId()) : "");
     }

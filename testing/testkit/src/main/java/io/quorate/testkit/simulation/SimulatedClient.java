@@ -1,32 +1,23 @@
 package io.quorate.testkit.simulation;
 
 import io.quorate.engine.DecisionHandler;
-import io.quorate.engine.EngineConfig;
 import io.quorate.engine.OperationView;
-import io.quorate.engine.Protocol;
 import io.quorate.engine.QuorumEngine;
-import io.quorate.engine.RingHealth;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
-import io.quorate.metrics.ClientListener;
-import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.Operation;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated process with a real client engine, which runs its share of a {@link Workload}. Threads: the simulation
+ * A simulated client that runs its share of a {@link Workload}. Threads: the simulation
  * thread.
  */
 final class SimulatedClient {
-
-    /** The environment and transport of an engine; a client that fails to start tries again with new ones. */
-    record Parts(SimulatedEnv env, SimulatedTransport transport) {}
 
     /** Called when a client has finished all its operations. */
     interface DoneListener {
@@ -40,7 +31,6 @@ final class SimulatedClient {
 
     private static final double RESUME_PROBABILITY = 0.5;
     private static final double MEAN_RESUME_NS = 50e6;
-    private static final long START_RETRY_NS = 500_000_000;
     private static final byte[] NO_VALUE = new byte[0];
 
     /** One operation in flight, from its invocation to its decision. */
@@ -87,73 +77,38 @@ final class SimulatedClient {
     private final SimulatedWorld world;
     private final Workload workload;
     private final HistoryRecorder recorder;
-    private final EngineConfig config;
-    private final Protocol protocol;
+    private final ClientProcess client;
     private final SimulatedProcess process;
-    private final Supplier<Parts> newParts;
     private final SeededRandom random;
     private final String name;
     private final int number;
     private final DoneListener doneListener;
-    private @Nullable QuorumEngine engine;
-    private @Nullable Parts started;
     private int runningLanes;
 
     SimulatedClient(
             final SimulatedWorld world,
             final Workload workload,
             final HistoryRecorder recorder,
-            final EngineConfig config,
-            final Protocol protocol,
             final int number,
-            final SimulatedProcess process,
-            final Supplier<Parts> newParts,
+            final ClientProcess client,
             final DoneListener doneListener) {
         this.world = world;
         this.workload = workload;
         this.recorder = recorder;
-        this.config = config;
-        this.protocol = protocol;
-        this.process = process;
-        this.newParts = newParts;
+        this.client = client;
+        this.process = client.process();
         this.number = number;
         this.name = process.name();
         this.random = world.random(name);
         this.doneListener = doneListener;
     }
 
+    void start() {
+        client.start(this::startLanes);
+    }
+
     String name() {
         return name;
-    }
-
-    boolean hasStarted() {
-        return engine != null;
-    }
-
-    /** Whether its ring has the first epoch and one member, as that of a node without its ring's source has. */
-    boolean knowsOnlyALoneFounder() {
-        final RingHealth ring = engine().ringHealth();
-        return ring.members() == 1 && ring.epoch() == 1;
-    }
-
-    /** Starts an engine, retrying until that succeeds, and then starts all lanes. */
-    void start() {
-        final Parts parts = newParts.get();
-        final QuorumEngine starting =
-                new QuorumEngine(config, parts.env(), parts.transport(), ClientListener.NONE, protocol);
-        starting.start(error -> {
-            if (error == null) {
-                engine = starting;
-                started = parts;
-                startLanes();
-            } else {
-                // Closing the engine inside its own callback would close resources that it is still using.
-                process.after(START_RETRY_NS, () -> {
-                    starting.close(0);
-                    start();
-                });
-            }
-        });
     }
 
     private void startLanes() {
@@ -201,7 +156,7 @@ final class SimulatedClient {
             final @Nullable String value,
             final long timeoutNs,
             final Continuation then) {
-        final QuorumEngine running = engine();
+        final QuorumEngine running = client.engine();
         final byte[] keyBytes = key.getBytes(StandardCharsets.US_ASCII);
         final byte[] valueBytes = value == null ? NO_VALUE : workload.encode(value);
         world.trace(TraceType.INVOKE, name, kind.ordinal() ^ key.hashCode());
@@ -282,7 +237,8 @@ final class SimulatedClient {
             pending.startTry();
             world.trace(TraceType.RESUME_WRITE, name, version.timestamp());
             final String value = pending.value;
-            engine().resume(
+            client.engine()
+                    .resume(
                             kindOf(pending.kind),
                             pending.key.getBytes(StandardCharsets.US_ASCII),
                             value == null ? NO_VALUE : workload.encode(value),
@@ -299,44 +255,5 @@ final class SimulatedClient {
             case PUT -> OperationKind.PUT;
             case DELETE -> OperationKind.DELETE;
         };
-    }
-
-    /** Describes resources still in use although the client is idle; empty if there are none. */
-    String leftovers() {
-        final QuorumEngine running = engine();
-        final int inFlight = running.metrics().gauges().inFlight();
-        final long bytes = running.metrics().gauges().inFlightBytes();
-        final int lingering = running.metrics().gauges().lingering();
-        final int repairs = running.metrics().gauges().pendingRepairs();
-        final long faults = running.metrics().value(Counter.HANDLER_FAULTS);
-        final int calls = parts().transport().openCalls();
-        return inFlight + bytes + lingering + repairs + faults + calls == 0 && !process.isPaused()
-                ? ""
-                : name + " has " + inFlight + " operations and " + bytes + " bytes in flight, " + lingering
-                        + " lingering operations, " + repairs + " pending repairs, " + calls + " open sends, " + faults
-                        + " handler faults" + (process.isPaused() ? ", and is paused" : "");
-    }
-
-    /** How often the client's timer has fired since it started. */
-    long wakeCount() {
-        return parts().env().wakeCount();
-    }
-
-    void close() {
-        engine().close(0);
-    }
-
-    private Parts parts() {
-        if (started == null) {
-            throw new IllegalStateException(name + " has not started");
-        }
-        return started;
-    }
-
-    private QuorumEngine engine() {
-        if (engine == null) {
-            throw new IllegalStateException(name + " has not started");
-        }
-        return engine;
     }
 }

@@ -16,6 +16,7 @@ final class SimulatedClock {
     private long jumpNs;
     private long driftPpm;
     private long driftSinceNs;
+    private boolean hasBeenWrong;
 
     SimulatedClock(final SimulatedWorld world, final String name, final long skewNs) {
         this.world = world;
@@ -31,13 +32,20 @@ final class SimulatedClock {
     /** Sets the clock forward, or back. */
     void jump(final long byNs) {
         jumpNs += byNs;
+        hasBeenWrong = true;
         world.trace(TraceType.CLOCK, name, byNs);
     }
 
     /** Makes the clock run fast or slow. The drift accumulated so far is discarded. */
     void drift(final long ppm) {
         driftPpm = ppm;
+        hasBeenWrong = true;
         driftSinceNs = world.nowNs();
         world.trace(TraceType.CLOCK, name, ppm);
+    }
+
+    /** Whether it has ever jumped or drifted. */
+    boolean hasBeenWrong() {
+        return hasBeenWrong;
     }
 }

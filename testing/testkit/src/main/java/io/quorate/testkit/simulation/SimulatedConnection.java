@@ -159,7 +159,9 @@ final class SimulatedConnection implements ReplicaConnection {
                 wire.encode(copy, call.callId, Math.max(0, expiresNs - world.nowNs()) / NS_PER_US);
         call.copies = network.transmit(
                 requests,
-                copy.kind() == ReplicaRequest.STORE,
+                copy.kind() == ReplicaRequest.STORE
+                        || copy.kind() == ReplicaRequest.PREPARE
+                        || copy.kind() == ReplicaRequest.ACCEPT,
                 () -> wire.decodeRequest(message, (id, at) -> serve(id, at, overloaded)));
         client.at(expiresNs, call::expire);
         if (faults.strikes(FaultClass.DISCONNECT, requests.name())) {

@@ -51,7 +51,7 @@ final class SimulatedOperator {
     private final SimulatedHistory history;
     private final List<String> keys;
     private final PlantedBug bug;
-    private final List<SimulatedClient> clients;
+    private final List<ClientProcess> clients;
     private final Map<String, SimulatedStorage.Folder> backups = new TreeMap<>();
     private @Nullable Snapshot snapshot;
 
@@ -62,7 +62,7 @@ final class SimulatedOperator {
             final SimulatedHistory history,
             final List<String> keys,
             final PlantedBug bug,
-            final List<SimulatedClient> clients) {
+            final List<ClientProcess> clients) {
         this.world = world;
         this.nodes = nodes;
         this.ring = ring;
@@ -74,7 +74,7 @@ final class SimulatedOperator {
 
     /** No slips while a client starts: a client that reaches only a stray node cannot know of the cluster. */
     boolean mayBegin() {
-        return clients.stream().allMatch(SimulatedClient::hasStarted);
+        return clients.stream().allMatch(ClientProcess::hasStarted);
     }
 
     /** Backs up the voting members that have no backup yet, and occasionally all of them. */
@@ -186,7 +186,7 @@ final class SimulatedOperator {
      */
     private @Nullable Runnable forgetRing(
             final SimulatedNode node, final Restarts restarts, final SeededRandom random) {
-        if (ring.fewestMembers() == 1 || clients.stream().anyMatch(SimulatedClient::knowsOnlyALoneFounder)) {
+        if (ring.fewestMembers() == 1 || clients.stream().anyMatch(ClientProcess::knowsOnlyALoneFounder)) {
             return null;
         }
         final boolean isEmpty = random.below(ONE_OF_THREE) != 0;

@@ -157,11 +157,18 @@ final class SimulatedPeers implements PeerNetwork {
                 answer.tombstoneGraceMs(),
                 answer.isDamaged(),
                 hidesRing ? self.ringState().fingerprintText() : answer.fingerprint(),
-                bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(history) : history);
+                bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(history) : history,
+                answer.wallMs());
     }
 
     private static ClusterHistory withoutPurge(final ClusterHistory history) {
-        return new ClusterHistory(history.id(), history.origin(), history.writeQuorum(), 0, history.lossAcceptedMs());
+        return new ClusterHistory(
+                history.id(),
+                history.origin(),
+                history.writeQuorum(),
+                0,
+                history.lossAcceptedMs(),
+                history.allowsAtomicKeys());
     }
 
     private static PeerAnswer with(
@@ -187,7 +194,8 @@ final class SimulatedPeers implements PeerNetwork {
                 answer.tombstoneGraceMs(),
                 answer.isDamaged(),
                 answer.fingerprint(),
-                answer.history());
+                answer.history(),
+                answer.wallMs());
     }
 
     /** Builds reduced copies of a call. */

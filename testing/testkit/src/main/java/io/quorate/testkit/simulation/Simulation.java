@@ -2,13 +2,10 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.engine.EngineConfig;
 import io.quorate.engine.Protocol;
-import io.quorate.node.NodeConfig;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.QuorumMachine;
 import io.quorate.quorum.ReadFanOut;
-import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
-import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.DurabilityChecker;
@@ -22,13 +19,9 @@ import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,12 +44,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Simulation {
 
-    private static final int PORT = 7_000;
-    private static final int VNODES = 32;
-    private static final long EPOCH = 1;
-    private static final long RUN_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(30);
-    private static final long STEP_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(3);
-    private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long FINAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     /** The first put after a clock was set back may be refused: that is how the client learns of it. */
     private static final int FINAL_PUT_TRIES = 2;
@@ -66,7 +53,6 @@ public final class Simulation {
 
     private static final long MAX_QUIET_WAKES = 60;
     private static final long NS_PER_MS = 1_000_000;
-    private static final long TOMBSTONE_GRACE_MS = 4_000;
 
     /** Of the workload's values, none, about half, or all are large. */
     private static final int[] LARGE_VALUE_BYTES = {EngineConfig.Reads.DEFAULT.largeValueBytes(), 32, 1};
@@ -77,15 +63,10 @@ public final class Simulation {
     private final SimulationOptions options;
     private final EngineConfig.Reads reads;
     private final SimulatedWorld world;
-    private final FaultPlan faults;
-    private final SimulatedNetwork network;
-    private final SimulatedNetwork peerNetwork;
     private final Workload workload;
     private final HistoryRecorder recorder;
-    private final RingConfig placement;
-    private final SimulatedRing ring;
-    private final Nemesis nemesis;
-    private final List<SimulatedNode> nodes = new ArrayList<>();
+    private final SimulatedCluster cluster;
+    private final List<SimulatedNode> nodes;
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private LinearizabilityCheck linearizability = LinearizabilityCheck.NONE;
@@ -95,65 +76,15 @@ public final class Simulation {
     private Simulation(final SimulationOptions options) {
         this.options = options;
         this.world = new SimulatedWorld(options.seed(), options.log());
-        this.faults = new FaultPlan(world, options.faults(), options.minDelayNs());
-        this.network = new SimulatedNetwork(world, faults, options.clientCount(), options.nodeCount());
-        this.peerNetwork = new SimulatedNetwork(world, faults, options.nodeCount(), options.nodeCount());
         this.workload = new Workload(world, options);
         this.recorder = new HistoryRecorder(world, workload, options.consistency());
-        this.placement = new RingConfig(KeyHash.XXH3_64, VNODES, options.replicationFactor());
-        final List<NodeDescriptor> members = new ArrayList<>();
-        for (int i = 0; i < options.nodeCount(); i++) {
-            members.add(NodeDescriptor.of("node-" + i + ':' + PORT));
-        }
-        final PlantedBug bug = options.plantedBug();
-        final long maxAheadMs =
-                world.random("ahead").below(4) == 0 ? NodeConfig.ANY_AHEAD : HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
-        final SimulatedHistory history = new SimulatedHistory(world, options.writeQuorum(), bug);
-        for (final NodeDescriptor member : members) {
-            final NodeConfig config = NodeConfig.of(member.name(), members)
-                    .withEpoch(EPOCH)
-                    .withMaxAheadMs(maxAheadMs)
-                    .withTombstoneGraceMs(options.endsTombstones() ? TOMBSTONE_GRACE_MS : NodeConfig.KEEP_TOMBSTONES)
-                    .withPlacement(placement, options.consistency() == Consistency.LINEARIZABLE);
-            nodes.add(new SimulatedNode(
-                    world,
-                    faults,
-                    member,
-                    nodes.size(),
-                    config,
-                    peerNetwork,
-                    nodes,
-                    history,
-                    options.readQuorum(),
-                    bug));
-        }
-        this.ring = new SimulatedRing(world, nodes, Math.max(options.readQuorum(), options.writeQuorum()), bug);
-        nodes.forEach(node -> node.follow(ring));
         this.reads = drawReads();
-        final EngineConfig config = engineConfig(members, placement);
-        final List<SimulatedProcess> processes = new ArrayList<>();
-        final List<SimulatedClock> clocks = new ArrayList<>();
-        for (int i = 0; i < options.clientCount(); i++) {
-            final SimulatedProcess process = new SimulatedProcess(world, "client-" + i);
-            final SimulatedClock clock = newClock(i);
-            processes.add(process);
-            clocks.add(clock);
-            clients.add(newClient(i, config, process, clock));
+        this.cluster = new SimulatedCluster(
+                world, options, workload.keys(), KeyValuePolicy.original(), reads, protocol(options.plantedBug()));
+        this.nodes = cluster.nodes();
+        for (final ClientProcess process : cluster.clients()) {
+            clients.add(new SimulatedClient(world, workload, recorder, clients.size(), process, () -> clientsDone++));
         }
-        final SimulatedOperator operator =
-                new SimulatedOperator(world, nodes, ring, history, workload.keys(), bug, clients);
-        this.nemesis = new Nemesis(
-                world, faults, network, nodes, processes, clocks, peerNetwork, ring, this::maxLostStores, operator);
-    }
-
-    /**
-     * How many stores may be lost at a time. Enough replicas must remain as sources for a rebuild, and fewer than W may
-     * be lost.
-     */
-    private int maxLostStores() {
-        final int replicas = Math.min(options.replicationFactor(), ring.fewestMembers());
-        final int sources = Math.min(Math.max(options.readQuorum(), (replicas + 1) / 2), replicas - 1);
-        return replicas == 1 ? 0 : Math.min(options.writeQuorum() - 1, replicas - sources);
     }
 
     /**
@@ -172,11 +103,16 @@ public final class Simulation {
     }
 
     private SimulationReport run() {
-        nemesis.start();
+        cluster.startFaults();
         clients.forEach(SimulatedClient::start);
-        runUntil("every client has made its operations", RUN_TIMEOUT_NS, () -> clientsDone == clients.size());
+        cluster.runUntil(
+                "every client has made its operations",
+                SimulatedCluster.RUN_TIMEOUT_NS,
+                () -> clientsDone == clients.size());
         final long busyNs = world.nowNs();
-        if (heal()) {
+        final String unrest = cluster.heal();
+        if (unrest == null) {
+            cluster.awaitCalm();
             // These reads also repair versions that a wrong clock has dated far ahead.
             readEverything();
             // Check before the final writes, which would hide a lost write.
@@ -189,6 +125,7 @@ public final class Simulation {
             checkHistory();
             closeEverything();
         } else {
+            violations.add(new Violation(Rule.NOT_READABLE, "(any)", unrest, List.of()));
             checkHistory();
         }
         return new SimulationReport(
@@ -197,50 +134,10 @@ public final class Simulation {
                 world.executedCount(),
                 world.nowNs(),
                 busyNs,
-                faultCounts(),
+                cluster.faultCounts(),
                 recorder.history(),
                 linearizability,
                 violations);
-    }
-
-    /** A membership change counts only if it finished and was not undone. */
-    private Map<FaultClass, Long> faultCounts() {
-        final Map<FaultClass, Long> counts = new EnumMap<>(FaultClass.class);
-        counts.putAll(faults.counts());
-        counts.computeIfPresent(FaultClass.MEMBER_CHANGE, (fault, begun) -> ring.changeCount());
-        return Collections.unmodifiableMap(counts);
-    }
-
-    /**
-     * Ends all faults; messages in flight, including duplicates from a minute ago, still arrive. Returns whether the
-     * cluster has recovered.
-     */
-    private boolean heal() {
-        world.trace(TraceType.HEAL, "world", 0);
-        faults.heal();
-        nemesis.heal();
-        nodes.forEach(SimulatedNode::comeUp);
-        if (!await(STEP_TIMEOUT_NS, ring::isSettled) || !await(STEP_TIMEOUT_NS, this::doAllMembersVote)) {
-            final List<String> states = nodes.stream()
-                    .filter(node -> ring.isMember(node.name()))
-                    .map(node -> node.name() + " at epoch " + node.epoch() + ": "
-                            + Objects.requireNonNullElse(node.problem(), "votes"))
-                    .toList();
-            violations.add(new Violation(
-                    Rule.NOT_READABLE,
-                    "(any)",
-                    "the ring of epoch " + ring.ring().epoch() + " does not come to rest although all is well: "
-                            + states,
-                    List.of()));
-            return false;
-        }
-        runUntil("the network is calm", STEP_TIMEOUT_NS, () -> network.inTransitCount() == 0);
-        world.runUntil(world.nowNs() + SETTLE_NS);
-        return true;
-    }
-
-    private boolean doAllMembersVote() {
-        return nodes.stream().allMatch(node -> node.votes() || !ring.isMember(node.name()));
     }
 
     /**
@@ -267,7 +164,8 @@ public final class Simulation {
         for (final SimulatedClient client : clients) {
             for (final String key : workload.keys()) {
                 finalPut(client, key, FINAL_PUT_TRIES);
-                runUntil("the last puts have returned", STEP_TIMEOUT_NS, () -> finalOperations == 0);
+                cluster.runUntil(
+                        "the last puts have returned", SimulatedCluster.STEP_TIMEOUT_NS, () -> finalOperations == 0);
             }
         }
     }
@@ -297,7 +195,7 @@ public final class Simulation {
                 }
             }
             // A get returns before its last replies arrive, and only those may carry the new roster number.
-            world.runUntil(world.nowNs() + SETTLE_NS);
+            world.runUntil(world.nowNs() + SimulatedCluster.SETTLE_NS);
         }
         if (!reads.equals(EngineConfig.Reads.DEFAULT)) {
             readSlowly(clients.get(0));
@@ -315,13 +213,13 @@ public final class Simulation {
                 world.runUntil(world.nowNs() + PAUSE_BEFORE_SURVEY_NS);
             }
         }
-        world.runUntil(world.nowNs() + SETTLE_NS);
+        world.runUntil(world.nowNs() + SimulatedCluster.SETTLE_NS);
     }
 
     private void read(final SimulatedClient client, final String key) {
         finalOperations++;
         client.get(key, FINAL_TIMEOUT_NS, failed -> finalOperations--);
-        runUntil("the last gets have returned", STEP_TIMEOUT_NS, () -> finalOperations == 0);
+        cluster.runUntil("the last gets have returned", SimulatedCluster.STEP_TIMEOUT_NS, () -> finalOperations == 0);
     }
 
     /** Checks that the only remaining activity is the clients' periodic ring refresh. */
@@ -329,7 +227,7 @@ public final class Simulation {
         final long[] servedBefore =
                 nodes.stream().mapToLong(SimulatedNode::servedDataCount).toArray();
         final long[] wakesBefore =
-                clients.stream().mapToLong(SimulatedClient::wakeCount).toArray();
+                cluster.clients().stream().mapToLong(ClientProcess::wakeCount).toArray();
         world.runUntil(world.nowNs() + QUIET_NS);
         for (final SimulatedNode node : nodes) {
             final long served = node.servedDataCount() - servedBefore[node.number()];
@@ -337,7 +235,7 @@ public final class Simulation {
             leftBehind(node.leftovers());
         }
         for (int i = 0; i < clients.size(); i++) {
-            final SimulatedClient client = clients.get(i);
+            final ClientProcess client = cluster.clients().get(i);
             final long wakes = client.wakeCount() - wakesBefore[i];
             leftBehind(
                     wakes <= MAX_QUIET_WAKES
@@ -349,9 +247,9 @@ public final class Simulation {
 
     /** Closes clients and nodes, and checks that no event stays scheduled. */
     private void closeEverything() {
-        clients.forEach(SimulatedClient::close);
+        cluster.clients().forEach(ClientProcess::close);
         nodes.forEach(SimulatedNode::close);
-        world.runUntil(world.nowNs() + STEP_TIMEOUT_NS);
+        world.runUntil(world.nowNs() + SimulatedCluster.STEP_TIMEOUT_NS);
         final int pending = world.pendingCount();
         leftBehind(pending == 0 ? "" : pending + " events are still to happen although every client is closed");
     }
@@ -398,7 +296,7 @@ public final class Simulation {
 
     private List<@Nullable Version> held(final String key) {
         final byte[] bytes = key.getBytes(StandardCharsets.US_ASCII);
-        final RingSnapshot last = RingSnapshot.of(ring.ring(), placement);
+        final RingSnapshot last = cluster.snapshot();
         final int slot = last.slotOf(last.hash(bytes, 0, bytes.length));
         final List<@Nullable Version> held = new ArrayList<>();
         for (int i = 0; i < last.replicaCount(); i++) {
@@ -414,55 +312,6 @@ public final class Simulation {
             }
         }
         throw new IllegalStateException("no simulated node is " + member);
-    }
-
-    private void runUntil(final String goal, final long timeoutNs, final BooleanSupplier reached) {
-        if (!await(timeoutNs, reached)) {
-            throw new IllegalStateException("it did not come true within " + timeoutNs + " virtual ns that " + goal);
-        }
-    }
-
-    private boolean await(final long timeoutNs, final BooleanSupplier reached) {
-        final long latestNs = world.nowNs() + timeoutNs;
-        while (!reached.getAsBoolean()) {
-            if (!world.step(latestNs)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private SimulatedClock newClock(final int number) {
-        final SeededRandom random = world.random("clock-" + number);
-        final long skewMs = random.between(-options.maxSkewMs(), options.maxSkewMs());
-        final SimulatedClock clock = new SimulatedClock(world, "client-" + number, skewMs * NS_PER_MS);
-        if (options.plantedBug() == PlantedBug.LAST_ARRIVAL_WINS_TIES) {
-            clock.drift(SimulatedClock.STANDS_STILL_PPM);
-        }
-        return clock;
-    }
-
-    private SimulatedClient newClient(
-            final int number, final EngineConfig config, final SimulatedProcess process, final SimulatedClock clock) {
-        final PlantedBug bug = options.plantedBug();
-        final int[] starts = new int[1];
-        return new SimulatedClient(
-                world,
-                workload,
-                recorder,
-                config,
-                protocol(bug),
-                number,
-                process,
-                () -> {
-                    final String name = process.name() + '/' + ++starts[0];
-                    final String randomStream = bug.sharesVersions() ? "clients" : name;
-                    final SimulatedEnv env =
-                            new SimulatedEnv(world, name, process, clock, world.random(randomStream + "/random"));
-                    return new SimulatedClient.Parts(
-                            env, new SimulatedTransport(world, network, faults, env, process, number, bug, nodes));
-                },
-                () -> clientsDone++);
     }
 
     private static Protocol protocol(final PlantedBug bug) {
@@ -500,41 +349,5 @@ public final class Simulation {
                 new EngineConfig.Reads(ReadFanOut.QUORUM, "", Integer.MAX_VALUE);
             default -> EngineConfig.Reads.DEFAULT;
         };
-    }
-
-    private EngineConfig engineConfig(final List<NodeDescriptor> members, final RingConfig placement) {
-        final SeededRandom random = world.random("engine");
-        final List<String> seeds = new ArrayList<>();
-        members.forEach(member -> seeds.add(member.address()));
-        final EngineConfig.Timing usual = EngineConfig.Timing.DEFAULT;
-        final EngineConfig.Timing timing = new EngineConfig.Timing(
-                usual.dialTimeoutNs(),
-                usual.requestTimeoutNs(),
-                random.between(5 * NS_PER_MS, usual.attemptTimeoutNs()),
-                random.below(usual.maxRetries() + 1),
-                usual.backoffBaseNs(),
-                usual.backoffCapNs(),
-                usual.refreshIntervalNs(),
-                usual.refreshGapNs(),
-                random.between(10 * NS_PER_MS, usual.probeBaseNs()),
-                random.between(usual.probeBaseNs(), usual.probeCapNs()));
-        // Few slots, so that some are reused at once; enough for every lane.
-        final EngineConfig.Limits limits = new EngineConfig.Limits(
-                Math.max(4, options.lanesPerClient()),
-                1 << 20,
-                1 + random.below(32),
-                options.plantedBug() == PlantedBug.EVENTUAL_WITHOUT_REPAIR ? 0 : 1 + random.below(64),
-                EngineConfig.Limits.DEFAULT.repairsPerSecond(),
-                EngineConfig.Limits.DEFAULT.failuresUntilSick());
-        return new EngineConfig(
-                seeds,
-                placement,
-                options.readQuorum(),
-                options.writeQuorum(),
-                options.consistency(),
-                KeyValuePolicy.original(),
-                timing,
-                limits,
-                reads);
     }
 }

@@ -1,0 +1,230 @@
+package io.quorate.testkit.simulation;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.Protocol;
+import io.quorate.quorum.Consistency;
+import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.check.AtomicChecker;
+import io.quorate.testkit.check.AtomicOperation;
+import io.quorate.validation.KeyValuePolicy;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Runs one seed of atomic keys: real clients and nodes under every {@link FaultClass}. Then all faults heal.
+ *
+ * <p><b>What is checked.</b> All that {@link AtomicChecker} checks, whatever the quorums and the consistency level are.
+ * Every operation ends once and by its deadline. After healing, every client can read and write every key, and has
+ * nothing left in flight. Expiry must be on time unless several clocks have been wrong.
+ *
+ * <p><b>Threads.</b> Everything runs on the calling thread. <b>Guarantee.</b> The same seed gives the same run.
+ */
+public final class AtomicSimulation {
+
+    /**
+     * The results of one seed.
+     *
+     * @param options what the seed has drawn
+     * @param eventHash equal runs have equal hashes
+     * @param faultCounts how often each fault was injected
+     * @param history the operations as the clients saw them
+     * @param violations in words; empty if all guarantees held
+     */
+    public record Report(
+            SimulationOptions options,
+            long eventHash,
+            Map<FaultClass, Long> faultCounts,
+            List<AtomicOperation> history,
+            List<String> violations) {}
+
+    private static final long FINAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The first write after a clock was set back may be refused: that is how the client learns of it. */
+    private static final int FINAL_TRIES = 2;
+
+    /** Longer than the longest TTL, and than a client waits to dial a node again. */
+    private static final long SHORT_REST_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long WRONG_BY_NS = TimeUnit.HOURS.toNanos(1);
+
+    /** Longer than a phase and a pause of its client together, twice: at the write, and at the read. */
+    private static final long LATEST_EXPIRY_NS = TimeUnit.SECONDS.toNanos(15);
+
+    private static final long TICKS_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final int LONGEST_NAME_BYTES = 64;
+    private static final int ONE_OF_FOUR = 4;
+
+    private final SimulationOptions options;
+    private final SimulatedWorld world;
+    private final AtomicWorkload workload;
+    private final SimulatedCluster cluster;
+    private final List<AtomicClient> clients = new ArrayList<>();
+    private final List<AtomicOperation> history = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
+
+    private AtomicSimulation(final SimulationOptions options) {
+        this.options = options;
+        this.world = new SimulatedWorld(options.seed(), options.log());
+        this.workload = new AtomicWorkload(world, options);
+        final KeyValuePolicy policy = KeyValuePolicy.binary(LONGEST_NAME_BYTES, LONGEST_NAME_BYTES);
+        this.cluster = new SimulatedCluster(
+                world, options, workload.keys(), policy, EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
+        cluster.clients().forEach(client -> clients.add(new AtomicClient(world, client, workload, history)));
+    }
+
+    /**
+     * Draws the options of a seed. They are those of plain keys, with any consistency level, and with few keys, so that
+     * clients compete. In a third of the seeds, nodes purge tombstones; the others may have any clock faults.
+     *
+     * @param seed any number
+     * @return the options
+     */
+    public static SimulationOptions optionsOf(final long seed) {
+        final SimulationOptions drawn = SimulationOptions.builder(seed)
+                .consistency(Consistency.LINEARIZABLE)
+                .build();
+        final SeededRandom random = new SeededRandom(seed).split("atomic options");
+        final SimulationOptions.Builder options = SimulationOptions.builder(seed)
+                .consistency(Consistency.values()[random.below(Consistency.values().length)])
+                .load(drawn.clientCount(), drawn.lanesPerClient(), 1 + random.below(2), 20 + random.below(40))
+                .minDelayNs(drawn.minDelayNs())
+                .faults(drawn.faults());
+        final int clocks = random.below(3);
+        if (clocks == 0) {
+            return options.endsTombstones()
+                    .maxSkewMs(drawn.maxSkewMs() % (SimulatedCluster.TOMBSTONE_GRACE_MS / 10))
+                    .build();
+        }
+        if (clocks == 1) {
+            options.faults(drawn.faults().stream()
+                    .filter(fault -> !fault.setsClocksApart())
+                    .collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultClass.class))));
+        }
+        return options.maxSkewMs(drawn.maxSkewMs()).build();
+    }
+
+    /**
+     * Runs a simulation to its end. A failure of the simulated code is a violation too.
+     *
+     * @param options the parameters of the run
+     * @return the results
+     */
+    public static Report run(final SimulationOptions options) {
+        final AtomicSimulation simulation = new AtomicSimulation(options);
+        try {
+            simulation.run();
+        } catch (final RuntimeException e) {
+            simulation.violations.add(
+                    "the simulation failed: " + e + (e.getCause() == null ? "" : ", caused by " + e.getCause()));
+        }
+        return new Report(
+                options,
+                simulation.world.hash(),
+                simulation.cluster.faultCounts(),
+                simulation.history,
+                simulation.violations);
+    }
+
+    private void run() {
+        final Runnable setRight = setOneClockWrong();
+        cluster.startFaults();
+        clients.forEach(client -> client.start(options.lanesPerClient(), options.operationsPerLane()));
+        awaitClients();
+        setRight.run();
+        final String unrest = cluster.heal();
+        final AtomicChecker.Expiry expiry = expiry();
+        if (unrest == null) {
+            rest();
+            outliveFutureBallots();
+            clients.get(0).putPlainly(workload.keys().get(0));
+            useEverything();
+        } else {
+            violations.add(unrest);
+        }
+        violations.addAll(0, AtomicChecker.check(history, expiry));
+    }
+
+    /** In some seeds without other clock faults, one node is an hour off all the time. Returns what undoes that. */
+    private Runnable setOneClockWrong() {
+        final SeededRandom random = world.random("wrong clock");
+        if (options.endsTombstones()
+                || options.faults().stream().anyMatch(FaultClass::setsClocksApart)
+                || random.below(2) == 0) {
+            return () -> {};
+        }
+        final SimulatedClock clock =
+                cluster.nodes().get(random.below(options.nodeCount())).clock();
+        final long byNs = random.below(ONE_OF_FOUR) == 0 ? -WRONG_BY_NS : WRONG_BY_NS;
+        clock.jump(byNs);
+        return () -> clock.jump(-byNs);
+    }
+
+    private AtomicChecker.Expiry expiry() {
+        final long wrongNodes = cluster.nodes().stream()
+                .filter(node -> node.clock().hasBeenWrong())
+                .count();
+        final long wrongClients = cluster.clientClocks().stream()
+                .filter(SimulatedClock::hasBeenWrong)
+                .count();
+        // A single replica's clock is a majority by itself.
+        final boolean isOnTime = wrongNodes + wrongClients == 0
+                || (options.replicationFactor() > 1 && (wrongNodes == 0 || wrongNodes + wrongClients == 1));
+        final long skewNs = 2 * TimeUnit.MILLISECONDS.toNanos(options.maxSkewMs());
+        return isOnTime
+                ? new AtomicChecker.Expiry(skewNs + TICKS_NS, skewNs + LATEST_EXPIRY_NS)
+                : AtomicChecker.Expiry.ANY_TIME;
+    }
+
+    /** Most seeds go on soon, since repairs make a long rest expensive. */
+    private void rest() {
+        if (world.random("rest").below(2 * ONE_OF_FOUR) == 0) {
+            cluster.awaitCalm();
+        } else {
+            world.runUntil(world.nowNs() + SHORT_REST_NS);
+        }
+    }
+
+    /** If a client's and a node's clock were both wrong, a promise from the future blocks its key until that time. */
+    private void outliveFutureBallots() {
+        if (options.faults().stream().anyMatch(FaultClass::setsClocksApart)) {
+            cluster.nodes().forEach(node -> node.clock().jump(2 * WRONG_BY_NS));
+            cluster.clientClocks().forEach(clock -> clock.jump(2 * WRONG_BY_NS));
+        }
+    }
+
+    private void useEverything() {
+        for (final String key : workload.keys()) {
+            for (final AtomicClient client : clients) {
+                insist(client, () -> AtomicWorkload.Call.of(key, AtomicOperation.Kind.GET), FINAL_TRIES);
+                awaitClients();
+                insist(client, () -> workload.write(key), FINAL_TRIES);
+                awaitClients();
+            }
+        }
+        world.runUntil(world.nowNs() + 2 * FINAL_TIMEOUT_NS);
+        cluster.clients().stream()
+                .map(ClientProcess::leftovers)
+                .filter(left -> !left.isEmpty())
+                .forEach(violations::add);
+    }
+
+    private void insist(final AtomicClient client, final Supplier<AtomicWorkload.Call> call, final int tries) {
+        client.call(call.get(), FINAL_TIMEOUT_NS, error -> {
+            if (error != null && tries > 1) {
+                insist(client, call, tries - 1);
+            } else if (error != null) {
+                violations.add("an operation fails although all is well: " + error);
+            }
+        });
+    }
+
+    private void awaitClients() {
+        cluster.runUntil("every operation has ended", SimulatedCluster.RUN_TIMEOUT_NS, () -> clients.stream()
+                .allMatch(AtomicClient::isDone));
+    }
+}

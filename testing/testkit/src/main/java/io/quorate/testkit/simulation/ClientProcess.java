@@ -1,0 +1,116 @@
+package io.quorate.testkit.simulation;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.Protocol;
+import io.quorate.engine.QuorumEngine;
+import io.quorate.engine.RingHealth;
+import io.quorate.metrics.ClientListener;
+import io.quorate.metrics.Counter;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A simulated process with a real client engine. Threads: the simulation thread. */
+final class ClientProcess {
+
+    /** The environment and transport of an engine; a client that fails to start tries again with new ones. */
+    record Parts(SimulatedEnv env, SimulatedTransport transport) {}
+
+    private static final long START_RETRY_NS = 500_000_000;
+
+    private final EngineConfig config;
+    private final Protocol protocol;
+    private final SimulatedProcess process;
+    private final Supplier<Parts> newParts;
+    private final String name;
+    private @Nullable QuorumEngine engine;
+    private @Nullable Parts started;
+
+    ClientProcess(
+            final EngineConfig config,
+            final Protocol protocol,
+            final SimulatedProcess process,
+            final Supplier<Parts> newParts) {
+        this.config = config;
+        this.protocol = protocol;
+        this.process = process;
+        this.newParts = newParts;
+        this.name = process.name();
+    }
+
+    String name() {
+        return name;
+    }
+
+    SimulatedProcess process() {
+        return process;
+    }
+
+    /** Starts an engine, retrying until that succeeds. */
+    void start(final Runnable onStarted) {
+        final Parts parts = newParts.get();
+        final QuorumEngine starting =
+                new QuorumEngine(config, parts.env(), parts.transport(), ClientListener.NONE, protocol);
+        starting.start(error -> {
+            if (error == null) {
+                engine = starting;
+                started = parts;
+                onStarted.run();
+            } else {
+                // Closing the engine inside its own callback would close resources that it is still using.
+                process.after(START_RETRY_NS, () -> {
+                    starting.close(0);
+                    start(onStarted);
+                });
+            }
+        });
+    }
+
+    boolean hasStarted() {
+        return engine != null;
+    }
+
+    /** Whether its ring has the first epoch and one member, as that of a node without its ring's source has. */
+    boolean knowsOnlyALoneFounder() {
+        final RingHealth ring = engine().ringHealth();
+        return ring.members() == 1 && ring.epoch() == 1;
+    }
+
+    /** Describes resources still in use although the client is idle; empty if there are none. */
+    String leftovers() {
+        final QuorumEngine running = engine();
+        final int inFlight = running.metrics().gauges().inFlight();
+        final long bytes = running.metrics().gauges().inFlightBytes();
+        final int lingering = running.metrics().gauges().lingering();
+        final int repairs = running.metrics().gauges().pendingRepairs();
+        final long faults = running.metrics().value(Counter.HANDLER_FAULTS);
+        final int calls = parts().transport().openCalls();
+        return inFlight + bytes + lingering + repairs + faults + calls == 0 && !process.isPaused()
+                ? ""
+                : name + " has " + inFlight + " operations and " + bytes + " bytes in flight, " + lingering
+                        + " lingering operations, " + repairs + " pending repairs, " + calls + " open sends, " + faults
+                        + " handler faults" + (process.isPaused() ? ", and is paused" : "");
+    }
+
+    /** How often the client's timer has fired since it started. */
+    long wakeCount() {
+        return parts().env().wakeCount();
+    }
+
+    void close() {
+        engine().close(0);
+    }
+
+    private Parts parts() {
+        if (started == null) {
+            throw new IllegalStateException(name + " has not started");
+        }
+        return started;
+    }
+
+    QuorumEngine engine() {
+        if (engine == null) {
+            throw new IllegalStateException(name + " has not started");
+        }
+        return engine;
+    }
+}

@@ -1,0 +1,48 @@
+package io.quorate.testkit.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.testkit.check.AtomicOperation;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Atomic keys under every fault. {@code quorate.atomic.seeds} and {@code quorate.atomic.first} choose the seeds. */
+final class AtomicSimulationTest {
+
+    private static final long FIRST = Long.getLong("quorate.atomic.first", 0);
+    private static final int SEEDS = Integer.getInteger("quorate.atomic.seeds", 120);
+
+    @Test
+    void shouldKeepEveryGuaranteeWhenAnyFaultsStrike() {
+        final Map<AtomicOperation.End, Long> ends = new EnumMap<>(AtomicOperation.End.class);
+        final Set<FaultClass> struck = EnumSet.noneOf(FaultClass.class);
+        final List<String> failures = new ArrayList<>();
+        for (long seed = FIRST; seed < FIRST + SEEDS && failures.size() < 5; seed++) {
+            final AtomicSimulation.Report report = AtomicSimulation.run(AtomicSimulation.optionsOf(seed));
+            report.history().forEach(operation -> ends.merge(operation.end(), 1L, Long::sum));
+            struck.addAll(report.faultCounts().keySet());
+            if (!report.violations().isEmpty()) {
+                failures.add(report.violations().get(0) + "; " + report.options());
+            }
+        }
+        System.out.println(SEEDS + " seeds from " + FIRST + ": " + ends);
+
+        assertEquals("", String.join("\n", failures));
+        assertEquals(EnumSet.allOf(FaultClass.class), struck);
+        assertEquals(EnumSet.allOf(AtomicOperation.End.class), ends.keySet());
+    }
+
+    @Test
+    void shouldRunTheSameEventsWhenASeedIsRepeated() {
+        for (long seed = 0; seed < 5; seed++) {
+            final SimulationOptions options = AtomicSimulation.optionsOf(seed);
+
+            assertEquals(AtomicSimulation.run(options), AtomicSimulation.run(options), "seed " + seed);
+        }
+    }
+}
