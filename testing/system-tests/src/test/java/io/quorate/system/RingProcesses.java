@@ -8,18 +8,24 @@ import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.quorum.Consistency;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.condition.OS;
 
 /** Node processes with data folders that take their members from a ring source, and the commands that change them. Nodes have numbers from 0. */
 public final class RingProcesses implements AutoCloseable {
+    /** Options and logs of three stores. */
+    public static final long EMPTY_BYTES = 500_000;
+
     private static final int MOST_NODES = 11;
     private static final long LONGEST_S = 1_200;
 
@@ -114,6 +120,16 @@ public final class RingProcesses implements AutoCloseable {
 
     public Path data(final int number) {
         return folder.resolve("data-" + number);
+    }
+
+    /** The size of the databases of the first nodes. */
+    public long bytesOnDisk(final int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> Objects.requireNonNull(
+                        data(number).resolve("db").toFile().listFiles()))
+                .flatMap(Arrays::stream)
+                .mapToLong(File::length)
+                .sum();
     }
 
     public long keyCount(final int number) {

@@ -8,12 +8,9 @@ import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NumberedKeys;
 import io.quorate.system.RingProcesses;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -26,9 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1_800)
 class DeletedKeysIT {
     private static final int KEYS = Integer.getInteger("quorate.scale.keys", 25_000) / 5;
-    /** Options and logs of three stores. */
-    private static final long EMPTY_BYTES = 500_000;
-
     private static final String WITHOUT_GRACE = "--repair-every=0s";
 
     @TempDir
@@ -44,7 +38,7 @@ class DeletedKeysIT {
                     .connect()) {
                 NumberedKeys.put(past, KEYS);
                 cluster.node(2).kill();
-                fullBytes = bytesOnDisk(cluster);
+                fullBytes = cluster.bytesOnDisk(3);
                 NumberedKeys.forEach(KEYS, number -> past.async().delete(NumberedKeys.key(number)));
             }
             for (int number = 0; number < 2; number++) {
@@ -67,9 +61,9 @@ class DeletedKeysIT {
             } while (!Program.eventually(
                     20 + KEYS / 2_500, () -> IntStream.range(0, 3).allMatch(number -> cluster.keyCount(number) == 0)));
             assertTrue(
-                    Program.eventually(60, () -> bytesOnDisk(cluster) < fullBytes / 10 + EMPTY_BYTES),
-                    () -> bytesOnDisk(cluster) + " of " + fullBytes + " bytes stay");
-            System.out.println(KEYS + " keys: " + fullBytes + " bytes on three disks, " + bytesOnDisk(cluster)
+                    Program.eventually(60, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + RingProcesses.EMPTY_BYTES),
+                    () -> cluster.bytesOnDisk(3) + " of " + fullBytes + " bytes stay");
+            System.out.println(KEYS + " keys: " + fullBytes + " bytes on three disks, " + cluster.bytesOnDisk(3)
                     + " after " + repairs + " repairs and " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - backNs)
                     + " s");
 
@@ -77,14 +71,5 @@ class DeletedKeysIT {
                 NumberedKeys.check(client, KEYS, number -> null);
             }
         }
-    }
-
-    private static long bytesOnDisk(final RingProcesses cluster) {
-        return IntStream.range(0, 3)
-                .mapToObj(number -> Objects.requireNonNull(
-                        cluster.data(number).resolve("db").toFile().listFiles()))
-                .flatMap(Arrays::stream)
-                .mapToLong(File::length)
-                .sum();
     }
 }

@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.QuorateClient;
+import io.quorate.error.QuorateException;
+import io.quorate.error.UnsupportedException;
+import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.quorum.Consistency;
 import io.quorate.redis.TestRedis;
+import io.quorate.system.NodeTransport;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
 import java.io.IOException;
@@ -70,6 +76,65 @@ class UpgradeIT {
                 cluster.succeed(today, "cluster status --timeout=60s " + RING);
                 load.finish();
             }
+        }
+    }
+
+    @Test
+    void shouldNameTheStepAndThenServeAtomicKeysWhenAClusterIsUpgraded() throws Exception {
+        final Path withoutAtomicKeys = new Release("3a2051a3").jar();
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            final String peers = "--peers=" + cluster.target();
+            for (int number = 0; number < MixedCluster.COUNT; number++) {
+                cluster.start(number, withoutAtomicKeys, peers, "--data=data-" + number);
+            }
+            awaitVotes(cluster);
+            try (QuorateClient client = NodeTransport.GRPC
+                    .client(cluster.target())
+                    .consistency(Consistency.LINEARIZABLE)
+                    .requestTimeout(Duration.ofSeconds(30))
+                    .connect()) {
+                client.put("key", "plain");
+                assertNamesTheStep(client);
+                for (int number = 0; number < MixedCluster.COUNT; number++) {
+                    cluster.stop(number);
+                    cluster.start(number, today, peers, "--data=data-" + number).awaitErr(VOTES + "it has its data");
+                }
+                assertNamesTheStep(client);
+
+                cluster.stop(0);
+                cluster.start(0, today, peers, "--data=data-0", "--atomic").awaitErr(VOTES);
+
+                assertTrue(
+                        Program.eventually(PATIENCE_S, () -> errorOf(client) == null),
+                        () -> String.valueOf(errorOf(client)));
+                assertTrue(client.atomic().putIfAbsent("key", "atomic").applied());
+            }
+            final String old =
+                    cluster.succeed(withoutAtomicKeys, "get key --timeout=30s --target=" + cluster.target() + PATIENT);
+            assertEquals("plain", old.strip());
+            cluster.stop(1);
+            final Cli.Result back =
+                    cluster.start(1, withoutAtomicKeys, peers, "--data=data-1").end();
+            assertTrue(back.exitCode() != 0 && back.err().contains("has format 2"), back::toString);
+        }
+    }
+
+    private static void assertNamesTheStep(final QuorateClient client) throws InterruptedException {
+        // The client may still be connecting to nodes that have restarted.
+        assertTrue(
+                Program.eventually(
+                        PATIENCE_S,
+                        () -> errorOf(client) instanceof final UnsupportedException refusal
+                                && refusal.getMessage().contains("upgrade all nodes, then restart one with --atomic")),
+                () -> String.valueOf(errorOf(client)));
+    }
+
+    private static QuorateException errorOf(final QuorateClient client) {
+        try {
+            client.atomic().put("probe", "");
+            return null;
+        } catch (final QuorateException e) {
+            return e;
         }
     }
 
