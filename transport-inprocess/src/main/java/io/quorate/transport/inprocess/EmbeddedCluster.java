@@ -132,7 +132,8 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     /**
-     * Starts another node and adds it to the ring. That starts a new epoch, which all running nodes learn.
+     * Starts another node and adds it to the ring. That starts a new epoch, which all running nodes learn. No keys move,
+     * so a key whose replicas change may read as absent, an atomic key too.
      *
      * @param descriptor its name, address, weight and zone; no earlier node may have had the same name or address
      * @return the node

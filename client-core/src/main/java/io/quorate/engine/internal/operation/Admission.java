@@ -31,6 +31,7 @@ public final class Admission {
     @Nullable
     QuorateException invalid(
             final byte operation,
+            final boolean isPurge,
             final byte[] key,
             final int keyOffset,
             final int keyLength,
@@ -41,7 +42,10 @@ public final class Admission {
         if (problem == null && operation == OperationCodes.PUT) {
             problem = config.policy().validateValue(value, valueOffset, valueLength);
         }
-        return problem == null ? null : new ValidationException(problem, ErrorDetails.PERMANENT);
+        if (problem != null) {
+            return new ValidationException(problem, ErrorDetails.PERMANENT);
+        }
+        return operation == OperationCodes.GET || isPurge ? null : reserved(key, keyOffset, keyLength);
     }
 
     @Nullable

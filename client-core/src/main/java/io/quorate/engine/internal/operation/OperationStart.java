@@ -122,11 +122,8 @@ public final class OperationStart {
         final boolean resumed = intent == Intent.RESUME;
         final boolean hasVersion = resumed || intent == Intent.PURGE;
         final Topology current = topology.get();
-        QuorateException error =
-                admission.invalid(operation, key, keyOffset, keyLength, value, valueOffset, valueLength);
-        if (error == null && operation != OperationCodes.GET && intent != Intent.PURGE) {
-            error = Admission.reserved(key, keyOffset, keyLength);
-        }
+        QuorateException error = admission.invalid(
+                operation, intent == Intent.PURGE, key, keyOffset, keyLength, value, valueOffset, valueLength);
         if (error == null) {
             error = notReady(current);
         }

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** The part of the transport contract about dialling, losing and closing connections. */
-abstract class ConnectionContract extends ReplicaRefusalsContract {
+abstract class ConnectionContract extends AtomicRequestsContract {
 
     static final long SHORT_DEADLINE_NS = TimeUnit.MILLISECONDS.toNanos(300);
     static final long LONG_DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);

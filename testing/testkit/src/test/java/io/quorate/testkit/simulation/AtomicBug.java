@@ -1,0 +1,182 @@
+package io.quorate.testkit.simulation;
+
+import java.util.List;
+
+/**
+ * Bugs to plant in the source of atomic keys. Each replaces a piece of the real code, so production code has no switch
+ * for any of them. White space in a piece is ignored.
+ *
+ * <p>A bug that random schedules find names the seed to begin with. A rare one names a test of {@link AtomicScriptsTest}.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // the list never changes
+enum AtomicBug {
+    // The round.
+    ACCEPT_IGNORES_PROMISE(0, in("Pairs", "promises[replica].compareTo(version) <= 0 &&", "")),
+    TWIN_READ_BEFORE_STORE(
+            "shouldLetOneSeeTheOtherWhenAPrepareComesAmidAnAccept",
+            in(
+                    "AtomicExchange",
+                    "exchange.store(request, AtomicNames.stateOf(exchange.key), request.flags(), state);",
+                    "exchange.later = () -> exchange.store(request, AtomicNames.stateOf(exchange.key), request.flags(), state);"
+                            + " exchange.read(ReplicaRequest.READ_VERSION, AtomicNames.promiseOf(exchange.key));"),
+            in("AtomicExchange", "private boolean isSecondStep;", "private boolean isSecondStep; Runnable later;"),
+            in(
+                    "AtomicExchange",
+                    "wasSecondStep == (kind == ReplicaRequest.PREPARE)",
+                    "wasSecondStep == (kind != ReplicaRequest.READ_PAIR)"),
+            in("AtomicExchange", "readTwin(); }", "if (later == null) { readTwin(); } else { later.run(); } }")),
+    PLAIN_PUT_ON_ATOMIC_KEY(
+            0,
+            in("Admission", "operation == OperationCodes.GET || isPurge ? null", "true ? null"),
+            in("RequestValidator", "&& admitsName(request, reply)", "")),
+    BALLOT_SHOWN_AS_VERSION(
+            0,
+            in(
+                    "Attempt",
+                    "final Map<Proposal, Verdict> verdicts = new",
+                    "entry = entry == null ? null : new Entry(entry.value(), base.step(), entry.expiresAtMs());"
+                            + " final Map<Proposal, Verdict> verdicts = new")),
+
+    // Gets.
+    GET_UNCONFIRMED(0, in("Reader", "if (read.isWon())", "if (true)")),
+    GET_IGNORES_PROMISES(0, in("Pairs", "&& promises[replica].compareTo(found) <= 0", "")),
+    GET_READS_PROMISE_FIRST(
+            "shouldNotShowAStateAsAcceptedWhenAHigherPromiseCameBeforeIt",
+            in(
+                    "AtomicExchange",
+                    "exchange.read(ReplicaRequest.READ, AtomicNames.stateOf(",
+                    "exchange.read(ReplicaRequest.READ, AtomicNames.promiseOf("),
+            in(
+                    "AtomicExchange",
+                    "wasSecondStep == (kind == ReplicaRequest.PREPARE)",
+                    "wasSecondStep == (kind != ReplicaRequest.ACCEPT)"),
+            in(
+                    "AtomicExchange",
+                    "fullFence(); if (kind == ReplicaRequest.PREPARE)",
+                    "fullFence(); if (kind != ReplicaRequest.ACCEPT)")),
+
+    // Answers.
+    FAILURE_WITHOUT_ACCEPT(
+            0, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
+    SUCCESS_WITHOUT_ACCEPT(0, answersAtOnce("!attempt.isListed() && listed != null")),
+    FAILURE_FROM_CACHE(0, answersAtOnce("!attempt.isListed() && (known.step().writerId() & 0xFFFF) != 0")),
+
+    // The lineage.
+    BLIND_RETRY(0, in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),
+    FLOOR_IGNORED(0, in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
+    ONLY_LAST_ATTEMPT_REMEMBERED(0, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
+    GET_ENDS_THE_DOUBT(
+            "shouldEndTheChanceOfAnAttemptWhenItIsSettledAsNotApplied",
+            in(
+                    "AtomicEngine",
+                    "return change(key, null, Change.NONE, timeoutNs, handler);",
+                    "return get(key, timeoutNs, handler);")),
+    ABSENT_KEY_WITHOUT_FLOOR(
+            "shouldNotCallAnAttemptDeadWhenItsStateHasExpiredAndIsPurged",
+            in("Base", "return Ballots.max(found.version(), purged);", "return found.version();")),
+
+    // Steps.
+    STEP_FROM_THE_CLOCK(0, in("Proposer", "new Base(chosen.version(),", "new Base(out.newBallot(0),")),
+    STEP_REUSED(
+            0,
+            in("Proposer", "pause(ended, out); } }", "pause(ended, out); base = ended.from(); } }"),
+            in("Proposer", "lastError = failed.error();", "lastError = failed.error(); base = ended.from();")),
+    STEP_SHARED_BY_COMBINED_CHANGES(
+            0,
+            in("Attempt", "entry, Ballots.nextStep(step), latestMs", "entry, Ballots.nextStep(base.step()), latestMs")),
+
+    // Stores.
+    PROMISE_NOT_SYNCED(
+            "shouldKeepAPromiseWhenTheMachineLosesPower",
+            in(
+                    "SimulatedStore",
+                    "answer(stored, reply);",
+                    "if (io.quorate.ring.AtomicNames.isPromise(key)) { reply.complete(); } else { answer(stored, reply); }")),
+    REBUILD_SKIPS_PROMISES("shouldKeepAPromiseWhenAStoreIsRebuilt", skipsPromises("sync")),
+    NO_FENCE(
+            "shouldNotCompleteAMajorityWhenItsOtherVoteIsFromALostStore",
+            in("ServedRing", "request.roster() != rosterNumber &&", "false &&"),
+            in("NodeRing", "rosterNumber == current.rosterNumber", "true")),
+    JOINING_STORE_ACKNOWLEDGES(
+            "shouldNotAnswerWhenAStoreHasNotPulledItsPromisesYet",
+            in("StorageNode", "|| !current.admits(request, reply, false)", "|| !current.admits(request, reply, true)")),
+    NO_SECOND_CHECK(
+            "shouldNotAcknowledgeWhenTheEpochRisesAmidAnAccept",
+            in("NodeReply", "staleCode != ReplicaListener.CODE_UNKNOWN", "false")),
+
+    // Members.
+    MOVE_SKIPS_PROMISES("shouldKeepAPromiseWhenItsKeyMoves", skipsPromises("upkeep")),
+    ONLY_NEW_PLACEMENT_COUNTS(
+            "shouldNeedAMajorityOfBothPlacementsWhenMembersChange",
+            in("Quorums", "missingOf(formerMask, replicas, size)", "0")),
+
+    // Purge.
+    NO_AGE_LIMIT(
+            "shouldRefuseABallotWhenThePromiseAboveItIsPurged",
+            in(
+                    "TombstoneGrace",
+                    "isTooOldForBallot(final long timestamp) {",
+                    "isTooOldForBallot(final long timestamp) { if (true) { return false; }")),
+    PROMISE_PURGED_LIKE_A_TOMBSTONE(
+            "shouldKeepAPromiseUntilEveryStateIsAboveItWhenTheGraceHasPassed",
+            in("TombstonePurge", "if (!AtomicNames.isPromise(own.key()))", "if (true)")),
+
+    // Expiry.
+    EXPIRED_RECORD_DROPPED(
+            "shouldNotUncoverAnOlderValueWhenANewerOneExpiresWithoutOneReplica",
+            in("ExpirySweep", "after.timestamp(), after.writerId()", "state.timestamp(), state.writerId()"),
+            in("ExpirySweep", "store::put", "store::forget")),
+    STEP_AFTER_EXPIRY(
+            "shouldLeaveTheNextStepToTheTombstoneWhenAStateExpires",
+            in("Proposer", "chosen.state().expiresAtMs() == AtomicStates.NEVER &&", "")),
+    EXPIRY_NOT_WRITTEN(
+            "shouldNeverShowAValueAgainWhenAGetHasFoundItExpired",
+            in(
+                    "Reader",
+                    "out.wallMs())) { out.propose(open);",
+                    "out.wallMs())) { out.succeed(open, new Verdict(false, null, null, state.lineage(), null));"));
+
+    /** Replaces a piece that stands once in a class. */
+    record Edit(String className, String piece, String replacement) {}
+
+    final List<Edit> edits;
+    final long firstSeed;
+
+    /** Empty if the simulation has to find the bug. */
+    final String script;
+
+    AtomicBug(final long firstSeed, final Edit... edits) {
+        this(firstSeed, "", edits);
+    }
+
+    AtomicBug(final String script, final Edit... edits) {
+        this(0, script, edits);
+    }
+
+    AtomicBug(final long firstSeed, final String script, final Edit... edits) {
+        this.firstSeed = firstSeed;
+        this.script = script;
+        this.edits = List.of(edits);
+    }
+
+    private static Edit in(final String className, final String piece, final String replacement) {
+        return new Edit(className, piece, replacement);
+    }
+
+    private static Edit answersAtOnce(final String condition) {
+        return in(
+                "Proposer",
+                "if (attempt.isListed()) {",
+                "if (" + condition + ") { open.clear();"
+                        + " attempt.verdicts().forEach((one, verdict) -> { waiting.remove(one); out.succeed(one, verdict); });"
+                        + " out.wakeAt(out.nowNs()); return; } if (attempt.isListed()) {");
+    }
+
+    private static Edit skipsPromises(final String pullerPackage) {
+        return in(
+                "StorePull",
+                "StoreTally.run(page.entries(),",
+                "StoreTally.run(page.entries().stream().filter(entry -> !io.quorate.ring.AtomicNames.isPromise(entry.key())"
+                        + " || !puller.getClass().getPackageName().endsWith(\"" + pullerPackage + "\")).toList(),");
+    }
+}
