@@ -39,6 +39,18 @@ public interface Target extends AutoCloseable {
     }
 
     /**
+     * Says whether its calls can work on counters, for {@code cas} and {@code increment} in a mix. False by default.
+     *
+     * <p>A counter is a whole number under a key that no get, put or delete uses. It is 0 at first, and each change
+     * adds 1. Operations on counters are linearizable, whatever {@link #promise} says.
+     *
+     * @return true if {@link Call#getCounter}, {@link Call#compareAndSet} and {@link Call#increment} work
+     */
+    default boolean hasCounters() {
+        return false;
+    }
+
+    /**
      * Creates a call. The engine uses it for one operation after another, and creates one per operation in flight.
      *
      * @param completion receives the end of each operation
@@ -84,6 +96,36 @@ public interface Target extends AutoCloseable {
          * @param key all of it is the key
          */
         void delete(byte[] key);
+
+        /**
+         * Begins to read a counter. Called only if {@link Target#hasCounters()}.
+         *
+         * @param key all of it is the key
+         */
+        default void getCounter(final byte[] key) {
+            throw new UnsupportedOperationException("this target has no counters");
+        }
+
+        /**
+         * Begins one conditional write: it adds 1 to a counter if that has the expected number. A failed condition ends
+         * as {@link Outcome#OK} too. Called only if {@link Target#hasCounters()}.
+         *
+         * @param key all of it is the key
+         * @param expected the number that the counter must have, at least 0
+         */
+        default void compareAndSet(final byte[] key, final long expected) {
+            throw new UnsupportedOperationException("this target has no counters");
+        }
+
+        /**
+         * Begins to add 1 to a counter, in the best way that the cluster has. It may try again after a failed condition,
+         * but never after a write that may have been applied. Called only if {@link Target#hasCounters()}.
+         *
+         * @param key all of it is the key
+         */
+        default void increment(final byte[] key) {
+            throw new UnsupportedOperationException("this target has no counters");
+        }
     }
 
     /** Receives the end of a call's operation. */
@@ -107,6 +149,15 @@ public interface Target extends AutoCloseable {
          * @param hidden of a write: whether the key already had a newer version by another writer, which gets return instead
          */
         default void onVersion(final long timestamp, final long writerId, final boolean hidden) {}
+
+        /**
+         * Passes the result of an operation on a counter. Called before each {@link #onDone} with {@link Outcome#OK} of
+         * such an operation, on the same thread.
+         *
+         * @param number what the counter has after the operation
+         * @param changed whether this operation has added 1
+         */
+        default void onCounter(final long number, final boolean changed) {}
 
         /**
          * Ends the operation. Called exactly once per operation, no later than shortly after {@link TargetConfig#timeout}, on any thread,

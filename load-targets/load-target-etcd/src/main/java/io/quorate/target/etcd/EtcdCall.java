@@ -4,12 +4,17 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorate.etcd.EtcdFailure;
 import io.quorate.etcd.EtcdReply;
+import io.quorate.etcd.rpc.Compare;
 import io.quorate.etcd.rpc.DeleteRangeRequest;
 import io.quorate.etcd.rpc.DeleteRangeResponse;
 import io.quorate.etcd.rpc.KVGrpc;
 import io.quorate.etcd.rpc.PutRequest;
 import io.quorate.etcd.rpc.PutResponse;
+import io.quorate.etcd.rpc.RangeRequest;
 import io.quorate.etcd.rpc.RangeResponse;
+import io.quorate.etcd.rpc.RequestOp;
+import io.quorate.etcd.rpc.TxnRequest;
+import io.quorate.etcd.rpc.TxnResponse;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
 
@@ -32,6 +37,21 @@ final class EtcdCall implements Target.Call {
     };
     private final EtcdReply<PutResponse> whenWritten = new Reply<>();
     private final EtcdReply<DeleteRangeResponse> whenDeleted = new Reply<>();
+    private final EtcdReply<RangeResponse> whenCounterRead = new Reply<>() {
+        @Override
+        public void onReply(final RangeResponse response) {
+            endWithCounter(response, false);
+        }
+    };
+    private final EtcdReply<TxnResponse> whenCounted = new Reply<>() {
+        @Override
+        public void onReply(final TxnResponse response) {
+            endWithCounter(
+                    response.getResponses(response.getResponsesCount() - 1).getResponseRange(),
+                    response.getSucceeded());
+        }
+    };
+
     /** The prefix and the latest key. */
     private byte[] prefixed;
 
@@ -60,6 +80,46 @@ final class EtcdCall implements Target.Call {
         final DeleteRangeRequest request =
                 DeleteRangeRequest.newBuilder().setKey(prefixed(key)).build();
         target.client().send(KVGrpc.getDeleteRangeMethod(), request, target.timeoutNs(), whenDeleted);
+    }
+
+    @Override
+    public void getCounter(final byte[] key) {
+        target.client().send(KVGrpc.getRangeMethod(), linearizable(prefixed(key)), target.timeoutNs(), whenCounterRead);
+    }
+
+    @Override
+    public void compareAndSet(final byte[] key, final long expected) {
+        final ByteString name = prefixed(key);
+        final TxnRequest request = counting(name)
+                .addCompare(Compare.newBuilder()
+                        .setKey(name)
+                        .setTarget(Compare.CompareTarget.VERSION)
+                        .setVersion(expected))
+                .addFailure(RequestOp.newBuilder().setRequestRange(linearizable(name)))
+                .build();
+        target.client().send(KVGrpc.getTxnMethod(), request, target.timeoutNs(), whenCounted);
+    }
+
+    @Override
+    public void increment(final byte[] key) {
+        target.client().send(KVGrpc.getTxnMethod(), counting(prefixed(key)).build(), target.timeoutNs(), whenCounted);
+    }
+
+    /** The counter is the key's version, which each put raises by 1. So an increment never has to try again. */
+    private static TxnRequest.Builder counting(final ByteString name) {
+        return TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder().setKey(name)))
+                .addSuccess(RequestOp.newBuilder().setRequestRange(linearizable(name)));
+    }
+
+    private static RangeRequest linearizable(final ByteString name) {
+        return RangeRequest.newBuilder().setKey(name).build();
+    }
+
+    private void endWithCounter(final RangeResponse read, final boolean isChanged) {
+        completion.onCounter(read.getKvsCount() == 0 ? 0 : read.getKvs(0).getVersion(), isChanged);
+        completion.onDone(Outcome.OK, null);
     }
 
     private ByteString prefixed(final byte[] key) {

@@ -124,6 +124,11 @@ final class EtcdTarget implements Target {
     }
 
     @Override
+    public boolean hasCounters() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return new EtcdCall(this, completion);
     }

@@ -239,6 +239,11 @@ final class HazelcastTarget implements Target {
     }
 
     @Override
+    public boolean hasCounters() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         final HazelcastClientInstanceImpl connected = client;
         if (connected == null) {

@@ -11,15 +11,16 @@ import io.quorate.target.Target;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One operation at a time. Whoever takes the request out of {@code current} ends the operation: its answer or its deadline. */
 final class MapCall implements Target.Call {
 
     /** Hazelcast asks for it to find the owner of locks; there are none. */
-    private static final long THREAD_ID = 1;
+    static final long THREAD_ID = 1;
 
-    private static final long NO_EXPIRY = -1;
+    static final long NO_EXPIRY = -1;
     private static final int GET = 0;
     private static final int PUT = 1;
     private static final int DELETE = 2;
@@ -29,6 +30,8 @@ final class MapCall implements Target.Call {
     private final long retryMs;
     private final Target.Completion completion;
     private final AtomicReference<@Nullable MapRequest> current = new AtomicReference<>();
+    private final Consumer<ClientMessage> whenRead = this::onRead;
+    private final Consumer<ClientMessage> whenWritten = response -> onWritten();
 
     MapCall(
             final HazelcastClientInstanceImpl client,
@@ -56,21 +59,56 @@ final class MapCall implements Target.Call {
         begin(key, null, DELETE);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the request itself hears of its end
+    @Override
+    public void getCounter(final byte[] key) {
+        onCounter(key, CounterSteps::get);
+    }
+
+    @Override
+    public void compareAndSet(final byte[] key, final long expected) {
+        onCounter(key, steps -> steps.compareAndSet(expected));
+    }
+
+    @Override
+    public void increment(final byte[] key) {
+        onCounter(key, CounterSteps::increment);
+    }
+
+    private void onCounter(final byte[] key, final Consumer<CounterSteps> operation) {
+        try {
+            operation.accept(new CounterSteps(this, client.getSerializationService(), map, key, completion));
+        } catch (final RuntimeException e) {
+            end(e);
+        }
+    }
+
     private void begin(final byte[] key, final byte @Nullable [] value, final int kind) {
+        final Data name;
+        final ClientMessage message;
+        try {
+            name = client.getSerializationService().toData(key);
+            message = switch (kind) {
+                case PUT ->
+                    MapSetCodec.encodeRequest(
+                            map, name, client.getSerializationService().toData(value), THREAD_ID, NO_EXPIRY);
+                case DELETE -> MapDeleteCodec.encodeRequest(map, name, THREAD_ID);
+                default -> MapGetCodec.encodeRequest(map, name, THREAD_ID);
+            };
+        } catch (final RuntimeException e) {
+            end(e);
+            return;
+        }
+        send(name, message, System.nanoTime(), kind == GET ? whenRead : whenWritten);
+    }
+
+    /** Sends a request of the operation that began at {@code startNs}. A failure ends the operation. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the request itself hears of its end
+    void send(
+            final Data name, final ClientMessage message, final long startNs, final Consumer<ClientMessage> onAnswer) {
         final MapRequest request;
         try {
-            final Data name = client.getSerializationService().toData(key);
-            final ClientMessage message =
-                    switch (kind) {
-                        case PUT ->
-                            MapSetCodec.encodeRequest(
-                                    map, name, client.getSerializationService().toData(value), THREAD_ID, NO_EXPIRY);
-                        case DELETE -> MapDeleteCodec.encodeRequest(map, name, THREAD_ID);
-                        default -> MapGetCodec.encodeRequest(map, name, THREAD_ID);
-                    };
             final int partition = client.getClientPartitionService().getPartitionId(name);
-            request = new MapRequest(this, client, message, map, partition, kind == GET, retryMs);
+            request = new MapRequest(this, client, message, map, partition, startNs, onAnswer, retryMs);
         } catch (final RuntimeException e) {
             // The client is closed, or connects to a new cluster.
             end(e);
@@ -85,17 +123,22 @@ final class MapCall implements Target.Call {
     }
 
     void onReply(final MapRequest request, final ClientMessage response) {
-        if (!current.compareAndSet(request, null)) {
+        if (current.compareAndSet(request, null)) {
+            request.onAnswer().accept(response);
+        }
+    }
+
+    private void onRead(final ClientMessage response) {
+        final byte[] value = client.getSerializationService().toObject(MapGetCodec.decodeResponse(response));
+        if (value == null) {
+            completion.onDone(Outcome.ABSENT, null);
             return;
         }
-        if (request.isGet()) {
-            final byte[] value = client.getSerializationService().toObject(MapGetCodec.decodeResponse(response));
-            if (value == null) {
-                completion.onDone(Outcome.ABSENT, null);
-                return;
-            }
-            completion.onValue(ByteBuffer.wrap(value), 0, value.length);
-        }
+        completion.onValue(ByteBuffer.wrap(value), 0, value.length);
+        completion.onDone(Outcome.OK, null);
+    }
+
+    private void onWritten() {
         completion.onDone(Outcome.OK, null);
     }
 

@@ -3,6 +3,7 @@ package io.quorate.target.hazelcast;
 import com.hazelcast.client.impl.clientside.HazelcastClientInstanceImpl;
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.spi.impl.ClientInvocation;
+import java.util.function.Consumer;
 
 /**
  * One request to the member that owns a key.
@@ -16,8 +17,8 @@ final class MapRequest extends ClientInvocation {
     static final long NO_RETRIES = -1;
 
     private final MapCall call;
-    private final boolean isGet;
-    private final long startNs = System.nanoTime();
+    private final Consumer<ClientMessage> onAnswer;
+    private final long startNs;
 
     MapRequest(
             final MapCall call,
@@ -25,18 +26,21 @@ final class MapRequest extends ClientInvocation {
             final ClientMessage message,
             final String map,
             final int partition,
-            final boolean isGet,
+            final long startNs,
+            final Consumer<ClientMessage> onAnswer,
             final long retryMs) {
         super(client, message, map, partition);
         this.call = call;
-        this.isGet = isGet;
+        this.startNs = startNs;
+        this.onAnswer = onAnswer;
         setInvocationTimeoutMillis(retryMs);
     }
 
-    boolean isGet() {
-        return isGet;
+    Consumer<ClientMessage> onAnswer() {
+        return onAnswer;
     }
 
+    /** When its operation began, which may have sent other requests before. */
     long startNs() {
         return startNs;
     }

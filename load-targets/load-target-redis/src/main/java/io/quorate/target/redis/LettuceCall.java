@@ -3,11 +3,13 @@ package io.quorate.target.redis;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisFuture;
+import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -29,25 +31,46 @@ final class LettuceCall implements Target.Call {
     @Override
     public void get(final byte[] key) {
         final byte[] own = key.clone();
-        send(true, server -> server.get(own));
+        send(Answer.VALUE, server -> server.get(own));
     }
 
     @Override
     public void put(final byte[] key, final byte[] value, final int valueLength) {
         final byte[] ownKey = key.clone();
         final byte[] ownValue = Arrays.copyOf(value, valueLength);
-        send(false, server -> server.set(ownKey, ownValue));
+        send(Answer.NOTHING, server -> server.set(ownKey, ownValue));
     }
 
     @Override
     public void delete(final byte[] key) {
         final byte[] own = key.clone();
-        send(false, server -> server.del(own));
+        send(Answer.NOTHING, server -> server.del(own));
+    }
+
+    @Override
+    public void getCounter(final byte[] key) {
+        final byte[][] keys = {key.clone()};
+        send(Answer.COUNTER, server -> server.eval(CounterScripts.GET, ScriptOutputType.INTEGER, keys));
+    }
+
+    @Override
+    public void compareAndSet(final byte[] key, final long expected) {
+        final byte[][] keys = {key.clone()};
+        final byte[] digits = Long.toString(expected).getBytes(StandardCharsets.US_ASCII);
+        send(
+                Answer.COUNTER,
+                server -> server.eval(CounterScripts.COMPARE_AND_SET, ScriptOutputType.INTEGER, keys, digits));
+    }
+
+    @Override
+    public void increment(final byte[] key) {
+        final byte[] own = key.clone();
+        send(Answer.COUNTER, server -> server.incr(own));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the operation itself hears of the end
-    private void send(final boolean isGet, final Function<RedisAsyncCommands<byte[], byte[]>, RedisFuture<?>> command) {
-        final Operation operation = new Operation(isGet);
+    private void send(final Answer answer, final Function<RedisAsyncCommands<byte[], byte[]>, RedisFuture<?>> command) {
+        final Operation operation = new Operation(answer);
         for (final StatefulRedisConnection<byte[], byte[]> server : servers) {
             if (server.isOpen()) {
                 command.apply(server.async()).whenComplete(operation);
@@ -78,15 +101,15 @@ final class LettuceCall implements Target.Call {
 
     /** Ends when most servers have answered, or when so many have failed that this cannot be any more. */
     private final class Operation implements BiConsumer<@Nullable Object, @Nullable Throwable> {
-        private final boolean isGet;
+        private final Answer answer;
         private final int needed = servers.size() / 2 + 1;
         private byte @Nullable [] value;
         private @Nullable Outcome failure;
         private int answers;
         private int failures;
 
-        Operation(final boolean isGet) {
-            this.isGet = isGet;
+        Operation(final Answer answer) {
+            this.answer = answer;
         }
 
         @Override
@@ -107,7 +130,10 @@ final class LettuceCall implements Target.Call {
             if (found != null) {
                 completion.onValue(ByteBuffer.wrap(found), 0, found.length);
             }
-            completion.onDone(isGet && found == null ? Outcome.ABSENT : Outcome.OK, null);
+            if (answer == Answer.COUNTER && result instanceof Long number) {
+                CounterScripts.report(number, completion);
+            }
+            completion.onDone(answer == Answer.VALUE && found == null ? Outcome.ABSENT : Outcome.OK, null);
         }
 
         void fail(final Outcome outcome, final String detail) {

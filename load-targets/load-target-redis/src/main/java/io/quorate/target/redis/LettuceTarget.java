@@ -215,6 +215,11 @@ final class LettuceTarget implements Target {
     }
 
     @Override
+    public boolean hasCounters() {
+        return servers.size() == 1;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         final int number = calls.getAndIncrement() % connections;
         return new LettuceCall(opened.stream().map(own -> own.get(number)).toList(), completion);

@@ -169,6 +169,11 @@ final class RedisTarget implements Target {
     }
 
     @Override
+    public boolean hasCounters() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         final int number = calls.getAndIncrement();
         return new RedisTargetCall(

@@ -8,11 +8,14 @@ import io.quorate.redis.RespWriter;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
 
-/** One operation at a time: {@code GET}, {@code SET} or {@code DEL}. Allocates nothing unless an operation fails. */
+/** One operation at a time: {@code GET}, {@code SET}, {@code DEL}, or a command on a counter. Only failures and compare-and-sets allocate. */
 final class RedisTargetCall extends RedisCall implements Target.Call {
     private static final byte[] GET = RespWriter.encode(2, "GET");
     private static final byte[] SET = RespWriter.encode(3, "SET");
     private static final byte[] DEL = RespWriter.encode(2, "DEL");
+    private static final byte[] INCR = RespWriter.encode(2, "INCR");
+    private static final byte[] GET_COUNTER = RespWriter.encode(4, "EVAL", CounterScripts.GET, "1");
+    private static final byte[] COMPARE_AND_SET = RespWriter.encode(5, "EVAL", CounterScripts.COMPARE_AND_SET, "1");
 
     /** Errors of a server that may take the same command later. */
     private static final String[] BUSY = {"OOM", "BUSY", "LOADING", "MISCONF", "NOREPLICAS", "MASTERDOWN"};
@@ -21,7 +24,7 @@ final class RedisTargetCall extends RedisCall implements Target.Call {
     private final RedisLink writer;
     private final long timeoutNs;
     private final Target.Completion completion;
-    private boolean reads;
+    private Answer answer = Answer.NOTHING;
 
     RedisTargetCall(
             final RedisLink reader, final RedisLink writer, final long timeoutNs, final Target.Completion completion) {
@@ -33,22 +36,43 @@ final class RedisTargetCall extends RedisCall implements Target.Call {
 
     @Override
     public void get(final byte[] key) {
-        reads = true;
+        answer = Answer.VALUE;
         newCommand().encoded(GET).argument(key, 0, key.length);
         send(reader);
     }
 
     @Override
     public void put(final byte[] key, final byte[] value, final int valueLength) {
-        reads = false;
+        answer = Answer.NOTHING;
         newCommand().encoded(SET).argument(key, 0, key.length).argument(value, 0, valueLength);
         send(writer);
     }
 
     @Override
     public void delete(final byte[] key) {
-        reads = false;
+        answer = Answer.NOTHING;
         newCommand().encoded(DEL).argument(key, 0, key.length);
+        send(writer);
+    }
+
+    @Override
+    public void getCounter(final byte[] key) {
+        answer = Answer.COUNTER;
+        newCommand().encoded(GET_COUNTER).argument(key, 0, key.length);
+        send(writer);
+    }
+
+    @Override
+    public void compareAndSet(final byte[] key, final long expected) {
+        answer = Answer.COUNTER;
+        newCommand().encoded(COMPARE_AND_SET).argument(key, 0, key.length).text(Long.toString(expected));
+        send(writer);
+    }
+
+    @Override
+    public void increment(final byte[] key) {
+        answer = Answer.COUNTER;
+        newCommand().encoded(INCR).argument(key, 0, key.length);
         send(writer);
     }
 
@@ -63,7 +87,10 @@ final class RedisTargetCall extends RedisCall implements Target.Call {
         if (reply.isError()) {
             final String shown = reply.shown();
             completion.onDone(isBusy(shown) ? Outcome.OVERLOADED : Outcome.REFUSED, shown);
-        } else if (!reads) {
+        } else if (answer == Answer.COUNTER) {
+            CounterScripts.report(reply.number(0), completion);
+            completion.onDone(Outcome.OK, null);
+        } else if (answer == Answer.NOTHING) {
             completion.onDone(Outcome.OK, null);
         } else if (reply.kind(0) == Kind.NULL) {
             completion.onDone(Outcome.ABSENT, null);

@@ -1,6 +1,7 @@
 package io.quorate.testkit.contract.target;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -16,16 +17,20 @@ import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
 import io.quorate.target.TargetProvider;
+import io.quorate.testkit.contract.target.CounterCaller.Count;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +60,7 @@ public abstract class TargetContract {
     private static final int LARGE_KEY = 512;
     private static final int LARGE_VALUE = 1 << 20;
     private static final int BYTES = 256;
+    private static final int RIVALS = 8;
     private static final int FROZEN_CALLS = 40;
     private static final long FROZEN_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -256,6 +262,60 @@ public abstract class TargetContract {
         caller.put(key, bytes("again")).assertOutcome(Outcome.OK);
 
         assertHolds(caller, key, bytes("again"));
+    }
+
+    // ---- counters
+
+    private List<CounterCaller> rivalsForANewCounter() throws TargetException, InterruptedException {
+        final Target target = connect(TIMEOUT);
+        assumeTrue(target.hasCounters(), "this target has no counters");
+        final byte[] key = newKey();
+        return Stream.generate(() -> new CounterCaller(target, key, TIMEOUT))
+                .limit(RIVALS)
+                .toList();
+    }
+
+    @Test
+    void shouldChangeACounterOnlyWhenTheConditionHolds() throws Exception {
+        final CounterCaller caller = rivalsForANewCounter().get(0);
+        assertEquals(new Count(0, false), caller.get().await());
+        assertEquals(new Count(0, false), caller.compareAndSet(1).await());
+        assertEquals(new Count(1, true), caller.compareAndSet(0).await());
+        assertEquals(new Count(1, false), caller.compareAndSet(0).await());
+        assertEquals(new Count(2, true), caller.increment().await());
+        assertEquals(new Count(2, false), caller.compareAndSet(1).await());
+        assertEquals(new Count(3, true), caller.compareAndSet(2).await());
+        assertEquals(new Count(3, false), caller.get().await());
+    }
+
+    @Test
+    void shouldLetOneWinWhenCompareAndSetsRace() throws Exception {
+        final List<CounterCaller> rivals = rivalsForANewCounter();
+        for (long expected = 0; expected < 2; expected++) {
+            for (final CounterCaller rival : rivals) {
+                rival.compareAndSet(expected);
+            }
+            int winners = 0;
+            for (final CounterCaller rival : rivals) {
+                final Count count = rival.await();
+                assertEquals(expected + 1, count.number());
+                winners += count.changed() ? 1 : 0;
+            }
+            assertEquals(1, winners);
+        }
+    }
+
+    @Test
+    void shouldReturnEachNumberOnceWhenIncrementsRace() throws Exception {
+        final List<CounterCaller> rivals = rivalsForANewCounter();
+        rivals.forEach(CounterCaller::increment);
+        final Set<Count> counts = new HashSet<>();
+        final Set<Count> expected = new HashSet<>();
+        for (final CounterCaller rival : rivals) {
+            counts.add(rival.await());
+            expected.add(new Count(expected.size() + 1L, true));
+        }
+        assertEquals(expected, counts);
     }
 
     // ---- connections
