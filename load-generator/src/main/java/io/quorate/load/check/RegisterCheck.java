@@ -118,7 +118,7 @@ public final class RegisterCheck implements OperationCheck {
             }
             case PUT -> register.beginPut(number, time);
             case DELETE -> register.beginDelete(number, operation.keyIndex(), time);
-            case RMW -> throw new IllegalStateException("a step is a get, a put or a delete");
+            case RMW, CAS, INCREMENT -> throw new IllegalStateException("a step is a get, a put or a delete");
         }
         return time;
     }

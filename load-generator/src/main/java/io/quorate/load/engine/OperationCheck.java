@@ -39,7 +39,7 @@ public interface OperationCheck {
      *
      * @param operation the operation that it belongs to
      * @param nowNs a time before the send
-     * @return what the other methods are given for this request
+     * @return what the other methods are given for this request; of a compare-and-set, the number that it expects
      */
     long begin(PlannedOperation operation, long nowNs);
 
@@ -64,6 +64,22 @@ public interface OperationCheck {
      */
     default void onVersion(
             final PlannedOperation operation, final long timestamp, final long writerId, final boolean isHidden) {}
+
+    /**
+     * An operation on a counter has its result, see {@link io.quorate.target.Target.Completion#onCounter}.
+     *
+     * @param operation as in {@link #begin}
+     * @param token what {@link #begin} returned
+     * @param number what the counter has after it
+     * @param isChanged whether it has added 1
+     * @param nowNs a time after its result was known
+     */
+    default void onCounter(
+            final PlannedOperation operation,
+            final long token,
+            final long number,
+            final boolean isChanged,
+            final long nowNs) {}
 
     /**
      * A request has ended.

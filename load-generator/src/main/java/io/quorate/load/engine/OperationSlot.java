@@ -94,6 +94,8 @@ final class OperationSlot implements Target.Completion {
                 case GET -> call.get(plan.key());
                 case PUT -> call.put(plan.key(), plan.value(), plan.valueLength());
                 case DELETE -> call.delete(plan.key());
+                case CAS -> call.compareAndSet(plan.key(), token);
+                case INCREMENT -> call.increment(plan.key());
                 case RMW -> throw new IllegalStateException("a step is a get, a put or a delete");
             }
         } catch (final RuntimeException fault) {
@@ -121,6 +123,16 @@ final class OperationSlot implements Target.Completion {
     public void onVersion(final long timestamp, final long writerId, final boolean isHidden) {
         if (state == UNDER_WAY) {
             pool.check().onVersion(plan, timestamp, writerId, isHidden);
+        }
+    }
+
+    @Override
+    public void onCounter(final long counter, final boolean isChanged) {
+        if (state == UNDER_WAY) {
+            pool.check().onCounter(plan, token, counter, isChanged, pool.nanoTime());
+            if (measured && !isChanged) {
+                pool.countFailedCondition();
+            }
         }
     }
 

@@ -160,6 +160,10 @@ final class SlotPool {
         }
     }
 
+    void countFailedCondition() {
+        recorder.countFailedCondition();
+    }
+
     void continueOrGiveBack(final OperationSlot slot) {
         if (!next.test(slot)) {
             giveBack(slot);

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.quorate.load.report.CounterText;
 import java.util.Locale;
 import java.util.Map;
 
@@ -15,6 +16,10 @@ final class Consistency {
     /** Labels for members of run.json; other members are shown by name. */
     private static final Map<String, String> LABELS = Map.ofEntries(
             Map.entry("reads", "reads checked"),
+            Map.entry(CounterText.FAILED_CONDITIONS, "compare-and-sets whose condition failed"),
+            Map.entry("applied", "changes applied, warm-up included"),
+            Map.entry("inDoubt", "changes in doubt"),
+            Map.entry("unread", "why not all were read after the load"),
             Map.entry("stale", "stale reads"),
             Map.entry("staleRate", "share of stale reads"),
             Map.entry("staleAgeP50Ns", "age of stale values, p50, ns"),
@@ -29,22 +34,39 @@ final class Consistency {
     private Consistency() {}
 
     /**
-     * If reads were checked, adds a member {@code consistency} with the violation count and the check's other figures.
+     * If reads or counters were checked, adds a member {@code consistency} with the violation count and the checks' other
+     * figures.
      */
     static void add(final JsonObject run, final JsonObject data) {
         final JsonObject check = Members.object(run, "check");
+        final JsonObject counters = Members.object(run, CounterText.MEMBER);
+        final JsonArray facts = new JsonArray();
+        long violations = 0;
         if (check != null) {
-            final Number violations = Members.number(check, VIOLATIONS);
+            facts.addAll(labelled(check, ""));
+            violations += violationsOf(check);
+        }
+        final boolean hasCheckedCounters = counters != null && counters.has(VIOLATIONS);
+        if (counters != null && hasCheckedCounters) {
+            facts.addAll(labelled(counters, "counters: "));
+            violations += violationsOf(counters);
+        }
+        if (check != null || hasCheckedCounters) {
             final JsonObject consistency = new JsonObject();
-            consistency.addProperty(VIOLATIONS, violations == null ? 0 : violations.longValue());
-            consistency.add("facts", labelled(check));
+            consistency.addProperty(VIOLATIONS, violations);
+            consistency.add("facts", facts);
             data.add("consistency", consistency);
         }
     }
 
-    private static JsonArray labelled(final JsonObject check) {
+    private static long violationsOf(final JsonObject check) {
+        final Number violations = Members.number(check, VIOLATIONS);
+        return violations == null ? 0 : violations.longValue();
+    }
+
+    private static JsonArray labelled(final JsonObject check, final String prefix) {
         final JsonObject named = new JsonObject();
-        check.asMap().forEach((name, value) -> named.add(LABELS.getOrDefault(name, name), grouped(value)));
+        check.asMap().forEach((name, value) -> named.add(prefix + LABELS.getOrDefault(name, name), grouped(value)));
         return Members.pairs(named);
     }
 

@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.report.CounterText;
 import io.quorate.load.report.JsonText;
 import io.quorate.load.report.ObjectiveText;
 import io.quorate.load.report.OperationSummary;
@@ -82,6 +83,10 @@ final class MergedJson {
         if (!objectives.isEmpty()) {
             run.put(OBJECTIVES, ObjectiveText.members(objectives));
         }
+        final JsonObject counters = counters(shards);
+        if (!counters.isEmpty()) {
+            run.put(CounterText.MEMBER, counters);
+        }
         final JsonObject client = new JsonObject();
         shards.forEach(shard -> Members.addNumbers(client, Members.object(shard.json(), "client")));
         run.put("client", client);
@@ -91,6 +96,13 @@ final class MergedJson {
                 Shard.PROBLEMS,
                 shards.stream().flatMap(shard -> shard.problems().stream()).toList());
         return JsonText.of(run);
+    }
+
+    /** The sums of the shards' numbers about their counters; empty if the mix has none. */
+    static JsonObject counters(final Collection<Shard> shards) {
+        final JsonObject sums = new JsonObject();
+        shards.forEach(shard -> Members.addNumbers(sums, Members.object(shard.json(), CounterText.MEMBER)));
+        return sums;
     }
 
     /** What shows that shards were still warming up, each with its shard. */

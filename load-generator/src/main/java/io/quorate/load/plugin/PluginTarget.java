@@ -72,6 +72,11 @@ final class PluginTarget implements Target {
     }
 
     @Override
+    public boolean hasCounters() {
+        return target.hasCounters();
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return target.newCall(completion);
     }

@@ -31,6 +31,7 @@ public final class RunRecorder implements Recorded {
     private final LongAdder[] inWindow = new LongAdder[OperationType.COUNT];
     private final AtomicReferenceArray<@Nullable String> examples =
             new AtomicReferenceArray<>(OperationType.COUNT * Outcome.COUNT);
+    private final LongAdder failedConditions = new LongAdder();
     private Pace pace = new Pace(0, 0);
     private long busiestCount;
 
@@ -205,5 +206,15 @@ public final class RunRecorder implements Recorded {
      */
     public @Nullable String example(final OperationType type, final Outcome outcome) {
         return examples.get(type.ordinal() * Outcome.COUNT + outcome.ordinal());
+    }
+
+    /** Counts a compare-and-set that changed nothing. It is recorded as a success too. */
+    public void countFailedCondition() {
+        failedConditions.increment();
+    }
+
+    /** {@return how many compare-and-sets changed nothing} */
+    public long failedConditions() {
+        return failedConditions.sum();
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** One kind of time, by operation type and outcome; a failure's recorder comes into being when it is needed first. */
+/** One kind of time, by operation type and outcome; a failure's recorder comes into being when it is first needed. */
 final class TagTable {
 
     private final String prefix;

@@ -185,10 +185,14 @@ public final class Progress {
                 String.format(Locale.ROOT, "%7s  %-7s%10s%10s%8s", "time", "phase", "done/s", "in flight", "queue"));
         for (final OperationType type : OperationType.values()) {
             if (mix.includes(type)) {
-                line.append(String.format(Locale.ROOT, "%11s%9s", type.label() + " p50", "p99 ms"));
+                line.append(String.format(Locale.ROOT, "%11s%9s", shortName(type) + " p50", "p99 ms"));
             }
         }
         return line.append(String.format(Locale.ROOT, "%8s", "failed")).toString();
+    }
+
+    private static String shortName(final OperationType type) {
+        return type == OperationType.INCREMENT ? "incr" : type.label();
     }
 
     private static String times(final Histogram histogram) {

@@ -2,6 +2,7 @@ package io.quorate.load.report;
 
 import io.quorate.load.check.Violation;
 import io.quorate.load.check.ViolationSink;
+import io.quorate.load.counter.CounterViolation;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,20 @@ public final class ViolationLog implements ViolationSink, AutoCloseable {
     }
 
     @Override
-    public synchronized void accept(final Violation violation) {
+    public void accept(final Violation violation) {
+        write(line(violation));
+    }
+
+    /**
+     * Writes the violation of a counter.
+     *
+     * @param violation with its evidence
+     */
+    public void acceptOfCounter(final CounterViolation violation) {
+        write(JsonText.line(CounterText.members(violation)));
+    }
+
+    private synchronized void write(final String line) {
         if (fault != null) {
             return;
         }
@@ -50,7 +64,7 @@ public final class ViolationLog implements ViolationSink, AutoCloseable {
                 file = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 out = file;
             }
-            file.write((line(violation) + "\n").getBytes(StandardCharsets.UTF_8));
+            file.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (final IOException e) {
             fault = e;
         }

@@ -4,7 +4,7 @@ import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
 
-/** A target without servers: it takes every operation and size, and promises nothing about reads, so that a run need not write every key first. */
+/** A target without servers: it takes every size and every operation on plain keys, and promises nothing about reads, so that a run need not write every key first. */
 public abstract class LocalTarget implements Target {
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.load.target;
 
 import io.quorate.error.ClientClosedException;
+import io.quorate.error.InDoubtException;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.OverloadedException;
@@ -22,6 +23,9 @@ final class Outcomes {
                 case CONFIRM -> Outcome.UNCONFIRMED;
                 case REPLICAS -> Outcome.QUORUM_NOT_MET;
             };
+        }
+        if (error instanceof InDoubtException) {
+            return Outcome.IN_DOUBT;
         }
         if (error instanceof OverloadedException) {
             return Outcome.OVERLOADED;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a load through the callback API of a Quorate client.
  *
- * <p><b>Threads.</b> Thread-safe after {@link #connect}. <b>Allocation.</b> None of its own, except for failures.
+ * <p><b>Threads.</b> Thread-safe after {@link #connect}. <b>Allocation.</b> None of its own, except for failures and counters.
  */
 public final class QuorateTarget implements Target, ReplicaView {
 
@@ -129,8 +129,14 @@ public final class QuorateTarget implements Target, ReplicaView {
     }
 
     @Override
+    public boolean hasCounters() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
-        return new QuorateCall(client().callbacks(), completion);
+        return new QuorateCall(
+                client().callbacks(), new AtomicCounterCall(client().atomic().async(), completion), completion);
     }
 
     @Override
@@ -184,10 +190,12 @@ public final class QuorateTarget implements Target, ReplicaView {
     private static final class QuorateCall implements Call, OperationCallback {
 
         private final CallbackQuorateClient client;
+        private final AtomicCounterCall counter;
         private final Completion completion;
         private boolean isGet;
 
-        QuorateCall(final CallbackQuorateClient client, final Completion completion) {
+        QuorateCall(final CallbackQuorateClient client, final AtomicCounterCall counter, final Completion completion) {
+            this.counter = counter;
             this.client = client;
             this.completion = completion;
         }
@@ -208,6 +216,21 @@ public final class QuorateTarget implements Target, ReplicaView {
         public void delete(final byte[] key) {
             isGet = false;
             client.delete(key, 0, key.length, OPTIONS, this);
+        }
+
+        @Override
+        public void getCounter(final byte[] key) {
+            counter.get(key);
+        }
+
+        @Override
+        public void compareAndSet(final byte[] key, final long expected) {
+            counter.compareAndSet(key, expected);
+        }
+
+        @Override
+        public void increment(final byte[] key) {
+            counter.increment(key);
         }
 
         @Override

@@ -102,7 +102,10 @@ public final class ReplicaEvents implements ReplyListener {
             final String last,
             final long lastNs,
             final boolean complete) {
-        recorder.replies(type(operation), decider, decidedNs, last, lastNs, complete);
+        final OperationType type = type(operation);
+        if (type != null) {
+            recorder.replies(type, decider, decidedNs, last, lastNs, complete);
+        }
     }
 
     @Override
@@ -124,11 +127,13 @@ public final class ReplicaEvents implements ReplyListener {
         };
     }
 
-    private static OperationType type(final OperationKind operation) {
+    /** Null for atomic keys, whose rounds have no single deciding reply. */
+    private static @Nullable OperationType type(final OperationKind operation) {
         return switch (operation) {
             case GET -> OperationType.GET;
             case PUT -> OperationType.PUT;
             case DELETE -> OperationType.DELETE;
+            case ATOMIC_GET, ATOMIC_WRITE -> null;
         };
     }
 

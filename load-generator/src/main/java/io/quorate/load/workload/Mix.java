@@ -81,7 +81,8 @@ public final class Mix {
         if (type != null) {
             return type;
         }
-        throw malformed(text, "there is no operation \"" + label + "\": use get, put, insert, delete or rmw");
+        throw malformed(
+                text, "there is no operation \"" + label + "\": use get, put, insert, delete, rmw, cas or increment");
     }
 
     private static int weight(final String text, final String label, final String digits) {
@@ -146,6 +147,16 @@ public final class Mix {
             }
         }
         return false;
+    }
+
+    /** {@return whether some operations work on counters} */
+    public boolean hasCounters() {
+        return included().stream().anyMatch(OperationType::isOnCounter);
+    }
+
+    /** {@return whether some operations work on plain keys} */
+    public boolean hasPlainKeys() {
+        return !included().stream().allMatch(OperationType::isOnCounter);
     }
 
     /** {@return the operation types that have a share} */

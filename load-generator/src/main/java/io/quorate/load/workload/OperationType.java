@@ -15,10 +15,14 @@ public enum OperationType {
     DELETE,
 
     /** Reads a key, and then writes a value to it: two requests, one operation. */
-    RMW;
+    RMW,
+    /** Adds 1 to a counter if it has the number that the generator saw last: one conditional write. */
+    CAS,
+    /** Adds 1 to a counter. */
+    INCREMENT;
 
     /** How many types there are. */
-    public static final int COUNT = 4;
+    public static final int COUNT = 6;
 
     private final String label = name().toLowerCase(Locale.ROOT);
 
@@ -40,5 +44,10 @@ public enum OperationType {
     /** {@return the name in options, tables and tags, for example {@code get}} */
     public String label() {
         return label;
+    }
+
+    /** {@return whether it works on a counter, whose key no other type uses} */
+    public boolean isOnCounter() {
+        return this == CAS || this == INCREMENT;
     }
 }

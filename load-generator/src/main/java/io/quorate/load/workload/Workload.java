@@ -23,6 +23,10 @@ public final class Workload {
     public static final int MAX_KEY_SIZE = 65_535;
 
     private static final byte[] KEY_PREFIX = "load-".getBytes(StandardCharsets.US_ASCII);
+
+    /** As long as the other prefix. Most targets have one key space for counters and values. */
+    private static final byte[] COUNTER_PREFIX = "count".getBytes(StandardCharsets.US_ASCII);
+
     private static final int MOST_KEY_DIGITS = 10;
     private static final int DECIMAL = 10;
     private static final long INSERT_SALT = 0x696E73657274L;
@@ -152,8 +156,10 @@ public final class Workload {
         final int existing = inserted == 0 || isWarming ? keyCount : Math.toIntExact(keyCount + inserted);
         final OperationType drawn = isInsert ? OperationType.PUT : mix.choose(Draws.bits(mixedSeed, draw, Draws.TYPE));
         final OperationType type = drawn == OperationType.DELETE && isWarming ? OperationType.PUT : drawn;
+        // Inserts add no counters.
+        final int choices = type.isOnCounter() ? keyCount : existing;
         final int key =
-                isInsert && !isWarming ? existing : picker.pick(draw, Draws.bits(mixedSeed, draw, Draws.KEY), existing);
+                isInsert && !isWarming ? existing : picker.pick(draw, Draws.bits(mixedSeed, draw, Draws.KEY), choices);
         into.set(firstWriteId + index, draw, type, key, valueLength(draw, type));
     }
 
@@ -168,7 +174,7 @@ public final class Workload {
      * @param into of this workload
      */
     public void fill(final PlannedOperation into) {
-        writeKey(into.keyIndex(), into.key());
+        writeKey(into.type().isOnCounter() ? COUNTER_PREFIX : KEY_PREFIX, into.keyIndex(), into.key());
         final int length = into.valueLength();
         if (length >= ValueStamp.BYTES) {
             valueText.write(into.draw(), into.value(), ValueStamp.BYTES, length);
@@ -178,10 +184,22 @@ public final class Workload {
         }
     }
 
-    private static void writeKey(final int key, final byte[] into) {
-        System.arraycopy(KEY_PREFIX, 0, into, 0, KEY_PREFIX.length);
+    /**
+     * Returns the key of a counter.
+     *
+     * @param key index of the key
+     * @return a new array
+     */
+    public byte[] counterKey(final int key) {
+        final byte[] bytes = new byte[keySize];
+        writeKey(COUNTER_PREFIX, key, bytes);
+        return bytes;
+    }
+
+    private static void writeKey(final byte[] prefix, final int key, final byte[] into) {
+        System.arraycopy(prefix, 0, into, 0, prefix.length);
         int rest = key;
-        for (int i = into.length - 1; i >= KEY_PREFIX.length; i--) {
+        for (int i = into.length - 1; i >= prefix.length; i--) {
             into[i] = (byte) ('0' + rest % DECIMAL);
             rest /= DECIMAL;
         }

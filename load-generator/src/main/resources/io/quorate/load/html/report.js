@@ -135,7 +135,7 @@
 
   const style = getComputedStyle(document.documentElement);
   const colour = (name) => style.getPropertyValue('--' + name).trim();
-  const TYPE_COLOURS = {get: 'blue', put: 'orange', delete: 'green', rmw: 'purple'};
+  const TYPE_COLOURS = {get: 'blue', put: 'orange', delete: 'green', rmw: 'purple', cas: 'sky', increment: 'red'};
   const SPARE_COLOURS = ['sky', 'red', 'green', 'purple'];
   const typeColour = (type) => TYPE_COLOURS[type] || SPARE_COLOURS[type.length % SPARE_COLOURS.length];
 

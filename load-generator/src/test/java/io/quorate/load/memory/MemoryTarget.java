@@ -66,6 +66,11 @@ final class MemoryTarget implements Target {
     }
 
     @Override
+    public boolean hasCounters() {
+        return flaw.equals("forgets");
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return new Call() {
             @Override
@@ -77,6 +82,18 @@ final class MemoryTarget implements Target {
                     completion.onValue(ByteBuffer.wrap(value), 0, value.length);
                     completion.onDone(Outcome.OK, null);
                 }
+            }
+
+            @Override
+            public void getCounter(final byte[] key) {
+                completion.onCounter(0, false);
+                completion.onDone(Outcome.OK, null);
+            }
+
+            @Override
+            public void increment(final byte[] key) {
+                completion.onCounter(1, true);
+                completion.onDone(Outcome.OK, null);
             }
 
             @Override

@@ -22,15 +22,15 @@ class MixTest {
 
     @Test
     void shouldChooseInProportion() {
-        final Mix mix = Mix.parse("get=75,put=15,delete=5,rmw=5");
+        final Mix mix = Mix.parse("get=65,put=15,delete=5,rmw=5,cas=5,increment=5");
         final long[] observed = new long[OperationType.COUNT];
         final int count = 100_000;
         for (int i = 0; i < count; i++) {
             observed[mix.choose(Draws.bits(9, i, Draws.TYPE)).ordinal()]++;
         }
-        final double statistic =
-                ChiSquare.of(observed, new double[] {.75 * count, .15 * count, .05 * count, .05 * count});
-        assertTrue(statistic < ChiSquare.limit(3), () -> "chi square " + statistic);
+        final double statistic = ChiSquare.of(
+                observed, new double[] {.65 * count, .15 * count, .05 * count, .05 * count, .05 * count, .05 * count});
+        assertTrue(statistic < ChiSquare.limit(5), () -> "chi square " + statistic);
     }
 
     @Test
@@ -48,11 +48,11 @@ class MixTest {
             delimiter = '|',
             value = {
                 "get|\"get\" has no weight",
-                "get=95,cas=5|no operation \"cas\"",
+                "get=95,swap=5|no operation \"swap\"",
                 "get=1,get=2|get is given twice",
                 "insert=0,insert=2|insert is given twice",
                 "insert=-1|the weight of insert must be 0 to 1000000",
-                "get=95,scan=5|use get, put, insert, delete or rmw",
+                "get=95,scan=5|use get, put, insert, delete, rmw, cas or increment",
                 "get=x|not a whole number",
                 "get=-1|must be 0 to 1000000",
                 "get=0,put=0|no operation has a weight above 0",

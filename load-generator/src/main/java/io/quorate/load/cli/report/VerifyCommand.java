@@ -129,7 +129,9 @@ public final class VerifyCommand implements Callable<Integer> {
         final Path file = saved.file(RegisterCheck.FILE);
         if (!Files.exists(file)) {
             throw new UsageError(
-                    spec, "there is no " + file + ": only a run that completed, with a check, can be verified");
+                    spec,
+                    "there is no " + file
+                            + ": only a run that completed, with a check, can be verified, and only its plain keys");
         }
         try {
             return ReadBack.open(file);

@@ -73,7 +73,8 @@ final class CheckOptions {
             }
             return CheckMode.OFF;
         }
-        final boolean tooShort = workload.valueSizes().max() < ValueStamp.BYTES;
+        final boolean tooShort =
+                workload.mix().hasPlainKeys() && workload.valueSizes().max() < ValueStamp.BYTES;
         if (mode == null) {
             return tooShort ? CheckMode.OFF : promised(promise);
         }

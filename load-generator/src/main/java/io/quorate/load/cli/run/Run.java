@@ -86,6 +86,7 @@ final class Run {
     private boolean isMeasuring;
     private int judgement = ExitCode.OK;
     private @Nullable Preload preload;
+    private @Nullable RunCounters counters;
     private @Nullable Warmed warmed;
     private @Nullable Meeting meeting;
     private Duration meetingPatience = Duration.ZERO;
@@ -138,7 +139,9 @@ final class Run {
                         plan.maxInFlight(),
                         folder.path().resolve("nodes"),
                         events)) {
-            if (firstValues == InitialValues.WRITTEN && session.keepsValues()) {
+            if (firstValues == InitialValues.WRITTEN
+                    && session.keepsValues()
+                    && plan.workload().mix().hasPlainKeys()) {
                 preload = session.preload(plan.workload(), plan.shard(), plan.shards());
             }
             final int exitCode = load(folder, session);
@@ -175,7 +178,16 @@ final class Run {
         boolean isBegun = false;
         try (ViolationLog violations = new ViolationLog(folder)) {
             final RegisterCheck check = check(checkMode, promise, violations);
-            warmed = session.warm(plan, check == null ? OperationCheck.NONE : check, timeToWarm(session));
+            if (plan.workload().mix().hasCounters()) {
+                counters = new RunCounters(session, plan.workload(), checkMode, violations);
+                session.learnCounters(
+                        plan.workload(),
+                        counters.counters(),
+                        firstValues != InitialValues.UNKNOWN,
+                        plan.shard(),
+                        plan.shards());
+            }
+            warmed = session.warm(plan, withCounters(check), timeToWarm(session));
             awaitStart(session);
             isBegun = true;
             return measure(folder, session, facts, check);
@@ -185,6 +197,11 @@ final class Run {
                 writeHtml(folder);
             }
         }
+    }
+
+    private OperationCheck withCounters(final @Nullable RegisterCheck check) {
+        final OperationCheck plain = check == null ? OperationCheck.NONE : check;
+        return counters == null ? plain : counters.counters().beside(plain);
     }
 
     private String length() {
@@ -239,7 +256,7 @@ final class Run {
             final LoadSession session,
             final RunFacts facts,
             final @Nullable RegisterCheck check)
-            throws IOException {
+            throws IOException, InterruptedException {
         final Progress progress =
                 new Progress(System.err, output.style(), plan.workload().mix());
         final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
@@ -256,12 +273,15 @@ final class Run {
             final LoadEngine engine = new LoadEngine(
                     warmed == null ? plan : plan.after(warmed.writeIds()),
                     session.target(),
-                    check == null ? OperationCheck.NONE : check,
+                    withCounters(check),
                     recorder,
                     SystemNanoClock.INSTANCE);
             report.events().begin(engine.startNs());
             if (check != null) {
                 check.loadBegins(engine.startNs());
+            }
+            if (counters != null) {
+                counters.loadBegins(engine.startNs());
             }
             session.interruption().onRequest(engine::stop);
             if (plan.warmupNs() == 0) {
@@ -273,6 +293,9 @@ final class Run {
     }
 
     private @Nullable RegisterCheck check(final CheckMode mode, final Promise promise, final ViolationLog violations) {
+        if (!plan.workload().mix().hasPlainKeys()) {
+            return null;
+        }
         final RegisterCheck check = CheckOptions.create(
                 mode,
                 plan.workload(),
@@ -346,7 +369,8 @@ final class Run {
             final @Nullable RegisterCheck check,
             final LoadResult result,
             final HealthSummary health,
-            final Warmth warmth) {
+            final Warmth warmth)
+            throws InterruptedException {
         final RunSummary summary = RunSummary.of(plan, result, recorder, health);
         report.section("keySkew", KeySkewReport.members(keySkew));
         report.section("generator", HealthText.members(health));
@@ -372,6 +396,9 @@ final class Run {
             report.section("check", CheckText.members(found));
             more.addAll(CheckText.lines(found, check.violations()));
             report.file(RegisterCheck.FILE, file -> save(file, check));
+        }
+        if (counters != null) {
+            violations += counters.finish(report, summary, recorder.failedConditions(), more);
         }
         if (!judged.isEmpty()) {
             report.section("objectives", ObjectiveText.members(judged));

@@ -49,6 +49,11 @@ final class CountingTarget implements Target {
     }
 
     @Override
+    public boolean hasCounters() {
+        return counted.hasCounters();
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return new CountingCall(completion);
     }
@@ -100,6 +105,44 @@ final class CountingTarget implements Target {
                 underWay.decrementAndGet();
                 throw e;
             }
+        }
+
+        @Override
+        public void getCounter(final byte[] key) {
+            underWay.incrementAndGet();
+            try {
+                call.getCounter(key);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
+
+        @Override
+        public void compareAndSet(final byte[] key, final long expected) {
+            underWay.incrementAndGet();
+            try {
+                call.compareAndSet(key, expected);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
+
+        @Override
+        public void increment(final byte[] key) {
+            underWay.incrementAndGet();
+            try {
+                call.increment(key);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
+
+        @Override
+        public void onCounter(final long number, final boolean changed) {
+            completion.onCounter(number, changed);
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.quorate.load.engine.LoadProgress;
 import io.quorate.load.engine.LoadResult;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.record.RunRecorder;
+import io.quorate.load.report.CounterText;
 import io.quorate.load.report.RunSummary;
 import io.quorate.load.report.Verdict;
 import io.quorate.load.search.EarlyStop;
@@ -15,6 +16,7 @@ import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
 import io.quorate.target.Target;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -48,15 +50,23 @@ final class EngineProber implements Prober {
     }
 
     private final CountingTarget target;
+    private final OperationCheck check;
     private final Planner planner;
     private final BooleanSupplier stopRequested;
     private final NanoClock clock;
     private int number;
+    private long failedConditions;
+    private long answeredConditions;
     private volatile @Nullable LoadEngine running;
 
     EngineProber(
-            final Target target, final Planner planner, final BooleanSupplier stopRequested, final NanoClock clock) {
+            final Target target,
+            final OperationCheck check,
+            final Planner planner,
+            final BooleanSupplier stopRequested,
+            final NanoClock clock) {
         this.target = new CountingTarget(target);
+        this.check = check;
         this.planner = planner;
         this.stopRequested = stopRequested;
         this.clock = clock;
@@ -74,7 +84,7 @@ final class EngineProber implements Prober {
     public ProbeResult probe(final double rate, final Duration measure, final EarlyStop stop) {
         final LoadPlan plan = planner.plan(number++, rate, measure);
         final RunRecorder recorder = new RunRecorder();
-        final LoadEngine engine = new LoadEngine(plan, target, OperationCheck.NONE, recorder, clock);
+        final LoadEngine engine = new LoadEngine(plan, target, check, recorder, clock);
         running = engine;
         if (stopRequested.getAsBoolean()) {
             engine.stop();
@@ -83,11 +93,18 @@ final class EngineProber implements Prober {
         running = null;
         recorder.endInterval(interval -> {});
         final RunSummary summary = RunSummary.of(plan, result, recorder, null);
+        failedConditions += recorder.failedConditions();
+        answeredConditions += CounterText.answered(summary.operations());
         return new ProbeResult(
                 Observed.of(recorder, summary.seconds()),
                 invalid(summary.verdict()),
                 doubt(summary.verdict()),
                 stopRequested.getAsBoolean());
+    }
+
+    /** Says how many compare-and-sets of all loads changed nothing. */
+    List<String> conditionLines() {
+        return CounterText.conditionLines(failedConditions, answeredConditions);
     }
 
     private static void second(

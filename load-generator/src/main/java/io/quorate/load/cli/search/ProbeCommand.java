@@ -7,6 +7,8 @@ import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.Version;
 import io.quorate.load.cli.session.Environment;
 import io.quorate.load.cli.session.LoadSession;
+import io.quorate.load.counter.CounterFindings;
+import io.quorate.load.counter.Counters;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.report.EvenTime;
@@ -131,15 +133,28 @@ abstract class ProbeCommand implements Callable<Integer> {
                         options.load().maxInFlight(),
                         folder.path().resolve("nodes"),
                         TargetEvents.NONE)) {
-            if (options.workload().isPreloaded() && session.keepsValues()) {
+            if (options.workload().isPreloaded()
+                    && session.keepsValues()
+                    && planned.mix().hasPlainKeys()) {
                 session.preload(planned, 0, 1);
             }
-            session.warm(plan(planned, 0, firstRate(), Warming.LIMIT), OperationCheck.NONE, Warming.LIMIT);
+            final OperationCheck check = counters(session, planned);
+            session.warm(plan(planned, 0, firstRate(), Warming.LIMIT), check, Warming.LIMIT);
             final RunFacts facts = new RunFacts(Version.number(), resolved, Environment.report(), session.described());
-            return probe(folder, session, planned, facts, time, loads);
+            return probe(folder, session, planned, check, facts, time, loads);
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "cannot write to " + folder.path() + ": " + FileErrors.of(e), e);
         }
+    }
+
+    /** Nothing is judged here, but a compare-and-set needs the number to expect. */
+    private OperationCheck counters(final LoadSession session, final Workload planned) throws InterruptedException {
+        if (!planned.mix().hasCounters()) {
+            return OperationCheck.NONE;
+        }
+        final Counters counters = new Counters(planned.keyCount(), new CounterFindings(planned, violation -> {}, 0));
+        session.learnCounters(planned, counters, options.workload().isPreloaded(), 0, 1);
+        return counters.beside(OperationCheck.NONE);
     }
 
     /** Creates the files only now, so that a failed or interrupted start leaves the folder reusable. */
@@ -147,6 +162,7 @@ abstract class ProbeCommand implements Callable<Integer> {
             final RunFolder folder,
             final LoadSession session,
             final Workload planned,
+            final OperationCheck check,
             final RunFacts facts,
             final EvenTime time,
             final Loads loads)
@@ -157,12 +173,14 @@ abstract class ProbeCommand implements Callable<Integer> {
         try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.UTF_8))) {
             final EngineProber prober = new EngineProber(
                     session.target(),
+                    check,
                     (number, rate, measure) -> plan(planned, number, rate, measure),
                     session.interruption()::isRequested,
                     SystemNanoClock.INSTANCE);
             session.interruption().onRequest(prober::stop);
             final Shown shown = new Shown(spec.commandLine().getOut(), csv);
             final int exitCode = loads.make(prober, shown);
+            prober.conditionLines().forEach(shown::line);
             options.transportLines().forEach(shown::line);
             shown.line("seed: " + options.workload().seed());
             shown.line("loads: " + file + ", exit code " + exitCode);

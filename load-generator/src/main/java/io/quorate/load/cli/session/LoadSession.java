@@ -7,6 +7,8 @@ import io.quorate.load.cli.option.load.TargetName;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.Interruption;
+import io.quorate.load.counter.CounterReader;
+import io.quorate.load.counter.Counters;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Preload;
@@ -26,6 +28,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -133,6 +137,39 @@ public final class LoadSession implements AutoCloseable {
             output.say(hidden(preload));
         }
         return preload;
+    }
+
+    /**
+     * Reads this generator's counters before a load, so that its first compare-and-sets expect the right numbers. Without
+     * a preload it reads only one, which shows whether the cluster serves them. Fails with {@link CommandFailure}.
+     */
+    public void learnCounters(
+            final Workload workload,
+            final Counters counters,
+            final boolean isPreloaded,
+            final int shard,
+            final int shards)
+            throws InterruptedException {
+        final IntPredicate isOwn = key -> Workload.owner(key, shards) == shard;
+        final int first = IntStream.range(0, workload.keyCount())
+                .filter(isOwn)
+                .findFirst()
+                .orElse(-1);
+        final String problem = readCounters(workload, counters, isPreloaded ? isOwn : key -> key == first);
+        if (interruption.isRequested()) {
+            throw new CommandFailure(ExitCode.INTERRUPTED, INTERRUPTED_EARLY);
+        }
+        if (problem != null) {
+            throw new CommandFailure(ExitCode.CANNOT_CONNECT, "the counters could not be read: " + problem);
+        }
+    }
+
+    /** Reads the chosen counters. Returns why not all were read, or null. */
+    public @Nullable String readCounters(final Workload workload, final Counters counters, final IntPredicate isChosen)
+            throws InterruptedException {
+        final long patienceNs = client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS;
+        return new CounterReader(target, workload, counters, PRELOAD_CONCURRENCY, patienceNs)
+                .read(isChosen, interruption::isRequested);
     }
 
     /** {@return how long the JIT compilers of this program and of the nodes that it started have worked} */

@@ -7,6 +7,7 @@ import io.quorate.load.cli.option.load.TargetRules;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.counter.Counters;
 import io.quorate.load.target.NoOpTarget;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.workload.OperationType;
@@ -57,6 +58,7 @@ public final class TargetOpener {
         try {
             target.connect();
             requireAble(name, target.capabilities(), workload);
+            requireCounters(name, target, workload);
             requireHeap(name, workload);
             isConnected = true;
             return target;
@@ -112,6 +114,29 @@ public final class TargetOpener {
         }
         requireAtMost("--key-size", workload.keySize(), can.maxKeyBytes(), name);
         requireAtMost("--value-size", workload.valueSizes().max(), can.maxValueBytes(), name);
+    }
+
+    private void requireCounters(final TargetName name, final Target target, final Workload workload) {
+        if (!workload.mix().hasCounters()) {
+            return;
+        }
+        if (!target.hasCounters()) {
+            throw new UsageError(
+                    spec,
+                    "--mix=" + workload.mix() + " has cas or increment, which " + name.text()
+                            + " cannot do: leave them out");
+        }
+        final long mostKeys = Runtime.getRuntime().maxMemory() / 2 / Counters.BYTES_PER_KEY;
+        if (workload.keyCount() > mostKeys) {
+            throw new UsageError(
+                    spec,
+                    String.format(
+                            Locale.ROOT,
+                            "--keys=%d with cas or increment: the Java heap has room for %,d counters; lower it, or raise"
+                                    + " -Xmx in QUORATE_JAVA_OPTS",
+                            workload.keyCount(),
+                            mostKeys));
+        }
     }
 
     private void requireAtMost(final String option, final int bytes, final int most, final TargetName name) {

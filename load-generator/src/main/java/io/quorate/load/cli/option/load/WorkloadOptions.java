@@ -19,8 +19,8 @@ public final class WorkloadOptions {
             names = "--mix",
             paramLabel = "OP=WEIGHT,...",
             description =
-                    "Operation mix: weights of get, put, insert, delete and rmw (a read, then a write to the same key)"
-                            + " (default: get=95,put=5).")
+                    "Operation mix: weights of get, put, insert, delete, rmw (a read, then a write to the same key),"
+                            + " and cas and increment on counters (default: get=95,put=5).")
     private @Nullable String mix;
 
     @Option(

@@ -1,0 +1,154 @@
+package io.quorate.load.report;
+
+import io.quorate.load.counter.CounterFindings;
+import io.quorate.load.counter.CounterViolation;
+import io.quorate.load.counter.Counters;
+import io.quorate.load.workload.OperationType;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats what became of a run's counters, as text and as members of {@code run.json}.
+ *
+ * <p><b>Threads.</b> Any.
+ */
+public final class CounterText {
+
+    /** The member of {@code run.json}. */
+    public static final String MEMBER = "counters";
+
+    /** Its member for the compare-and-sets that changed nothing. */
+    public static final String FAILED_CONDITIONS = "failedConditions";
+
+    private static final int EXAMPLES = 3;
+    private static final double PERCENT = 100;
+    private static final double NS_PER_S = 1e9;
+
+    private CounterText() {}
+
+    /**
+     * Says how many compare-and-sets changed nothing.
+     *
+     * @param failed those whose condition failed
+     * @param answered all that succeeded, those included
+     * @return a line, or none if there was no compare-and-set
+     */
+    public static List<String> conditionLines(final long failed, final long answered) {
+        if (answered == 0) {
+            return List.of();
+        }
+        return List.of(String.format(
+                Locale.ROOT,
+                "cas: the condition failed in %,d of %,d (%.1f%%); they count as successes",
+                failed,
+                answered,
+                PERCENT * failed / answered));
+    }
+
+    /**
+     * Says how many compare-and-sets of a load changed nothing.
+     *
+     * @param failed those whose condition failed
+     * @param operations the results of the load
+     * @return a line, or none if there was no compare-and-set
+     */
+    public static List<String> conditionLines(final long failed, final List<OperationSummary> operations) {
+        return conditionLines(failed, answered(operations));
+    }
+
+    /**
+     * Counts the compare-and-sets of a load that succeeded.
+     *
+     * @param operations the results of the load
+     * @return how many, also those whose condition failed
+     */
+    public static long answered(final List<OperationSummary> operations) {
+        return operations.stream()
+                .filter(operation -> operation.type() == OperationType.CAS)
+                .mapToLong(OperationSummary::succeeded)
+                .sum();
+    }
+
+    /**
+     * Formats the check as text.
+     *
+     * @param changes what the load did
+     * @param findings what was wrong
+     * @param unread why not all counters were read after the load, or null
+     * @return lines
+     */
+    public static List<String> checkLines(
+            final Counters.Changes changes, final CounterFindings findings, final @Nullable String unread) {
+        final String kinds = findings.counts().entrySet().stream()
+                .map(kind -> String.format(
+                        Locale.ROOT, "%,d %s", kind.getValue(), kind.getKey().label()))
+                .collect(Collectors.joining(", "));
+        final List<String> lines = new ArrayList<>();
+        lines.add(String.format(
+                Locale.ROOT,
+                "check counters: %,d changes applied, %,d in doubt, %s",
+                changes.applied(),
+                changes.inDoubt(),
+                findings.count() == 0
+                        ? "no violations"
+                        : String.format(Locale.ROOT, "%,d VIOLATIONS: %s", findings.count(), kinds)));
+        findings.first().stream().limit(EXAMPLES).map(CounterText::line).forEach(lines::add);
+        if (findings.count() > EXAMPLES) {
+            lines.add("  more in " + ViolationLog.FILE);
+        }
+        if (unread != null) {
+            lines.add("  not all counters were read after the load, so a late loss may be missed: " + unread);
+        }
+        return lines;
+    }
+
+    private static String line(final CounterViolation violation) {
+        return String.format(
+                Locale.ROOT,
+                "  %s: %s returned %d at %.6f s, but %s",
+                violation.kind().label(),
+                violation.key(),
+                violation.number(),
+                violation.endedNs() / NS_PER_S,
+                violation.detail());
+    }
+
+    /**
+     * Formats the check as JSON.
+     *
+     * @param changes what the load did
+     * @param findings what was wrong
+     * @param unread why not all counters were read after the load, or null
+     * @return members
+     */
+    public static Map<String, Object> checkMembers(
+            final Counters.Changes changes, final CounterFindings findings, final @Nullable String unread) {
+        final Map<String, Object> kinds = new LinkedHashMap<>();
+        findings.counts().forEach((kind, count) -> kinds.put(kind.label(), count));
+        final Map<String, Object> members = new LinkedHashMap<>();
+        members.put("applied", changes.applied());
+        members.put("inDoubt", changes.inDoubt());
+        members.put("violations", findings.count());
+        members.put("kinds", kinds);
+        if (unread != null) {
+            members.put("unread", unread);
+        }
+        return members;
+    }
+
+    /** A line of {@code violations.jsonl}. */
+    static Map<String, Object> members(final CounterViolation violation) {
+        final Map<String, Object> members = new LinkedHashMap<>();
+        members.put("kind", violation.kind().label());
+        members.put("key", violation.key());
+        members.put("returnedNumber", violation.number());
+        members.put("detail", violation.detail());
+        members.put("endedNs", violation.endedNs());
+        return members;
+    }
+}
