@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param ring the ring, null for none
  * @param facts the cluster's facts; null for none, as in a cluster that a release without them has founded
  * @param marks how far its store and those of the others have come, null if nobody has made a mark yet
+ * @param atomicVote whether its store votes on atomic keys
  */
 record Marker(
         @Nullable StoreId store,
         @Nullable RingState ring,
         @Nullable Facts facts,
-        @Nullable Marks marks) {
+        @Nullable Marks marks,
+        AtomicVote atomicVote) {
 
     /** What the keys hold if they are not these, with the fix. */
     static final String FOREIGN = "its keys " + String.join(", ", Script.MARKER_KEYS)
@@ -46,7 +48,8 @@ record Marker(
                     store,
                     reply.length(1) == 0 ? null : RingStateCodec.decode(buffer, reply.offset(1), reply.length(1)),
                     reply.length(2) == 0 ? null : Facts.parse(reply.text(2), store),
-                    reply.length(3) == 0 ? null : Marks.read(buffer.slice(reply.offset(3), reply.length(3)), store));
+                    reply.length(3) == 0 ? null : Marks.read(buffer.slice(reply.offset(3), reply.length(3)), store),
+                    AtomicVote.read(buffer, reply.offset(4), reply.length(4), store));
         } catch (final RingStateFormatException e) {
             throw new IllegalArgumentException(FOREIGN, e);
         }

@@ -65,6 +65,12 @@ final class MarkerCommands {
         };
     }
 
+    /** Sets a store's vote on atomic keys. */
+    static Consumer<RespWriter> vote(final StoreId store, final AtomicVote vote) {
+        return writer ->
+                arguments(Script.VOTE.callOnMarker(writer), uuid(store)).text(vote.letter());
+    }
+
     static RespWriter arguments(final RespWriter writer, final byte[]... arguments) {
         for (final byte[] bytes : arguments) {
             writer.argument(bytes, 0, bytes.length);

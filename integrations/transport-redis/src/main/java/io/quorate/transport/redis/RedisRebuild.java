@@ -2,7 +2,6 @@ package io.quorate.transport.redis;
 
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
-import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingMember;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
@@ -25,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable; methods block. Clients may go on working.
  *
  * <p><b>Guarantee.</b> A server that was rebuilt has every write that it had acknowledged before, as long as the others have kept theirs. So a
- * quorum of reads still meets every quorum of writes. No record is ever deleted.
+ * quorum of reads still meets every quorum of writes. No record is ever deleted. It gets a vote on atomic keys only if at least half of the
+ * replicas have one, whatever the quorums are.
  */
 public final class RedisRebuild {
 
@@ -110,7 +110,7 @@ public final class RedisRebuild {
     }
 
     /**
-     * Rebuilds all members that have no vote. Can be repeated after an error.
+     * Rebuilds all members that have no vote, or none on atomic keys. Can be repeated after an error.
      *
      * @param seeds some members, which know the others
      * @param moved new addresses of members, by name or present address: servers that replace them
@@ -127,26 +127,40 @@ public final class RedisRebuild {
             throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
             final Plan plan = plan(operator, Survey.newest(operator, seeds), moved, progress);
-            if (plan.lost.isEmpty() && !plan.hasAllAnswers) {
+            final AtomicRebuild atomic = AtomicRebuild.plan(
+                    plan.ring,
+                    plan.voters,
+                    plan.lost,
+                    plan.retired,
+                    plan.isHandover() ? plan.complete : List.of(),
+                    acceptLoss);
+            final boolean isIdle = plan.lost.isEmpty() && atomic.granted().isEmpty();
+            if (isIdle && !plan.hasAllAnswers) {
                 throw new IOException(
                         "cannot rebuild a server that does not answer: " + String.join("; ", plan.missing));
             }
-            if (plan.lost.isEmpty()) {
+            if (isIdle && !atomic.denied().isEmpty()) {
+                throw new IOException(atomic.denial());
+            }
+            if (isIdle) {
                 progress.accept("nothing to do: every server has its vote");
                 moved.forEach((old, fresh) -> progress.accept(fresh + ": is the member " + old + " already"));
                 return;
             }
             final Facts facts = facts(plan);
             final String prefix = keyPrefix(plan, facts);
-            if (!acceptLoss) {
+            if (!acceptLoss && !plan.lost.isEmpty()) {
                 requireQuorum(plan, facts);
                 requireKnownRecords(plan, prefix);
             }
             fence(plan, facts);
-            final Refill refill = new Refill(plan.ring, placement, prefix, progress);
+            final Placement placed = new Placement(plan.ring, placement, prefix);
+            final Refill refill = new Refill(placed, RecordNames.ALL, progress);
             // Remnants first, or they would pass on again what they have just got from the voters.
             refill.copy(plan.remnants(), plan.lost);
             refill.copy(plan.voters, plan.lost);
+            new Refill(placed, RecordNames.ATOMIC, progress).copy(plan.sources(), atomic.behind());
+            atomic.giveVotes(progress);
             giveVotes(plan, progress);
         }
     }
@@ -185,7 +199,8 @@ public final class RedisRebuild {
             if (why.revocation() != null) {
                 server.revoke(why.revocation());
             }
-            server.refuseIf(RedisRing.unfit(server.info(), fingerprint(ring).linearizablePuts(), durability));
+            server.refuseIf(
+                    RedisRing.unfit(server.info(), Placement.fingerprint(ring).linearizablePuts(), durability));
             lost.add(server);
             missing.add(server.address() + ": " + why.text());
         }
@@ -257,12 +272,7 @@ public final class RedisRebuild {
 
     /** The same ring under the next epoch, with the new addresses. */
     private RingState next(final RingState ring, final Map<String, String> addresses) throws IOException {
-        final RingFingerprint cluster = fingerprint(ring);
-        final String difference = RingFingerprint.of(placement, ring.nodes(), cluster.linearizablePuts())
-                .differenceTo(cluster);
-        if (difference != null) {
-            throw new IOException("the cluster has different settings: " + difference);
-        }
+        Placement.requireSettings(ring, placement);
         return new RingState(
                 false,
                 ring.epoch() + 1,
@@ -273,10 +283,6 @@ public final class RedisRebuild {
                         .toList(),
                 ring.fingerprintText(),
                 Math.max(0, env.wallMs()));
-    }
-
-    private static RingFingerprint fingerprint(final RingState ring) {
-        return RingFingerprint.parse(String.valueOf(ring.fingerprintText()));
     }
 
     /** The cluster's facts, null if it has none. Those of a server without a vote may be old, so the one that has come furthest counts. */
@@ -308,8 +314,7 @@ public final class RedisRebuild {
 
     /** Every write has W acknowledgements, one of them perhaps by the lost server: n - W + 1 of the others meet the rest. */
     private void requireQuorum(final Plan plan, final @Nullable Facts facts) throws IOException {
-        final int replicas =
-                Math.min(placement.replicationFactor(), plan.ring.members().size());
+        final int replicas = Placement.replicaCount(plan.ring);
         final int recorded = facts == null ? Facts.UNKNOWN_QUORUM : facts.writeQuorum();
         final int majority = replicas / 2 + 1;
         // What a get has confirmed may be on no more than a majority, whatever W is.

@@ -27,7 +27,7 @@ public final class RedisRing {
 
     private final RingState state;
     private final boolean linearizablePuts;
-    private final int replicationFactor;
+    private final RingConfig placement;
 
     /** {@link Facts#UNKNOWN_QUORUM} if the caller has named none. */
     private final int writeQuorum;
@@ -51,7 +51,7 @@ public final class RedisRing {
             throw new IllegalArgumentException("epoch=" + epoch + " must be 1 or higher");
         }
         this.linearizablePuts = linearizablePuts;
-        this.replicationFactor = placement.replicationFactor();
+        this.placement = placement;
         this.writeQuorum = Facts.UNKNOWN_QUORUM;
         this.state = new RingState(
                 false,
@@ -65,7 +65,7 @@ public final class RedisRing {
     private RedisRing(final RedisRing ring, final int writeQuorum) {
         this.state = ring.state;
         this.linearizablePuts = ring.linearizablePuts;
-        this.replicationFactor = ring.replicationFactor;
+        this.placement = ring.placement;
         this.writeQuorum = writeQuorum;
     }
 
@@ -78,7 +78,7 @@ public final class RedisRing {
      * @throws IllegalArgumentException if it is not 1 to the replication factor
      */
     public RedisRing withWriteQuorum(final int smallest) {
-        checkWriteQuorum(smallest, replicationFactor);
+        checkWriteQuorum(smallest, placement.replicationFactor());
         return new RedisRing(this, smallest);
     }
 
@@ -94,7 +94,10 @@ public final class RedisRing {
      * servers that have this ring, so that it can be repeated after an error. Looks at all servers before it changes the first.
      *
      * <p>If no member has a store, this founds a cluster: the servers record a new history ID, the smallest write quorum, and the key prefix of the
-     * options unless it is the default.
+     * options unless it is the default. A new cluster has atomic keys.
+     *
+     * <p>If the members change, atomic keys move to their new replicas, and wait until that is done. It needs at least half of each key's former
+     * replicas. Plain keys do not move.
      *
      * @param servers members to write to, normally all
      * @param durability what to expect from the servers
@@ -130,11 +133,17 @@ public final class RedisRing {
                 server.refuseIf(lostVote(server, given, known));
             }
             final Facts facts = facts(known, options, env);
-            requireNoRecords(fresh, Facts.keyPrefix(facts, options), env);
+            final String prefix = Facts.keyPrefix(facts, options);
+            requireNoRecords(fresh, prefix, env);
+            final AtomicMove move = AtomicMove.plan(operator, state, given);
+            move.requirePrefix(prefix, env);
             for (final Server server : fresh) {
                 server.claim(StoreId.draw(server.info(), durability, env), state, facts);
             }
-            return giveVotes(given);
+            move.copy(new Placement(state, placement, prefix));
+            final List<String> written = giveVotes(given);
+            move.giveVotes();
+            return written;
         }
     }
 
@@ -216,7 +225,7 @@ public final class RedisRing {
         if (!founded.isEmpty()) {
             return recorded;
         }
-        final int majority = Math.min(replicationFactor, state.members().size()) / 2 + 1;
+        final int majority = Placement.replicaCount(state) / 2 + 1;
         final int wanted = writeQuorum == Facts.UNKNOWN_QUORUM ? majority : writeQuorum;
         return new Facts(
                 new UUID(env.random(), env.random()),

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class RedisSettings {
     private final RedisTransportOptions options;
     private final Env env;
+    private final boolean turnsAtomicKeysOn;
 
     /**
      * Prepares to change settings.
@@ -28,8 +29,22 @@ public final class RedisSettings {
      * @param env provides the time
      */
     public RedisSettings(final RedisTransportOptions options, final Env env) {
+        this(options, env, false);
+    }
+
+    private RedisSettings(final RedisTransportOptions options, final Env env, final boolean turnsAtomicKeysOn) {
         this.options = options;
         this.env = env;
+        this.turnsAtomicKeysOn = turnsAtomicKeysOn;
+    }
+
+    /**
+     * Returns a copy that also turns atomic keys on, in a cluster that a release without them has founded.
+     *
+     * @return the changed copy
+     */
+    public RedisSettings withAtomicKeys() {
+        return new RedisSettings(options, env, true);
     }
 
     /**
@@ -59,6 +74,9 @@ public final class RedisSettings {
                     recorded.isEmpty() ? history(servers) : recorded.get(0).history(),
                     writeQuorum(recorded, writeQuorum, newest),
                     keyPrefix(servers, recorded, keyPrefix));
+            if (turnsAtomicKeysOn) {
+                turnAtomicKeysOn(servers);
+            }
             for (final Server server : servers) {
                 server.note(Step.MARK_AND_VOUCH, List.of(), facts);
             }
@@ -69,8 +87,42 @@ public final class RedisSettings {
                     "history: " + facts.history(),
                     "key prefix: " + Objects.requireNonNullElse(facts.keyPrefix(), "not recorded"),
                     "smallest write quorum: "
-                            + (facts.writeQuorum() == Facts.UNKNOWN_QUORUM ? "not recorded" : facts.writeQuorum()));
+                            + (facts.writeQuorum() == Facts.UNKNOWN_QUORUM ? "not recorded" : facts.writeQuorum()),
+                    "atomic keys: " + atomicKeys(servers));
         }
+    }
+
+    /** In two steps, so that a later call can tell a store that this one has not reached from one that has lost its vote. */
+    private static void turnAtomicKeysOn(final List<Server> servers) throws IOException, InterruptedException {
+        final boolean isInUse = AtomicVote.isInUse(servers);
+        for (final Server server : servers) {
+            if (!isInUse) {
+                server.setAtomicVote(AtomicVote.READY);
+            }
+            server.refuseIf(
+                    server.atomicVote() == AtomicVote.MOVING
+                            ? "its atomic keys are moving to other members: write that ring again (RedisRing)"
+                            : null);
+            server.refuseIf(
+                    server.atomicVote().isComplete()
+                            ? null
+                            : "the cluster has atomic keys, and this server has lost its vote on them: run "
+                                    + AtomicVote.REBUILD);
+        }
+        for (final Server server : servers) {
+            server.setAtomicVote(AtomicVote.VOTING);
+        }
+    }
+
+    private static String atomicKeys(final List<Server> servers) {
+        if (!AtomicVote.isInUse(servers)) {
+            return "off";
+        }
+        final List<String> without = servers.stream()
+                .filter(server -> server.atomicVote() != AtomicVote.VOTING)
+                .map(Server::address)
+                .toList();
+        return without.isEmpty() ? "on" : "on, but without a vote of " + String.join(", ", without);
     }
 
     private static List<Server> voters(final Survey survey, final Marker newest) throws IOException {

@@ -136,6 +136,12 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
                     return 1;
                 }
             }
+            case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR -> {
+                if (on.validator().admitsAtomic(request, this, ringEpoch)) {
+                    idOffset = AtomicCommand.encode(newCommand(), request, on.keyPrefix(), bursts.id());
+                    return 1;
+                }
+            }
             case ReplicaRequest.RING_STATE -> {
                 newCommand().encoded(GET_MARKER);
                 return 1;
@@ -207,6 +213,8 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
                 lastCommand().replace(idOffset, current.id().bytes());
                 resend();
             }
+        } else if (ReplicaRequest.isAtomic(kind)) {
+            answerAtomic(current, reply);
         } else {
             answerStore(current, reply, reply.isArray());
         }
@@ -323,6 +331,19 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
             final int start = Records.valueOffset(buffer, offset);
             answer.wrapValue(buffer, offset + start, reply.length(index) - start);
         }
+        answer(answer);
+    }
+
+    private void answerAtomic(final Session current, final RespReply reply) {
+        if (!AtomicCommand.hasVoted(reply)) {
+            AtomicCommand.refuse(reply, current.id(), this);
+            return;
+        }
+        if (kind != ReplicaRequest.READ_PAIR) {
+            current.witness().stored();
+        }
+        final ReplyFields answer = current.reply();
+        AtomicCommand.read(reply, kind, answer);
         answer(answer);
     }
 

@@ -19,6 +19,8 @@ enum Script {
     BURST(3, "record.lua", "burst.lua"),
     /** Forgets a version for good. */
     PURGE(2, "purge.lua"),
+    /** Serves a request for an atomic key. */
+    ATOMIC(3, "record.lua", "atomic.lua"),
     /** Reads the marker. */
     MARKER(0, "marker.lua"),
     /** Gives a server a new identity. */
@@ -27,6 +29,10 @@ enum Script {
     RING(3, "ring.lua", "marker.lua"),
     /** Updates a store's marks. */
     MARKS(7, "marks.lua", "marker.lua"),
+    /** Sets a store's vote on atomic keys. */
+    VOTE(2, "vote.lua", "marker.lua"),
+    /** Reads the beginnings of a page of the states of atomic keys. */
+    STATES(4, "states.lua"),
     /** Reads a page of records. */
     PULL(3, "pull.lua"),
     /** Counts the records on a page of keys. */
@@ -44,11 +50,14 @@ enum Script {
     /** Key of a store's {@link Marks}. */
     static final String MARKS_KEY = "quorate.marks";
 
+    /** Key of a store's {@link AtomicVote}. */
+    static final String ATOMIC_KEY = "quorate.atomic";
+
     /** The keys of a {@link Marker}. */
-    static final List<String> MARKER_KEYS = List.of(ID_KEY, RING_KEY, FACTS_KEY, MARKS_KEY);
+    static final List<String> MARKER_KEYS = List.of(ID_KEY, RING_KEY, FACTS_KEY, MARKS_KEY, ATOMIC_KEY);
 
     /** The scripts that requests call by hash. */
-    static final List<Script> OF_REQUESTS = List.of(STORE, BURST, PURGE);
+    static final List<Script> OF_REQUESTS = List.of(STORE, BURST, PURGE, ATOMIC);
 
     private static final int KEYS = 2;
 

@@ -112,6 +112,14 @@ final class Server {
         refuseIf(marker.isOf(ring) ? null : "somebody else has just given it another ring: try again");
     }
 
+    AtomicVote atomicVote() {
+        return marker.atomicVote();
+    }
+
+    void setAtomicVote(final AtomicVote vote) throws IOException, InterruptedException {
+        changeStore(MarkerCommands.vote(marker.requireStore(), vote));
+    }
+
     /** Updates the store's marks, and its facts unless they are null. */
     void note(final Step step, final Collection<Sighting> news, final @Nullable Facts facts)
             throws IOException, InterruptedException {

@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 
 /** Copies records into a store that has no vote yet. Every command checks the store that it goes to: neither end may lose its data meanwhile. */
 final class StoreFiller {
-    private static final String FIRST_PAGE = "0";
+    static final String FIRST_PAGE = "0";
     private static final String CHANGED = "its data was lost, or somebody else changes the ring: try again";
 
     private final OperatorLink target;
     private final byte[] targetId;
-    private final byte[] keyPrefix;
+    private final byte[] pattern;
     private final Predicate<byte[]> isWanted;
 
     /**
@@ -23,18 +23,18 @@ final class StoreFiller {
      *
      * @param target the server to fill
      * @param store its store
-     * @param keyPrefix what the names of all records begin with
+     * @param pattern matches the names of the records to copy
      * @param isWanted whether the store is to have the record of this name
      */
     StoreFiller(
-            final OperatorLink target, final StoreId store, final byte[] keyPrefix, final Predicate<byte[]> isWanted) {
+            final OperatorLink target, final StoreId store, final byte[] pattern, final Predicate<byte[]> isWanted) {
         this.target = target;
         this.targetId = store.bytes();
-        this.keyPrefix = keyPrefix;
+        this.pattern = pattern;
         this.isWanted = isWanted;
     }
 
-    /** Copies all records of a server, and returns their number. Where the target has a newer version, it keeps that. */
+    /** Copies the records of a server, and returns their number. Where the target has a newer version, it keeps that. */
     long copyFrom(final OperatorLink source, final StoreId store) throws IOException, InterruptedException {
         target.ask(
                 writer -> {
@@ -43,7 +43,6 @@ final class StoreFiller {
                 },
                 2,
                 RespReply::size);
-        final byte[] pattern = pattern();
         long copied = 0;
         Page page = new Page(FIRST_PAGE, ByteBuffer.allocate(0));
         do {
@@ -60,23 +59,15 @@ final class StoreFiller {
         return copied;
     }
 
-    /** Matches the names of all records. */
-    private byte[] pattern() {
-        final ByteBuffer pattern = ByteBuffer.allocate(2 * keyPrefix.length + 1);
-        for (final byte one : keyPrefix) {
-            pattern.put((byte) '\\').put(one);
-        }
-        return pattern.put((byte) '*').array();
-    }
-
-    private record Page(String cursor, ByteBuffer records) {
+    /** The reply of a script that scans. */
+    record Page(String cursor, ByteBuffer records) {
         static Page read(final RespReply reply) {
             checkStore(reply);
             return new Page(reply.text(0), bytes(reply, 1));
         }
     }
 
-    private static boolean checkStore(final RespReply reply) {
+    static boolean checkStore(final RespReply reply) {
         if (reply.isArray() && reply.size() == 1) {
             throw new IllegalStateException(CHANGED);
         }

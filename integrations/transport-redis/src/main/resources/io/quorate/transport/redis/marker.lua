@@ -1,4 +1,4 @@
--- Returns the marker: identity, ring, facts and marks. Every script that changes the marker ends with this one.
+-- Returns the marker: identity, ring, facts, marks and vote on atomic keys. Every script that changes the marker ends with this one.
 -- KEYS: those of the marker.
 local marker = {}
 for i, key in ipairs(KEYS) do marker[i] = redis.call('GET', key) or '' end

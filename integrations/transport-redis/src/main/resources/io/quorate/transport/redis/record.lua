@@ -1,4 +1,4 @@
--- What store.lua and burst.lua share. One of them follows.
+-- What store.lua, burst.lua and atomic.lua share. One of them follows.
 local decode, byte, sub = struct.unpack, string.byte, string.sub
 -- As numbers: Lua compares texts by the server's locale. 32 bits at a time are exact in its floating point.
 local function isNewer(new, held)

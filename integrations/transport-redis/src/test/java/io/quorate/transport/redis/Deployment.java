@@ -136,7 +136,8 @@ final class Deployment implements AutoCloseable {
 
     /** Leaves a server with the keys that releases without history IDs write. */
     void dropFactsAndMarks(final int... numbers) {
-        Arrays.stream(numbers).forEach(server -> run(server, "DEL", Script.FACTS_KEY, Script.MARKS_KEY));
+        Arrays.stream(numbers)
+                .forEach(server -> run(server, "DEL", Script.FACTS_KEY, Script.MARKS_KEY, Script.ATOMIC_KEY));
     }
 
     Marker marker(final int server) throws Exception {

@@ -81,6 +81,7 @@ final class RedisHarness implements ReplicaHarness {
         try (Operator operator = new Operator(OPTIONS)) {
             final Server server = new Server(operator.dial(node));
             server.claim(StoreId.draw(server.info(), RedisDurability.CHECKED, env), ring(), null);
+            server.setAtomicVote(AtomicVote.VOTING);
             server.raise(ring());
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

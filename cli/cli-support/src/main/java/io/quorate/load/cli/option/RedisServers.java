@@ -13,6 +13,7 @@ import io.quorate.transport.redis.RedisDurability;
 import io.quorate.transport.redis.RedisRebuild;
 import io.quorate.transport.redis.RedisRing;
 import io.quorate.transport.redis.RedisSettings;
+import io.quorate.transport.redis.RedisSweep;
 import io.quorate.transport.redis.RedisTransport;
 import io.quorate.transport.redis.RedisTransportOptions;
 import java.io.IOException;
@@ -104,10 +105,14 @@ public final class RedisServers {
 
     /** Changes the settings that are not null, and returns a line about each setting. */
     public List<String> configure(
-            final List<NodeDescriptor> servers, final @Nullable String keyPrefix, final @Nullable Integer writeQuorum)
+            final List<NodeDescriptor> servers,
+            final @Nullable String keyPrefix,
+            final @Nullable Integer writeQuorum,
+            final boolean turnsAtomicKeysOn)
             throws InterruptedException {
         try (Env env = new SystemEnv("redis-configure")) {
-            return new RedisSettings(options, env).change(servers, keyPrefix, writeQuorum);
+            final RedisSettings settings = new RedisSettings(options, env);
+            return (turnsAtomicKeysOn ? settings.withAtomicKeys() : settings).change(servers, keyPrefix, writeQuorum);
         } catch (final IOException e) {
             throw failure(e);
         } catch (final IllegalArgumentException e) {
@@ -128,6 +133,18 @@ public final class RedisServers {
         try (Env env = new SystemEnv("redis-rebuild")) {
             new RedisRebuild(placement, readQuorum, durability(durability), options, env)
                     .run(servers, replaced, acceptLoss, progress);
+        } catch (final IOException e) {
+            throw failure(e);
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Frees the expired values of atomic keys. */
+    public void sweep(final List<NodeDescriptor> servers, final RingConfig placement, final Consumer<String> progress)
+            throws InterruptedException {
+        try (Env env = new SystemEnv("redis-sweep")) {
+            new RedisSweep(placement, options, env).run(servers, progress);
         } catch (final IOException e) {
             throw failure(e);
         } catch (final IllegalArgumentException e) {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  quorate redis configure --target a:6379",
-            "  quorate redis configure --target a:6379 --redis-prefix app: --write-quorum 2"
+            "  quorate redis configure --target a:6379 --redis-prefix app: --write-quorum 2",
+            "  quorate redis configure --target a:6379 --atomic"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class ConfigureCommand implements Callable<Integer> {
@@ -38,10 +39,17 @@ public final class ConfigureCommand implements Callable<Integer> {
                     + " lowered (default: unchanged).")
     private @Nullable Integer writeQuorum;
 
+    @Option(
+            names = "--atomic",
+            description =
+                    "Turn atomic keys on for a cluster that an older release has founded. From then on, rebuild only"
+                            + " with a release that has them.")
+    private boolean atomic;
+
     @Override
     public Integer call() throws InterruptedException {
         members.connect()
-                .configure(members.servers(), members.namedKeyPrefix(), writeQuorum)
+                .configure(members.servers(), members.namedKeyPrefix(), writeQuorum, atomic)
                 .forEach(spec.commandLine().getOut()::println);
         return ExitCode.OK;
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
             "Turns Redis or Valkey servers into cluster replicas, and rebuilds those that have lost data.",
             "Loads and single operations can use such servers: add --transport=redis."
         },
-        subcommands = {InitCommand.class, RebuildCommand.class, ConfigureCommand.class},
+        subcommands = {InitCommand.class, RebuildCommand.class, ConfigureCommand.class, SweepCommand.class},
         synopsisSubcommandLabel = "COMMAND")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RedisCommand implements Runnable {
@@ -21,6 +21,6 @@ public final class RedisCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new UsageError(spec, "no command given: use init or rebuild, or configure");
+        throw new UsageError(spec, "no command given: use init or rebuild, or configure or sweep");
     }
 }

@@ -1,0 +1,116 @@
+package io.quorate.transport.redis;
+
+import io.quorate.redis.RespReply;
+import io.quorate.redis.RespWriter;
+import io.quorate.ring.AtomicNames;
+import io.quorate.transport.RefusalSink;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.ReplyFields;
+import java.nio.ByteBuffer;
+
+/**
+ * The call of {@link Script#ATOMIC} for a prepare, an accept or a read of an atomic key, and its reply.
+ *
+ * <p><b>Allocation.</b> None, except for refusals.
+ */
+final class AtomicCommand {
+    private static final int KEYS = 4;
+    private static final int ARGUMENTS = 3;
+    private static final byte[] STATE_SUFFIX = AtomicNames.stateOf(new byte[0]);
+    private static final byte[] PROMISE_SUFFIX = AtomicNames.promiseOf(new byte[0]);
+
+    // The elements of a reply.
+    private static final int VOTE = 1;
+    private static final int STATE = 2;
+    private static final int PROMISE = 3;
+    private static final int TIME = 4;
+
+    private AtomicCommand() {}
+
+    /** Encodes a request. Returns where the command has the store's identity. */
+    static int encode(
+            final RespWriter writer, final ReplicaRequest request, final byte[] keyPrefix, final StoreId store) {
+        Script.ATOMIC.call(writer, KEYS, ARGUMENTS).text(Script.ID_KEY).text(Script.ATOMIC_KEY);
+        name(writer, request, keyPrefix, STATE_SUFFIX);
+        name(writer, request, keyPrefix, PROMISE_SUFFIX);
+        final int idOffset = writer.begin(StoreId.BYTES).length();
+        writer.part(store.bytes(), 0, StoreId.BYTES).end();
+        if (request.kind() == ReplicaRequest.READ_PAIR) {
+            writer.number(0).text("");
+            return idOffset;
+        }
+        final boolean isPromise = request.kind() == ReplicaRequest.PREPARE;
+        final boolean isTombstone = isPromise || (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) != 0;
+        // Lua counts from 1.
+        writer.number(1 + (isPromise ? PROMISE : STATE)).begin(Records.HEADER_BYTES + request.valueLength());
+        Records.writeHeader(writer, request.timestamp(), request.writerId(), isTombstone);
+        writer.part(request.bytes(), request.valueOffset(), request.valueLength())
+                .end();
+        return idOffset;
+    }
+
+    private static void name(
+            final RespWriter writer, final ReplicaRequest request, final byte[] keyPrefix, final byte[] suffix) {
+        writer.begin(keyPrefix.length + request.keyLength() + suffix.length)
+                .part(keyPrefix, 0, keyPrefix.length)
+                .part(request.bytes(), request.keyOffset(), request.keyLength())
+                .part(suffix, 0, suffix.length)
+                .end();
+    }
+
+    /** Whether the store has taken part. If not, it has stored nothing. */
+    static boolean hasVoted(final RespReply reply) {
+        return reply.size() > TIME;
+    }
+
+    /** Says why a store has not taken part. */
+    static void refuse(final RespReply reply, final StoreId store, final RefusalSink sink) {
+        switch (AtomicVote.read(reply.buffer(), reply.offset(VOTE), reply.length(VOTE), store)) {
+            case MOVING ->
+                sink.fail(
+                        ReplicaListener.OVERLOADED,
+                        ReplicaListener.CODE_OVERLOADED,
+                        "atomic keys are moving to other members: if nobody is writing that ring, write it again");
+            case LOST ->
+                sink.fail(
+                        ReplicaListener.REFUSED,
+                        ReplicaListener.CODE_UNSUPPORTED,
+                        "the server has lost its vote on atomic keys: run " + AtomicVote.REBUILD);
+            default ->
+                sink.fail(
+                        ReplicaListener.REFUSED,
+                        ReplicaListener.CODE_UNSUPPORTED,
+                        "atomic keys are off: run quorate redis configure --atomic or, if other servers have them, "
+                                + AtomicVote.REBUILD);
+        }
+    }
+
+    /** Fills the answer to a request in which the store has taken part. */
+    static void read(final RespReply reply, final byte kind, final ReplyFields answer) {
+        final ByteBuffer buffer = reply.buffer();
+        // Not the session's estimate: one that is behind would shorten a TTL.
+        answer.setNodeWallMs(reply.number(TIME));
+        final int promise = reply.offset(PROMISE);
+        if (Records.state(buffer, promise, reply.length(PROMISE)) == ReplicaReply.ABSENT) {
+            answer.setHeld(ReplicaReply.STORED, 0, 0);
+        } else {
+            answer.setHeld(ReplicaReply.STORED, buffer.getLong(promise), buffer.getLong(promise + Long.BYTES));
+        }
+        final int offset = reply.offset(STATE);
+        final int state = Records.state(buffer, offset, reply.length(STATE));
+        if (state == ReplicaReply.ABSENT) {
+            // Servers keep their tombstones, so nothing was purged.
+            answer.setPrevious(ReplicaReply.ABSENT, 0, 0);
+            return;
+        }
+        // An accept gets no value, so it is told of none.
+        final int told = kind == ReplicaRequest.ACCEPT ? ReplicaReply.TOMBSTONE : state;
+        answer.setPrevious(told, buffer.getLong(offset), buffer.getLong(offset + Long.BYTES));
+        if (told == ReplicaReply.VALUE) {
+            final int start = Records.valueOffset(buffer, offset);
+            answer.wrapValue(buffer, offset + start, reply.length(STATE) - start);
+        }
+    }
+}

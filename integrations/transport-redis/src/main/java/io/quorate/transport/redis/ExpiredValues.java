@@ -1,0 +1,127 @@
+package io.quorate.transport.redis;
+
+import io.quorate.redis.RespReply;
+import io.quorate.redis.RespWriter;
+import io.quorate.transport.AtomicStates;
+import io.quorate.version.Version;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One pass of a {@link RedisSweep}: finds expired states on each server, and gives their tombstones to all replicas. */
+final class ExpiredValues {
+    /** The format and the expiry. */
+    private static final int STATE_START_BYTES = 1 + Long.BYTES;
+
+    private final Placement placement;
+    private final List<Server> servers;
+
+    /** By member. Read once: a time that has passed stays so. */
+    private final Map<String, Long> clocksMs = new HashMap<>();
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Tombstone(byte[] name, Version version, List<String> replicas) {}
+
+    ExpiredValues(final Placement placement, final List<Server> servers) {
+        this.placement = placement;
+        this.servers = servers;
+    }
+
+    /** Returns how many keys had an expired value. */
+    long free() throws IOException, InterruptedException {
+        for (final Server server : servers) {
+            clocksMs.put(
+                    server.node().name(),
+                    server.link().ask(writer -> writer.command(1).text("TIME"), Session::wallMs));
+            server.link().ask(Script.STORE::load, RespReply::size);
+        }
+        long freed = 0;
+        for (final Server server : servers) {
+            String cursor = StoreFiller.FIRST_PAGE;
+            do {
+                final StoreFiller.Page page = read(server, cursor);
+                final List<Tombstone> tombstones = tombstonesFor(page.records());
+                for (final Server target : servers) {
+                    // A server keeps the records of a key that has moved away, so it need not be a replica.
+                    store(
+                            target,
+                            tombstones.stream()
+                                    .filter(one -> target == server
+                                            || one.replicas()
+                                                    .contains(target.node().name()))
+                                    .toList());
+                }
+                freed += tombstones.size();
+                cursor = page.cursor();
+            } while (!cursor.equals(StoreFiller.FIRST_PAGE));
+        }
+        return freed;
+    }
+
+    private StoreFiller.Page read(final Server server, final String cursor) throws IOException, InterruptedException {
+        return server.link()
+                .ask(
+                        writer -> {
+                            MarkerCommands.arguments(
+                                            Script.STATES.callOnMarker(writer),
+                                            server.marker().requireStore().bytes())
+                                    .text(cursor);
+                            MarkerCommands.arguments(writer, placement.pattern(RecordNames.STATES))
+                                    .number(STATE_START_BYTES);
+                        },
+                        StoreFiller.Page::read);
+    }
+
+    private List<Tombstone> tombstonesFor(final ByteBuffer states) {
+        final List<Tombstone> tombstones = new ArrayList<>();
+        while (states.hasRemaining()) {
+            final byte[] name = next(states);
+            final long expiresAtMs = AtomicStates.expiresAtMs(next(states));
+            final Version version = new Version(states.getLong(), states.getLong());
+            final List<String> replicas = placement.replicasOf(name);
+            if (expiresAtMs <= majorityTimeMs(replicas)) {
+                tombstones.add(new Tombstone(name, AtomicStates.afterExpiry(version), replicas));
+            }
+        }
+        return tombstones;
+    }
+
+    private static byte[] next(final ByteBuffer page) {
+        final byte[] bytes = new byte[page.getInt()];
+        page.get(bytes);
+        return bytes;
+    }
+
+    /** The latest time that the clocks of a majority of these members have reached. */
+    private long majorityTimeMs(final List<String> replicas) {
+        final long[] sorted = replicas.stream()
+                .mapToLong(member -> clocksMs.getOrDefault(member, 0L))
+                .sorted()
+                .toArray();
+        return sorted[(sorted.length - 1) / 2];
+    }
+
+    private static void store(final Server target, final List<Tombstone> tombstones)
+            throws IOException, InterruptedException {
+        if (tombstones.isEmpty()) {
+            return;
+        }
+        final byte[] id = target.marker().requireStore().bytes();
+        target.link()
+                .ask(
+                        writer -> tombstones.forEach(one -> encode(writer, id, one)),
+                        tombstones.size(),
+                        StoreFiller::checkStore);
+    }
+
+    private static void encode(final RespWriter writer, final byte[] id, final Tombstone tombstone) {
+        MarkerCommands.arguments(Script.STORE.call(writer), tombstone.name()).text(Script.ID_KEY);
+        MarkerCommands.arguments(writer, id).begin(Records.HEADER_BYTES);
+        Records.writeHeader(
+                writer, tombstone.version().timestamp(), tombstone.version().writerId(), true);
+        writer.end().text(Records.lastIndex(false));
+    }
+}

@@ -1,0 +1,26 @@
+-- Serves a request for an atomic key. A script is one step, so no other request comes between its two records.
+-- Returns the identity, the vote, the state, the promise and the time in milliseconds. Of a record that it was given, it returns only the header
+-- that the key has afterwards. Returns {id} if this is not the store that the sender means, and {id, vote} if it has no vote on atomic keys.
+-- KEYS: the identity's key, the vote's, the state's, the promise's. ARGV: identity, number of the key to store or 0, record.
+local id = redis.call('GET', KEYS[1])
+if id ~= ARGV[1] then return {id or ''} end
+local vote = redis.call('GET', KEYS[2]) or ''
+if vote ~= sub(id, 9) .. 'v' then return {id, vote} end
+
+-- All that may fail comes before the store, so that an error means that nothing was stored.
+local time = redis.call('TIME')
+local reply, own, new = {id, vote, '', '', time[1] * 1000 + math.floor(time[2] / 1000)}, tonumber(ARGV[2]), ARGV[3]
+for i = 3, 4 do
+  if i ~= own then
+    reply[i] = redis.call('GET', KEYS[i]) or ''
+    local flags = byte(reply[i], 17) or 0
+    if reply[i] ~= '' and (flags < 16 or flags > 31) then return redis.error_reply('WRONGTYPE the key holds no record of Quorate') end
+  end
+end
+if own == 0 then return reply end
+
+local held, isPurged = store(KEYS[own], new, '16')
+if type(held) == 'table' then return held end
+local isStored = not isPurged and (held == '' or byte(held, 17) % 8 > 3 or isNewer(new, held))
+reply[own] = isStored and sub(new, 1, 17) or held
+return reply

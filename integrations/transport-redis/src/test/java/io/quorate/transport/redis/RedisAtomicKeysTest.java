@@ -1,0 +1,324 @@
+package io.quorate.transport.redis;
+
+import static io.quorate.transport.redis.Deployment.USUAL;
+import static io.quorate.transport.redis.Deployment.assertRefused;
+import static io.quorate.transport.redis.Deployment.assertSays;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.AtomicKeys;
+import io.quorate.QuorateClient;
+import io.quorate.error.UnsupportedException;
+import io.quorate.ring.RingConfig;
+import io.quorate.testkit.CallEnd;
+import io.quorate.testkit.TestReply;
+import io.quorate.testkit.TestRequest;
+import io.quorate.transport.AtomicStates;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.validation.KeyValuePolicy;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Atomic keys on real servers, in the hands of an operator. */
+@Timeout(120)
+class RedisAtomicKeysTest {
+    private static final int A = 0;
+    private static final int B = 1;
+    private static final int C = 2;
+    private static final int D = 3;
+    private static final int E = 4;
+    private static final byte[] KEY = {'k'};
+
+    private final RedisTransport transport = RedisTransport.create(USUAL);
+    private final long nowMs = System.currentTimeMillis();
+    private Deployment cluster;
+
+    @AfterEach
+    void close() {
+        transport.close();
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    private void found(final int servers) throws Exception {
+        cluster = new Deployment(servers);
+        cluster.init(USUAL, A, B, C);
+    }
+
+    private <T> T use(final Function<AtomicKeys, T> call) {
+        try (QuorateClient client = cluster.client(USUAL).connect()) {
+            return call.apply(client.atomic());
+        }
+    }
+
+    private long increment() {
+        return use(keys -> keys.increment("counter", 1).value().number());
+    }
+
+    private Link link(final int server) {
+        return new Link(transport, cluster.nodes(server).get(0)).dial();
+    }
+
+    private Version ballot(final int rank) {
+        return new Version(HybridLogicalClock.of(nowMs, rank), 1 << 16);
+    }
+
+    private static TestRequest prepare(final byte[] key, final Version ballot) {
+        return TestRequest.of(ReplicaRequest.PREPARE, key, new byte[0], ballot);
+    }
+
+    private static TestRequest accept(final byte[] key, final Version version, final long expiresAtMs) {
+        final byte[] state = ByteBuffer.allocate(100)
+                .put(AtomicStates.FORMAT)
+                .putLong(expiresAtMs)
+                .array();
+        return TestRequest.of(ReplicaRequest.ACCEPT, key, state, version);
+    }
+
+    private static TestRequest readPair(final byte[] key) {
+        return TestRequest.of(ReplicaRequest.READ_PAIR, key, new byte[0], Version.NONE);
+    }
+
+    private static Version promiseOf(final TestReply reply) {
+        return new Version(reply.timestamp(), reply.writerId());
+    }
+
+    private static Version stateOf(final TestReply reply) {
+        return new Version(reply.previousTimestamp(), reply.previousWriterId());
+    }
+
+    /** As a release without atomic keys does: the new store gets no vote on them, and the key stays as it was. */
+    private void rebuildWithOldRelease(final int server) throws Exception {
+        cluster.run(server, "COPY", Script.ATOMIC_KEY, "kept");
+        cluster.run(server, "DEL", Script.ID_KEY);
+        cluster.rebuild();
+        cluster.run(server, "RENAME", "kept", Script.ATOMIC_KEY);
+    }
+
+    private long sweep() throws Exception {
+        return new RedisSweep(RingConfig.DEFAULT, USUAL, cluster.env).run(cluster.nodes(A), line -> {});
+    }
+
+    private List<String> turnOn() throws Exception {
+        return new RedisSettings(USUAL, cluster.env).withAtomicKeys().change(cluster.nodes(A), null, null);
+    }
+
+    @Test
+    void shouldServeClientsWhenTheyHaveOnlyTheDocumentedRightsAndScriptsAreForgotten() throws Exception {
+        cluster = new Deployment(3);
+        cluster.init(USUAL.withKeyPrefix("app:"), A, B, C);
+        final String rights = "ACL SETUSER app on >secret -@all +get +set +mget +getrange +evalsha +eval +info +time"
+                + " +config|get ~app:* ~quorate.*";
+        for (int server = A; server <= C; server++) {
+            assertEquals("OK", cluster.run(server, rights.split(" ", -1)));
+        }
+        final byte[] longest = "k".repeat(USUAL.maxKeyBytes()).getBytes(StandardCharsets.US_ASCII);
+        final byte[] largest = new byte[USUAL.maxValueBytes()];
+        try (QuorateClient client = cluster.client(USUAL.withLogin("app", "secret"))
+                .policy(KeyValuePolicy.binary(longest.length, largest.length))
+                .connect()) {
+            final AtomicKeys keys = client.atomic();
+            // From the second on, large values have a connection of their own.
+            for (int i = 1; i <= 3; i++) {
+                for (int server = A; server <= C; server++) {
+                    cluster.run(server, "SCRIPT", "FLUSH");
+                }
+                largest[0] = (byte) i;
+                keys.put(longest, largest);
+                assertArrayEquals(largest, keys.get(longest).bytes());
+                assertEquals(i, keys.increment("counter", 1).value().number());
+            }
+            assertFalse(keys.putIfAbsent("counter", "0").applied());
+            assertFalse(client.get("counter").found());
+        }
+    }
+
+    @Test
+    void shouldNameTheCommandThatTurnsThemOnWhenAnOlderReleaseHasFoundedTheCluster() throws Exception {
+        found(3);
+        cluster.dropFactsAndMarks(A, B, C);
+        cluster.run(C, "FLUSHALL");
+        cluster.rebuild();
+        assertSays("atomic keys: off", cluster.configure(null, null).toString());
+
+        try (QuorateClient client = cluster.client(USUAL).connect()) {
+            assertSays(
+                    "quorate redis configure --atomic",
+                    assertThrows(UnsupportedException.class, () -> client.atomic()
+                                    .increment("counter", 1))
+                            .getMessage());
+            assertEquals("", cluster.run(A, "KEYS", "q:*"));
+
+            assertEquals("atomic keys: on", turnOn().get(3));
+            assertEquals(1, client.atomic().increment("counter", 1).value().number());
+        }
+    }
+
+    @Test
+    void shouldFinishTurningThemOnWhenAnAttemptHasEndedEarly() throws Exception {
+        found(3);
+        try (Operator operator = new Operator(USUAL)) {
+            for (final Server server : Survey.of(operator, cluster.nodes(B, C)).servers()) {
+                server.setAtomicVote(AtomicVote.READY);
+            }
+        }
+        assertThrows(UnsupportedException.class, this::increment);
+        assertEquals("atomic keys: on", turnOn().get(3));
+        assertEquals(1, increment());
+    }
+
+    @Test
+    void shouldKnowEveryPromiseAndStateWhenRebuilt() throws Exception {
+        found(3);
+        link(A).ask(accept(KEY, ballot(1), AtomicStates.NEVER));
+        link(B).ask(prepare(KEY, ballot(2)));
+        cluster.run(C, "FLUSHALL");
+
+        cluster.rebuild();
+
+        final TestReply pair = link(C).ask(readPair(KEY));
+        assertEquals(ballot(1), stateOf(pair));
+        assertEquals(ballot(2), promiseOf(pair));
+        assertEquals(
+                ReplicaListener.STALE_EPOCH,
+                link(A).call(prepare(KEY, ballot(3)).withRingEpoch(1)).fate());
+    }
+
+    @Test
+    void shouldNotVoteWhenAnOlderReleaseHasRebuiltTheServer() throws Exception {
+        found(3);
+        rebuildWithOldRelease(C);
+        link(A).ask(prepare(KEY, ballot(2)));
+
+        final CallEnd refusal = link(C).call(prepare(KEY, ballot(3)));
+        assertEquals(ReplicaListener.CODE_UNSUPPORTED, refusal.code());
+        assertSays("atomic keys: run quorate redis rebuild", refusal.detail());
+        assertRefused("quorate redis rebuild", this::turnOn);
+        assertEquals(1, increment());
+
+        assertSays("has its vote on atomic keys again", cluster.rebuild());
+        assertEquals(ballot(2), promiseOf(link(C).ask(readPair(KEY))));
+        assertSays("nothing to do", cluster.rebuild());
+    }
+
+    @Test
+    void shouldGiveNoVoteWhenFewerThanHalfOfTheReplicasWereRead() throws Exception {
+        found(3);
+        assertEquals(1, increment());
+        rebuildWithOldRelease(B);
+        cluster.run(C, "FLUSHALL");
+
+        assertSays("no vote on atomic keys", cluster.rebuild());
+        assertThrows(UnsupportedException.class, this::increment);
+        assertRefused("--accept-loss", cluster::rebuild);
+
+        cluster.rebuildAcceptingLoss();
+        assertEquals(2, increment());
+    }
+
+    @Test
+    void shouldVoteWhenTheReplacedServerHasHandedItsRecordsOver() throws Exception {
+        found(4);
+        link(C).ask(prepare(KEY, ballot(2)));
+        cluster.stop(B);
+
+        cluster.replace(C, D);
+
+        assertEquals(ballot(2), promiseOf(link(D).ask(readPair(KEY))));
+        assertEquals(1, increment());
+    }
+
+    @Test
+    void shouldMoveWithTheirKeysWhenTheMembersChange() throws Exception {
+        found(5);
+        final List<String> names =
+                IntStream.range(0, 30).mapToObj(i -> "key-" + i).toList();
+        use(keys -> names.stream().map(name -> keys.put(name, name)).toList());
+        link(B).ask(prepare(KEY, ballot(2)));
+        final RedisRing next = new RedisRing(cluster.nodes(A, D, E), RingConfig.DEFAULT, false, 2, cluster.env);
+        cluster.stop(B);
+        cluster.stop(C);
+        assertRefused("atomic keys move only if 2 of their 3", () -> cluster.init(next, USUAL, A, D, E));
+        assertEquals("0", cluster.run(D, "DBSIZE"));
+        cluster.restart(B);
+
+        cluster.init(next, USUAL, A, D, E);
+
+        assertEquals(
+                ReplicaListener.OVERLOADED,
+                link(B).call(prepare(KEY, ballot(3))).fate());
+        assertEquals(ballot(2), promiseOf(link(E).ask(readPair(KEY))));
+        cluster.stop(A);
+        assertEquals(
+                names,
+                use(keys -> names.stream().map(name -> keys.get(name).text()).toList()));
+    }
+
+    @Test
+    void shouldFreeOnlyExpiredValuesWhenSwept() throws Exception {
+        found(3);
+        final int count = 1_500;
+        final Link first = link(A);
+        long last = 0;
+        for (int i = 0; i < count; i++) {
+            last = first.post(accept(("gone-" + i).getBytes(StandardCharsets.US_ASCII), ballot(1), nowMs - 1));
+        }
+        first.listener.await(last, Link.PATIENCE_NS);
+        // An older value that never expires must not come to light.
+        link(B).ask(accept(KEY, ballot(1), AtomicStates.NEVER));
+        link(C).ask(accept(KEY, ballot(2), nowMs - 1));
+        use(keys -> keys.withTtl(Duration.ofHours(1)).put("later", "v"));
+        use(keys -> keys.put("never", "v"));
+
+        assertEquals(count + 1, sweep());
+
+        for (int server = A; server <= C; server++) {
+            final TestReply pair = link(server).ask(readPair(KEY));
+            assertEquals(ReplicaReply.TOMBSTONE, pair.previous());
+            assertEquals(AtomicStates.afterExpiry(ballot(2)), stateOf(pair));
+        }
+        assertEquals(
+                "vv", use(keys -> keys.get("later").text() + keys.get("never").text()));
+        assertTrue(use(keys -> keys.putIfAbsent("gone-7", "new")).applied());
+        assertEquals(0, sweep());
+    }
+
+    @Test
+    void shouldFreeNothingWhenOnlyOneClockSaysSo() throws Exception {
+        found(3);
+        link(A).ask(accept(KEY, ballot(1), nowMs - 1));
+        cluster.stop(B);
+        cluster.stop(C);
+        assertRefused("were not swept", this::sweep);
+        assertEquals(ReplicaReply.VALUE, link(A).ask(readPair(KEY)).previous());
+
+        cluster.restart(B);
+        assertRefused(cluster.address(C), this::sweep);
+        assertEquals(ReplicaReply.TOMBSTONE, link(A).ask(readPair(KEY)).previous());
+    }
+
+    @Test
+    void shouldStoreNothingWhenTheOtherRecordIsNone() throws Exception {
+        found(3);
+        cluster.run(A, "EVAL", "redis.call('SET', 'q:k\\255atomicp', 'x')", "0");
+        assertEquals(
+                ReplicaListener.REFUSED,
+                link(A).call(accept(KEY, ballot(1), AtomicStates.NEVER)).fate());
+        assertEquals(1, cluster.run(A, "KEYS", "q:*").lines().count());
+    }
+}
