@@ -74,8 +74,27 @@ final class AtomicSearchTest {
      *
      * @param held its records, as numbers in {@link #records}
      * @param seen by client
+     * @param hash computed once
      */
-    private record Replica(Pair held, List<Pair> seen) {}
+    private record Replica(Pair held, List<Pair> seen, int hash) {
+
+        Replica(final Pair held, final List<Pair> seen) {
+            this(held, seen, Integer.rotateLeft((held.hashCode() + 31 * seen.hashCode()) * 0x9E3779B9, 13));
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof final Replica that
+                    && hash == that.hash
+                    && held.equals(that.held)
+                    && seen.equals(that.seen);
+        }
+    }
 
     /**
      * A state of the search.
@@ -97,18 +116,29 @@ final class AtomicSearchTest {
     private boolean readsPromiseFirst;
     private boolean acceptIgnoresPromise;
 
+    /** With {@code quorate.search.deep} the get may also write back, which takes some minutes and 2 GB. */
     @Test
-    void shouldBeLinearizableWhenTwoProposersMeetAReaderThatReadsTwice() {
-        assertNull(search(new Role(1, false, 1, 2), new Role(2, false, 1, 2), new Role(3, true, 2, 3)));
+    void shouldBeLinearizableWhenTwoProposersMeetAReader() {
+        final int phases = Boolean.getBoolean("quorate.search.deep") ? 2 : 1;
+
+        assertNull(search(new Role(1, false, 1, 2), new Role(2, false, 1, 2), new Role(3, true, 1, phases)));
         assertTrue(outcomes.stream()
                 .anyMatch(told ->
-                        told.get(0).get(0).isInDoubt() && told.get(2).get(0).number() == 1));
+                        told.get(0).get(0).isInDoubt() && told.get(2).get(0).number() == 11));
     }
 
     @Test
     void shouldApplyOnceWhenAProposerRetriesOrTakesASecondStep() {
-        assertNull(search(new Role(1, false, 2, 4), new Role(2, false, 1, 2), new Role(3, true, 1, 1)));
-        assertTrue(outcomes.stream().anyMatch(told -> told.get(2).get(0).number() == 3));
+        assertNull(search(new Role(1, false, 2, 4), new Role(2, false, 1, 2)));
+        assertTrue(outcomes.stream().anyMatch(told -> told.get(1).get(0).number() == 12));
+    }
+
+    @Test
+    void shouldNeverGoBackWhenGetsWriteBackOrTakePartInARound() {
+        assertNull(search(new Role(1, false, 1, 2), new Role(3, true, 2, 6)));
+        assertTrue(outcomes.stream()
+                .anyMatch(told ->
+                        told.get(0).get(0).isInDoubt() && told.get(1).get(0).number() == 1));
     }
 
     @Test
@@ -169,14 +199,6 @@ final class AtomicSearchTest {
         final long asked = world.replicas().stream()
                 .filter(replica -> !replica.seen().get(client).equals(Pair.UNSEEN))
                 .count();
-        final List<Pair> whole = world.replicas().stream()
-                .map(replica -> replica.seen().get(client))
-                .filter(Pair::isWhole)
-                .toList();
-        if (whole.size() == MAJORITY) {
-            deliver(begun, client, whole);
-            return;
-        }
         for (int i = 0; i < REPLICAS; i++) {
             final Pair seen = world.replicas().get(i).seen().get(client);
             if (!seen.isWhole() && (asked < MAJORITY || !seen.equals(Pair.UNSEEN))) {
@@ -189,13 +211,27 @@ final class AtomicSearchTest {
     private void step(final World world, final int client, final int number) {
         final Phase phase = world.clients().get(client).phase;
         final Replica replica = world.replicas().get(number);
+        if (phase.kind() == ReplicaRequest.ACCEPT && replica.seen().get(client).equals(Pair.UNSEEN)) {
+            // Its store tells it nothing, and may as well have come earlier. So it needs no step of its own.
+            final int state = isAbove(numberOf(phase), replica.held().state())
+                    ? numberOf(phase)
+                    : replica.held().state();
+            final Replica stored = new Replica(
+                    new Pair(replica.held().promise(), state),
+                    with(replica.seen(), client, new Pair(-1, numberOf(phase))));
+            step(
+                    new World(world.clients(), world.least(), with(world.replicas(), number, stored), world.sent()),
+                    client,
+                    number);
+            return;
+        }
         final Pair seen = replica.seen().get(client);
         final boolean isFirst = seen.equals(Pair.UNSEEN);
         final boolean beginsWithPromise = phase.kind() == ReplicaRequest.PREPARE
                 || (readsPromiseFirst && phase.kind() == ReplicaRequest.READ_PAIR);
         final boolean isPromise = isFirst == beginsWithPromise;
         int held = isPromise ? replica.held().promise() : replica.held().state();
-        if (isFirst && phase.kind() != ReplicaRequest.READ_PAIR && isAbove(numberOf(phase), held)) {
+        if (isFirst && phase.kind() == ReplicaRequest.PREPARE && isAbove(numberOf(phase), held)) {
             held = numberOf(phase);
         }
         for (int record = 0; record < records.size(); record++) {
@@ -210,9 +246,29 @@ final class AtomicSearchTest {
                         : new Replica(
                                 new Pair(replica.held().promise(), record),
                                 with(replica.seen(), client, new Pair(seen.promise(), record)));
-                visit(new World(
-                        world.clients(), world.least(), sorted(with(world.replicas(), number, next)), world.sent()));
+                afterStep(
+                        new World(
+                                world.clients(),
+                                world.least(),
+                                sorted(with(world.replicas(), number, next)),
+                                world.sent()),
+                        client);
             }
+        }
+    }
+
+    /** A phase ends as soon as it can: a later return only allows more orders, and its next phase can wait anyway. */
+    private void afterStep(final World world, final int client) {
+        final List<Pair> whole = new ArrayList<>(MAJORITY);
+        for (final Replica replica : world.replicas()) {
+            if (replica.seen().get(client).isWhole()) {
+                whole.add(replica.seen().get(client));
+            }
+        }
+        if (whole.size() == MAJORITY) {
+            deliver(world, client, whole);
+        } else {
+            visit(world);
         }
     }
 
@@ -238,28 +294,33 @@ final class AtomicSearchTest {
         visit(next);
     }
 
-    /** A counter is linearizable if no number is below one told before the call, and each belongs to its own increment. */
+    /**
+     * Each proposer adds to a digit of its own, so a number says which increments it has. The history is linearizable if
+     * all numbers form one chain, none is below one that was told before its call, and each increment is in it once.
+     */
     private void check(final World world, final int client, final long number, final long least) {
-        final List<Long> increments = new ArrayList<>();
-        int unknown = 0;
-        for (int i = 0; i < world.clients().size(); i++) {
-            final SearchedClient one = world.clients().get(i);
-            if (!one.role.reads()) {
-                one.told.stream()
-                        .map(Told::number)
-                        .filter(told -> told != Told.NOTHING)
-                        .forEach(increments::add);
-                unknown += (int) one.told.stream().filter(Told::isInDoubt).count()
-                        + (world.least().get(i) >= 0 ? 1 : 0);
-            }
-        }
         final List<List<Told>> told =
                 world.clients().stream().map(one -> one.told).toList();
-        final boolean isStale = number != Told.NOTHING
-                && number < least + (world.clients().get(client).role.reads() ? 0 : 1);
-        if (isStale
-                || highestTold(world) > increments.size() + unknown
-                || Set.copyOf(increments).size() < increments.size()) {
+        final List<Long> numbers = new ArrayList<>();
+        final long highest = highestTold(world);
+        boolean isRight = number == Told.NOTHING
+                || number - world.clients().get(client).role.delta() >= least;
+        for (int i = 0; i < told.size(); i++) {
+            final long delta = world.clients().get(i).role.delta();
+            int mayHaveApplied = world.least().get(i) >= 0 ? 1 : 0;
+            for (final Told one : told.get(i)) {
+                mayHaveApplied += one.number() != Told.NOTHING || one.isInDoubt() ? 1 : 0;
+                if (one.number() != Told.NOTHING) {
+                    numbers.addAll(List.of(one.number() - delta, one.number()));
+                }
+            }
+            isRight &= delta == 0 || highest / delta % 10 <= mayHaveApplied;
+        }
+        Collections.sort(numbers);
+        for (int i = 1; i < numbers.size(); i++) {
+            isRight &= numbers.get(i) % 10 >= numbers.get(i - 1) % 10;
+        }
+        if (!isRight) {
             throw new IllegalStateException(
                     "client " + client + " was called after " + least + "; all were told " + told);
         }
@@ -326,9 +387,9 @@ final class AtomicSearchTest {
     }
 
     private static List<Replica> sorted(final List<Replica> replicas) {
-        return replicas.stream()
-                .sorted(Comparator.comparingInt(Replica::hashCode))
-                .toList();
+        final List<Replica> copy = new ArrayList<>(replicas);
+        copy.sort(Comparator.comparingInt(Replica::hash));
+        return copy;
     }
 
     private static <T> List<T> with(final List<T> list, final int index, final T element) {

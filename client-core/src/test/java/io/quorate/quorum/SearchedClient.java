@@ -41,7 +41,13 @@ final class SearchedClient {
      * @param operationCount how many it runs, one after the other
      * @param maxPhases it gives up instead of beginning one more
      */
-    record Role(int writerId, boolean reads, int operationCount, int maxPhases) {}
+    record Role(int writerId, boolean reads, int operationCount, int maxPhases) {
+
+        /** What each of its operations adds: 1 for the first writer, 10 for the second. */
+        long delta() {
+            return reads ? 0 : writerId == 1 ? 1 : 10;
+        }
+    }
 
     private static final long FAR_NS = Long.MAX_VALUE / 4;
     private static final long FIRST_TIMESTAMP = HybridLogicalClock.of(1_000_000, 0);
@@ -112,7 +118,7 @@ final class SearchedClient {
                 if (machine.isIdle() && role.reads()) {
                     machine = new Reader(new Proposal(Change.NONE, FAR_NS));
                 } else if (machine.isIdle()) {
-                    proposer.add(new Proposal(Changes.increment(1, 0), FAR_NS));
+                    proposer.add(new Proposal(Changes.increment(role.delta(), 0), FAR_NS));
                 }
                 final List<Proposal> open = machine.waiting();
                 if (phaseCount == role.maxPhases()) {
