@@ -72,9 +72,14 @@ final class SimulatedOperator {
         this.clients = clients;
     }
 
-    /** No slips while a client starts: a client that reaches only a stray node cannot know of the cluster. */
+    /**
+     * No slips while a client starts: a client that reaches only a stray node cannot know of the cluster. And none while
+     * the only replicas of keys move: a wrong folder may then take their writes, so undoing that would lose them.
+     */
     boolean mayBegin() {
-        return clients.stream().allMatch(ClientProcess::hasStarted);
+        final boolean movesOnlyCopies = nodes.get(0).firstConfig().placement().replicationFactor() == 1
+                && !ring.ring().former().isEmpty();
+        return !movesOnlyCopies && clients.stream().allMatch(ClientProcess::hasStarted);
     }
 
     /** Backs up the voting members that have no backup yet, and occasionally all of them. */
