@@ -5,7 +5,9 @@ import io.quorate.load.cli.certs.CertsCommand;
 import io.quorate.load.cli.cluster.ClusterCommand;
 import io.quorate.load.cli.doctor.DoctorCommand;
 import io.quorate.load.cli.load.LoadCommand;
+import io.quorate.load.cli.lock.LockCommand;
 import io.quorate.load.cli.node.NodeCommand;
+import io.quorate.load.cli.operation.AtomicCommand;
 import io.quorate.load.cli.operation.DeleteCommand;
 import io.quorate.load.cli.operation.GetCommand;
 import io.quorate.load.cli.operation.PurgeCommand;
@@ -62,8 +64,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:success",
-            "1:an operation failed, the key is absent, or standard output could not be written; run: an"
-                    + " objective was missed or, without objectives, an operation did not succeed; compare: a"
+            "1:an operation failed, the key is absent, or standard output could not be written; atomic: a"
+                    + " condition failed; run: an objective was missed or, without objectives, an operation did not succeed; compare: a"
                     + " regression",
             "2:invalid usage: a bad option, key or value, an unusable folder, or changed files in a run folder;"
                     + " node: the --data folder belongs to another node, is in use or is damaged",
@@ -94,6 +96,8 @@ public final class Quorate implements Runnable {
             GetCommand.class,
             PutCommand.class,
             DeleteCommand.class,
+            AtomicCommand.class,
+            LockCommand.class,
             PurgeCommand.class,
             RingCommand.class,
             RedisCommand.class,

@@ -44,7 +44,7 @@ public final class TestNodes implements AutoCloseable {
     }
 
     /** Nodes whose storage is not what it should be. */
-    static TestNodes faulty(final int count, final UnaryOperator<StorageEngine> fault) throws IOException {
+    public static TestNodes faulty(final int count, final UnaryOperator<StorageEngine> fault) throws IOException {
         return start(Collections.nCopies(count, RingConfig.DEFAULT), fault);
     }
 
@@ -76,21 +76,26 @@ public final class TestNodes implements AutoCloseable {
 
     /** Makes a node hold a version, whatever its date, as a write-back does. */
     public void plant(final int number, final String key, final String value, final Version version) {
-        handle(number, key, value, version, 0);
+        plant(number, key.getBytes(StandardCharsets.UTF_8), value, version);
+    }
+
+    /** The same for any name; without a value, it is a tombstone. */
+    public void plant(final int number, final byte[] name, final @Nullable String value, final Version version) {
+        handle(number, name, value == null ? "" : value, version, value == null ? ReplicaRequest.FLAG_TOMBSTONE : 0);
     }
 
     /** Makes one node forget a version. */
     public void purge(final int number, final String key, final Version version) {
-        handle(number, key, "", version, ReplicaRequest.FLAG_PURGE);
+        handle(number, key.getBytes(StandardCharsets.UTF_8), "", version, ReplicaRequest.FLAG_PURGE);
     }
 
     private void handle(
-            final int number, final String key, final String value, final Version version, final int flags) {
+            final int number, final byte[] key, final String value, final Version version, final int flags) {
         final NodeRequest request = new NodeRequest()
                 .begin(ReplicaRequest.REPAIR)
                 .flags(flags)
                 .version(version.timestamp(), version.writerId())
-                .keyAndValue(key.getBytes(StandardCharsets.UTF_8), value.getBytes(StandardCharsets.UTF_8));
+                .keyAndValue(key, value.getBytes(StandardCharsets.UTF_8));
         final AtomicBoolean done = new AtomicBoolean();
         nodes.get(number).handle(request, new NodeReply(), new ReplySink() {
             @Override

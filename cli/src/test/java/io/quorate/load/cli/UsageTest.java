@@ -138,6 +138,16 @@ class UsageTest {
                 "purge --key-hex=6b k|KEY and --key-hex are both given",
                 "delete --key-hex=6|--key-hex=6 must be two hexadecimal digits for each byte",
                 "get --key-hex=ff|use --binary",
+                "atomic get|no key given: pass KEY or --key-hex",
+                "atomic put k|put takes KEY and VALUE",
+                "atomic put --if-version=7 k v|--if-version=\"7\" is not of the form",
+                "atomic delete --if-version= k|--if-version=\"\" is not of the form",
+                "atomic put --if-absent --if-version=2026-11-23T00:30:00.123Z+5@9f86d081884c7d65 k v|cannot both hold",
+                "atomic put --ttl=0s k v|--ttl=0s must be 1ms to 100 years",
+                "atomic increment --ttl=5124096h k|must be 1ms to 100 years",
+                "atomic increment --by=1.5 k|--by",
+                "lock name|quorate lock NAME -- COMMAND",
+                "lock name true|quorate lock NAME -- COMMAND",
                 "put k|put takes KEY and VALUE: expected 2 arguments besides the options, got 1",
                 "put k v w|put takes KEY and VALUE: expected 2 arguments besides the options, got 3",
                 "put --key-hex=6b k v|put takes --key-hex and VALUE: expected 1 argument besides the options, got 2",
@@ -147,6 +157,19 @@ class UsageTest {
             })
     void shouldRefuseKeysAndValuesThatAreMissingOrGivenTwice(final String args, final String message) {
         assertUsage(message, (args + " --target=" + NOBODY).split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--ttl=99ms name -- true|--ttl=0.099s must be at least 100ms",
+                "--wait=25h name -- true|--wait=90000s must be at most 24h",
+                "a[b] -- true|square bracket",
+                "name true -- x|quorate lock NAME -- COMMAND",
+            })
+    void shouldRefuseALockWhenItsTimesOrArgumentsAreBad(final String args, final String message) {
+        assertUsage(message, ("lock --target=" + NOBODY + " " + args).split(" ", -1));
     }
 
     @Test
@@ -330,7 +353,7 @@ class UsageTest {
             value = {
                 "rin|there is no command rin: did you mean ring or run?",
                 "comp|there is no command comp: did you mean compare?",
-                "bogus|there is no command bogus: use certs, cluster, compare, delete, doctor, get, help, load,",
+                "bogus|there is no command bogus: use atomic, certs, cluster, compare, delete, doctor, get, help, load,",
                 "run now|quorate run takes no argument now",
                 "search --clsed=1|there is no option --clsed of quorate search",
                 "get --target=a:1 --my=key|there is no option --my of quorate get: write -- before a key or value",

@@ -4,9 +4,8 @@ import io.quorate.GetResult;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyText;
-import java.io.PrintStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** Reads a key. */
 @Command(
@@ -21,10 +20,11 @@ import picocli.CommandLine.Option;
             "If the key is absent, get prints a message on standard error, nothing on standard output, and exits with"
                     + " 1."
         })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class GetCommand extends KeyCommand {
 
-    @Option(names = "--raw", description = "Print only the bytes of the value, without a newline; implied by --binary.")
-    private boolean raw;
+    @Mixin
+    private ValueOutput output;
 
     @Override
     int call(final byte[] bytes) {
@@ -41,13 +41,7 @@ public final class GetCommand extends KeyCommand {
             if (!result.confirmed()) {
                 warn("the value is not confirmed: a later get may find an older one");
             }
-            // As bytes: a value need not be text.
-            final PrintStream out = System.out;
-            out.write(value, 0, value.length);
-            if (!raw && !client.reach().isBinary()) {
-                out.println();
-            }
-            out.flush();
+            output.print(value, client.reach());
             return ExitCode.OK;
         }
     }

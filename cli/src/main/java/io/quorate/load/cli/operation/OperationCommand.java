@@ -6,6 +6,7 @@ import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.concurrent.Callable;
@@ -32,6 +33,11 @@ abstract class OperationCommand implements Callable<Integer> {
 
     final QuorateClient connect() {
         return target.connect(client);
+    }
+
+    /** Connects with other limits than the options have. */
+    final QuorateClient connect(final KeyValuePolicy policy) {
+        return target.connect(client, policy);
     }
 
     final byte[] key(final @Nullable String text) {

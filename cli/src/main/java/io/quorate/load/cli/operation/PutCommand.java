@@ -2,20 +2,7 @@ package io.quorate.load.cli.operation;
 
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.option.Numbers;
-import io.quorate.load.cli.program.FileErrors;
-import io.quorate.load.cli.program.UsageError;
-import io.quorate.load.file.FileNames;
-import io.quorate.node.NodeConfig;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Writes a value. */
 @Command(
@@ -32,61 +19,13 @@ import picocli.CommandLine.Parameters;
             "",
             "Exit code 1 with INDETERMINATE in the message means that the value may or may not have been written."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields
-public final class PutCommand extends OperationCommand {
-
-    @Option(
-            names = "--value-file",
-            paramLabel = "FILE",
-            description = "Read the value from a file, byte for byte, instead of VALUE; - means standard input.")
-    private @Nullable String valueFile;
-
-    @Parameters(
-            paramLabel = "KEY VALUE",
-            hideParamSyntax = true,
-            arity = "0..2",
-            description = "Key and value, unless given by options.")
-    private List<String> texts = List.of();
+public final class PutCommand extends ValueCommand {
 
     @Override
-    public Integer call() {
-        final int expected = (keyOptions.isHex() ? 0 : 1) + (valueFile == null ? 1 : 0);
-        if (texts.size() != expected) {
-            throw new UsageError(
-                    spec,
-                    "put takes " + (keyOptions.isHex() ? "--key-hex" : "KEY") + " and "
-                            + (valueFile == null ? "VALUE" : "--value-file") + ": expected "
-                            + Numbers.counted(expected, "argument") + " besides the options, got " + texts.size());
-        }
-        final byte[] keyBytes = key(keyOptions.isHex() ? null : texts.get(0));
-        final byte[] valueBytes = client.reach()
-                .value(
-                        valueFile == null
-                                ? texts.get(expected - 1).getBytes(StandardCharsets.UTF_8)
-                                : read(valueFile, client.reach().policy().maxValueBytes()));
+    int call(final byte[] key, final byte[] value) {
         try (QuorateClient connected = connect()) {
-            final PutResult result = connected.put(keyBytes, valueBytes);
+            final PutResult result = connected.put(key, value);
             return written(result.version(), result.previous(), result.superseded());
         }
-    }
-
-    private byte[] read(final String file, final int limit) {
-        final byte[] value;
-        try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(FileNames.path(file))) {
-            value = in.readNBytes(limit + 1);
-        } catch (final IOException e) {
-            throw new UsageError(spec, "--value-file=" + file + " cannot be read: " + FileErrors.of(e));
-        } catch (final IllegalArgumentException e) {
-            throw new UsageError(spec, "--value-file=" + file + " cannot be read: " + e.getMessage());
-        }
-        if (value.length > limit) {
-            throw new UsageError(
-                    spec,
-                    "--value-file=" + file + " has more than " + limit + " bytes, the limit for values"
-                            + (client.reach().isBinary()
-                                    ? ""
-                                    : ": use --binary for up to " + NodeConfig.DEFAULT_MAX_VALUE_BYTES));
-        }
-        return value;
     }
 }

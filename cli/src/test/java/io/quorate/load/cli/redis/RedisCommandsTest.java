@@ -106,6 +106,24 @@ class RedisCommandsTest {
         succeed(run("get", all, "k"), "precious");
     }
 
+    @Test
+    void shouldCountAndSweepWhenAtomicKeysWereTurnedOn() {
+        final String target = "--target=" + start();
+        final String[] increment = {
+            "atomic", "increment", "--transport=redis", target, "--timeout=20s", "--ttl=1ms", "k"
+        };
+        succeed(Cli.run("redis", "init", target), "a member");
+        succeed(Cli.run("redis", "configure", target), "atomic keys: on");
+        // As an older release leaves them.
+        servers.forEach(server -> server.run("DEL", "quorate.atomic"));
+        fail(ExitCode.FAILED, Cli.run(increment), "quorate redis configure --atomic");
+
+        succeed(Cli.run("redis", "configure", target, "--atomic"), "atomic keys: on");
+        succeed(Cli.run(increment), "1");
+        fail(ExitCode.CANNOT_CONNECT, Cli.run("redis", "sweep", target, "--vnodes=3"), "different settings");
+        succeed(Cli.run("redis", "sweep", target), "expired values freed: 1");
+    }
+
     /** The refusal of a duplicate shows the port, and nothing is dialled. */
     @Test
     void shouldTakeTheUsualPortWhenAServerHasNone() {

@@ -21,7 +21,8 @@ public final class Durations implements ITypeConverter<Duration> {
                     + "\" is not a duration: use a number followed by us, ms, s, m or h, for example 500ms or 2s");
         }
         final BigDecimal ns = Units.ns(matcher);
-        return Duration.ofNanos(ns.longValue());
+        // What is longer than 292 years must not wrap around to a time that an option accepts.
+        return Duration.ofNanos(ns.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
     }
 
     /** {@return a duration as text that can be parsed again} */

@@ -4,6 +4,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.Logging;
+import io.quorate.validation.KeyValuePolicy;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -27,8 +28,13 @@ public final class TargetOptions {
 
     /** Connects for operations; fails with {@link CommandFailure} or a usage error. */
     public QuorateClient connect(final ClientOptions options) {
+        return connect(options, options.reach().policy());
+    }
+
+    /** The same, with other rules for keys and values than the options have. */
+    public QuorateClient connect(final ClientOptions options, final KeyValuePolicy policy) {
         options.check();
-        return connect(options.client(), options.reach());
+        return connect(options.client().policy(policy), options.reach());
     }
 
     /** Connects without quorums, to inspect the cluster; fails in the same ways. */

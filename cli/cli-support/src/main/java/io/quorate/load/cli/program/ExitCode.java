@@ -24,6 +24,12 @@ public final class ExitCode {
     public static final int NOT_COMPARABLE = 6;
     /** The disk of a node failed. */
     public static final int DISK_FAILED = 7;
+    /** Another process has held the lease all the time. Far from the others, since lock passes its command's code on. */
+    public static final int LEASE_TAKEN = 75;
+    /** The lease was lost while the command ran. */
+    public static final int LEASE_LOST = 76;
+    /** The command cannot be started; as in shells. */
+    public static final int CANNOT_START = 127;
     /** Ctrl-C. */
     public static final int INTERRUPTED = 130;
 

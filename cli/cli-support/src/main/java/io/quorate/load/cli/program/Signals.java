@@ -19,7 +19,7 @@ public final class Signals {
     public static final String TERMINATE = "TERM";
 
     /** The terminal was closed, for example by a broken connection. */
-    static final String HANG_UP = "HUP";
+    public static final String HANG_UP = "HUP";
 
     private static final Logger LOG = LoggerFactory.getLogger(Signals.class);
 

@@ -1,0 +1,153 @@
+package io.quorate.load.cli.lock;
+
+import io.quorate.Lease;
+import io.quorate.QuorateClient;
+import io.quorate.load.cli.option.ClientOptions;
+import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.option.TargetOptions;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.Interruption;
+import io.quorate.load.cli.program.Signals;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.file.FileNames;
+import java.io.File;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs a command under a lease. */
+@Command(
+        name = "lock",
+        description = "Holds a lease while a command runs, so that one process at a time runs it.",
+        exitCodeListHeading = "%nExit codes, beside those of the command:%n",
+        exitCodeList = {
+            "1:the cluster has failed the request for the lease",
+            "2:invalid usage",
+            "3:cannot connect",
+            "75:another process has held the lease during all of --wait",
+            "76:the lease was lost while the command ran",
+            "127:the command cannot be started",
+            "130:interrupted"
+        },
+        footer = {
+            "",
+            "Example:",
+            "  quorate lock --target 127.0.0.1:7001 --wait 0s nightly-backup -- ./backup.sh --full",
+            "",
+            "The command finds the fencing token in " + GuardedProcess.TOKEN_VARIABLE
+                    + ".",
+            "If the lease is lost, the command and its descendants get TERM, and KILL a twentieth of the TTL later."
+                    + " On Ctrl-C they get TERM, and on a second one KILL; the lease is released when they have ended.",
+            "If lock itself is paused or killed, the command may go on beside the next holder. Only a resource that"
+                    + " refuses a lower token than it has seen is safe from that."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class LockCommand implements Callable<Integer> {
+    private static final Duration SHORTEST_TTL = Duration.ofMillis(100);
+    private static final Duration LONGEST = Duration.ofHours(24);
+
+    /** A lease is called lost a tenth of its TTL before another can have it. Half of that is for TERM. */
+    private static final int GRACES_PER_TTL = 20;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClientOptions client;
+
+    @Mixin
+    private TargetOptions target;
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "TIME",
+            defaultValue = "10s",
+            converter = Durations.class,
+            description = "How long the lease outlasts its last renewal: so long others wait after a crash"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private Duration ttl;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            defaultValue = "24h",
+            converter = Durations.class,
+            description =
+                    "How long to wait while another process holds the lease; 0s tries once (default: ${DEFAULT-VALUE}).")
+    private Duration wait;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The atomic key that stands for the lease.")
+    private String name;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "-- COMMAND...",
+            hideParamSyntax = true,
+            description = "The program and its arguments. No shell reads them.")
+    private List<String> command = List.of();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        check();
+        final Interruption interruption = Interruption.listen(this::say);
+        final String early = "interrupted before the command was started";
+        try (QuorateClient connected = interruption.whileOpening(() -> target.connect(client), early);
+                Lease lease = interruption.whileOpening(() -> acquire(connected), early)) {
+            final GuardedProcess process = new GuardedProcess(lease, ttl.dividedBy(GRACES_PER_TTL), this::say);
+            // From here on, a second signal must not end this program before the command.
+            Signals.handle(process::onSignal);
+            if (interruption.isRequested()) {
+                throw new CommandFailure(ExitCode.INTERRUPTED, early);
+            }
+            return process.run(command);
+        }
+    }
+
+    private void check() {
+        final List<String> typed = spec.commandLine().getParseResult().originalArgs();
+        final int separator = typed.indexOf("--");
+        // Otherwise an option that is meant for the command could be taken for one of these.
+        if (command.isEmpty() || separator < 0 || typed.size() - separator - 1 < command.size()) {
+            throw new UsageError(spec, "lock takes NAME, then --, then the command: quorate lock NAME -- COMMAND");
+        }
+        client.reach().key(name);
+        if (ttl.compareTo(SHORTEST_TTL) < 0 || ttl.compareTo(LONGEST) > 0) {
+            throw new UsageError(spec, "--ttl=" + Durations.text(ttl) + " must be at least 100ms and at most 24h");
+        }
+        if (wait.compareTo(LONGEST) > 0) {
+            throw new UsageError(spec, "--wait=" + Durations.text(wait) + " must be at most 24h");
+        }
+        final Charset platform = FileNames.platformCharset();
+        if (File.separatorChar == '/'
+                && !platform.equals(StandardCharsets.UTF_8)
+                && !command.stream().allMatch(StandardCharsets.US_ASCII.newEncoder()::canEncode)) {
+            throw new UsageError(
+                    spec,
+                    "Java cannot pass the command on in " + platform + ", the charset of this locale: "
+                            + FileNames.FIX);
+        }
+    }
+
+    private Lease acquire(final QuorateClient connected) {
+        return connected
+                .atomic()
+                .acquire(name, ttl, wait)
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.LEASE_TAKEN,
+                        "another process holds the lease " + name + ", and --wait=" + Durations.text(wait)
+                                + " is over: try again later, or wait longer"));
+    }
+
+    private void say(final String message) {
+        spec.commandLine().getErr().println("quorate: " + message);
+    }
+}

@@ -1,0 +1,33 @@
+package io.quorate.load.cli.operation;
+
+import io.quorate.load.cli.program.UsageError;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Operations on atomic keys. */
+@Command(
+        name = "atomic",
+        description = {
+            "Reads and changes atomic keys: conditional writes, counters and expiry.",
+            "They are a key space of their own. Every operation is linearizable and needs a majority of the replicas,"
+                    + " whatever the quorums and --consistency are. A change applies at most once."
+        },
+        subcommands = {
+            AtomicGetCommand.class,
+            AtomicPutCommand.class,
+            AtomicDeleteCommand.class,
+            AtomicIncrementCommand.class
+        },
+        synopsisSubcommandLabel = "COMMAND")
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class AtomicCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new UsageError(spec, "no command given: use get, put, delete or increment");
+    }
+}

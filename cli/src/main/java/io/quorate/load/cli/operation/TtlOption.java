@@ -1,0 +1,41 @@
+package io.quorate.load.cli.operation;
+
+import io.quorate.AtomicKeys;
+import io.quorate.load.cli.option.Durations;
+import io.quorate.load.cli.program.UsageError;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** How long the value of an atomic key lives. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+final class TtlOption {
+    private static final Duration SHORTEST = Duration.ofMillis(1);
+    private static final Duration LONGEST = Duration.ofDays(36_500);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "TIME",
+            converter = Durations.class,
+            description = "Let the value expire after this time, for example 30s or 24h.")
+    private @Nullable Duration ttl;
+
+    /** Checks the option before anything is opened. */
+    void check() {
+        if (ttl != null && (ttl.compareTo(SHORTEST) < 0 || ttl.compareTo(LONGEST) > 0)) {
+            throw new UsageError(
+                    spec,
+                    "--ttl=" + Durations.text(ttl)
+                            + " must be 1ms to 100 years: leave it out for a value that never expires");
+        }
+    }
+
+    AtomicKeys applyTo(final AtomicKeys keys) {
+        return ttl == null ? keys : keys.withTtl(ttl);
+    }
+}

@@ -1,0 +1,219 @@
+package io.quorate.load.cli.operation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.AtomicKeys;
+import io.quorate.CallOptions;
+import io.quorate.QuorateClient;
+import io.quorate.error.InDoubtException;
+import io.quorate.load.cli.Cli;
+import io.quorate.load.cli.Program;
+import io.quorate.load.cli.TestNodes;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeReply;
+import io.quorate.node.StorageEngine;
+import io.quorate.ring.AtomicNames;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.GrpcTransportOptions;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(180)
+class AtomicCommandsTest {
+    /** What the nodes do with the states that they are sent. */
+    private enum Disk {
+        WORKS,
+        /** Stores them, and then cannot read the promise. */
+        DENIES_SUCCESS,
+        /** Fails without storing, and cannot say so. */
+        LOSES
+    }
+
+    private static final AtomicReference<Disk> DISK = new AtomicReference<>(Disk.WORKS);
+
+    private static TestNodes nodes;
+
+    @BeforeAll
+    static void startNodes() throws IOException {
+        nodes = TestNodes.faulty(3, AtomicCommandsTest::unreliable);
+    }
+
+    @AfterAll
+    static void stopNodes() {
+        nodes.close();
+    }
+
+    private static StorageEngine unreliable(final StorageEngine engine) {
+        final InvocationHandler calls = (proxy, method, arguments) -> {
+            final boolean fails =
+                    switch (DISK.get()) {
+                        case WORKS -> false;
+                        case DENIES_SUCCESS ->
+                            method.getName().equals("read")
+                                    && ((ReplicaRequest) arguments[0]).kind() == ReplicaRequest.READ_VERSION;
+                        case LOSES ->
+                            method.getName().equals("store") && ((ReplicaRequest) arguments[0]).valueLength() > 0;
+                    };
+            if (!fails) {
+                return method.invoke(engine, arguments);
+            }
+            ((NodeReply) arguments[1])
+                    .fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the disk is odd");
+            return null;
+        };
+        return (StorageEngine) Proxy.newProxyInstance(
+                StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class}, calls);
+    }
+
+    private static Cli.Result run(final String... args) {
+        return Cli.run(Stream.concat(
+                        Stream.of(args), Stream.of("--target=" + nodes.target(), "--dial-timeout=60s", "--timeout=20s"))
+                .toArray(String[]::new));
+    }
+
+    private static String succeed(final String... args) {
+        final Cli.Result result = run(args);
+        assertEquals(ExitCode.OK, result.exitCode(), result.toString());
+        assertEquals("", result.err());
+        return result.out();
+    }
+
+    private static void refuse(final String message, final String... args) {
+        final Cli.Result result = run(args);
+        assertEquals(ExitCode.FAILED, result.exitCode(), result.toString());
+        assertEquals("", result.out());
+        assertTrue(result.err().contains(message), result.toString());
+    }
+
+    @Test
+    void shouldChangeAKeyOnlyWhenTheConditionHolds() {
+        final String put = succeed("atomic", "put", "--if-absent", "name", "ada");
+        final List<String> lines =
+                succeed("atomic", "get", "--with-version", "name").lines().toList();
+        final String version = lines.get(0);
+        assertEquals(List.of(version, "ada"), lines);
+        assertEquals("put version " + version + ", before: nothing\n", put);
+        refuse("is absent", "get", "name");
+
+        refuse("holds 3 bytes of version " + version, "atomic", "put", "--if-absent", "name", "grace");
+        assertTrue(succeed("atomic", "put", "--if-version=" + version, "name", "grace")
+                .endsWith("3 bytes of version " + version + "\n"));
+        refuse("the condition failed", "atomic", "put", "--if-version=" + version, "name", "edith");
+        refuse("the condition failed", "atomic", "delete", "--if-version=" + version, "name");
+        assertEquals("grace\n", succeed("atomic", "get", "name"));
+
+        assertTrue(succeed("atomic", "delete", "name").startsWith("deleted, before: 5 bytes"));
+        assertEquals("deleted, before: nothing\n", succeed("atomic", "delete", "name"));
+        refuse("holds nothing", "atomic", "delete", "--if-version=" + version, "name");
+        refuse("atomic key name is absent", "atomic", "get", "name");
+    }
+
+    @Test
+    void shouldPrintOnlyTheNumberWhenItCounts() {
+        assertEquals("1\n", succeed("atomic", "increment", "visits"));
+        assertEquals("-4\n", succeed("atomic", "increment", "--by", "-5", "visits"));
+        assertEquals("-4", succeed("atomic", "get", "--raw", "visits"));
+        succeed("atomic", "put", "visits", "many");
+        assertEquals(ExitCode.USAGE, run("atomic", "increment", "visits").exitCode());
+    }
+
+    @Test
+    void shouldForgetAValueWhenItsTtlIsOver() throws InterruptedException {
+        succeed("atomic", "put", "--ttl=1h", "long", "v");
+        succeed("atomic", "put", "--ttl=1ms", "short", "v");
+        assertTrue(
+                Program.eventually(60, () -> run("atomic", "get", "short").err().contains("is absent")));
+        assertEquals("v\n", succeed("atomic", "get", "long"));
+    }
+
+    /** Runs an increment while the disks fail; they work again before the doubt is settled, or never. */
+    private static AtomicOperations.Applied incrementInDoubt(
+            final String name, final Disk during, final Disk afterwards, final Consumer<AtomicKeys> meanwhile) {
+        final byte[] key = name.getBytes(StandardCharsets.UTF_8);
+        try (QuorateClient client = QuorateClient.builder()
+                .target(nodes.target())
+                .transport(GrpcTransport.create(GrpcTransportOptions.builder().build()))
+                .dialTimeout(Duration.ofSeconds(60))
+                .requestTimeout(Duration.ofSeconds(20))
+                .connect()) {
+            final AtomicKeys keys = client.atomic();
+            final AtomicKeys hasty = keys.with(CallOptions.DEFAULT.withTimeout(Duration.ofMillis(500)));
+            // So that the increment begins with its accept.
+            keys.put(key, new byte[] {'0'});
+            return AtomicOperations.change(afterwards == Disk.WORKS ? keys : hasty, key, () -> {
+                DISK.set(during);
+                final InDoubtException doubt = assertThrows(InDoubtException.class, () -> hasty.increment(key, 1));
+                DISK.set(afterwards);
+                meanwhile.accept(keys);
+                throw doubt;
+            });
+        } finally {
+            DISK.set(Disk.WORKS);
+        }
+    }
+
+    @Test
+    void shouldSayWhatBecameOfAChangeWhenItWasInDoubt() {
+        assertEquals(
+                1,
+                incrementInDoubt("applied", Disk.DENIES_SUCCESS, Disk.WORKS, keys -> {})
+                        .after()
+                        .number());
+        assertNull(
+                incrementInDoubt("overtaken", Disk.DENIES_SUCCESS, Disk.WORKS, keys -> keys.increment("overtaken", 1))
+                        .after());
+
+        final String lost = assertThrows(
+                        CommandFailure.class, () -> incrementInDoubt("lost", Disk.LOSES, Disk.WORKS, keys -> {}))
+                .getMessage();
+        assertTrue(lost.contains("NOT_APPLIED") && !lost.contains("INDETERMINATE"), lost);
+
+        final CommandFailure open =
+                assertThrows(CommandFailure.class, () -> incrementInDoubt("open", Disk.LOSES, Disk.LOSES, keys -> {}));
+        assertEquals(ExitCode.FAILED, open.exitCode());
+        assertTrue(
+                open.getMessage().contains("INDETERMINATE") && open.getMessage().contains("only if"),
+                open.getMessage());
+    }
+
+    @Test
+    void shouldFreeAKeyWhenItsPromiseOrStateIsFromTheFuture() {
+        final String key = "k".repeat(NodeConfig.DEFAULT_MAX_KEY_BYTES);
+        final byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        final Version future =
+                new Version(HybridLogicalClock.of(System.currentTimeMillis() + 1_000_000_000L, 0), 1 << 16);
+        succeed("atomic", "increment", "--binary", key);
+        refuse("has no version from the future", "purge", "--atomic", "--binary", key);
+        nodes.plant(0, AtomicNames.promiseOf(bytes), null, future);
+        nodes.plant(1, AtomicNames.promiseOf(bytes), null, future);
+        refuse("'quorate purge --atomic'", "atomic", "increment", "--binary", key);
+
+        assertTrue(succeed("purge", "--atomic", "--binary", key).contains("promise: purged version " + future));
+        assertEquals("2\n", succeed("atomic", "increment", "--binary", key));
+
+        nodes.plant(2, AtomicNames.stateOf(bytes), "any", future);
+        assertTrue(succeed("purge", "--atomic", "--binary", key).contains("state: purged version " + future));
+        succeed("atomic", "put", "--binary", key, "right");
+        assertEquals("right", succeed("atomic", "get", "--binary", key));
+    }
+}
