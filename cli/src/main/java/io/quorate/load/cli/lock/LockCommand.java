@@ -43,8 +43,7 @@ import picocli.CommandLine.Spec;
             "Example:",
             "  quorate lock --target 127.0.0.1:7001 --wait 0s nightly-backup -- ./backup.sh --full",
             "",
-            "The command finds the fencing token in " + GuardedProcess.TOKEN_VARIABLE
-                    + ".",
+            "The command finds the fencing token in " + GuardedProcess.TOKEN_VARIABLE + ".",
             "If the lease is lost, the command and its descendants get TERM, and KILL a twentieth of the TTL later."
                     + " On Ctrl-C they get TERM, and on a second one KILL; the lease is released when they have ended.",
             "If lock itself is paused or killed, the command may go on beside the next holder. Only a resource that"

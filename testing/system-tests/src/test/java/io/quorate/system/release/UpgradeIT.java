@@ -206,15 +206,23 @@ class UpgradeIT {
 
                 one.run("FLUSHALL");
                 commands.succeed(today, "redis rebuild --target=" + target);
-                commands.succeed(today, "redis configure --redis-prefix=q: --target=" + target);
+                commands.succeed(today, "redis configure --atomic --redis-prefix=q: --target=" + target);
+                final String increment = "atomic increment --transport=redis --consistency=linearizable --timeout=30s"
+                        + PATIENT + " --target=" + target + " counter";
+                assertEquals("1", commands.succeed(today, increment).strip());
                 load.awaitProgress();
 
                 two.run("FLUSHALL");
                 commands.succeed(last, "redis rebuild --target=" + target);
                 load.awaitProgress();
 
+                assertEquals("2", commands.succeed(today, increment).strip());
+                final String rebuilt = commands.succeed(today, "redis rebuild --target=" + target);
+                assertTrue(rebuilt.contains(two.address() + ": has its vote on atomic keys again"), rebuilt);
+
                 // What is read from now on has come through the rebuilds.
                 three.kill();
+                assertEquals("3", commands.succeed(today, increment).strip());
                 load.finish();
             }
         }
