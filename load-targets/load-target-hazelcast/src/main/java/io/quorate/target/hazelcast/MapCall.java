@@ -31,7 +31,7 @@ final class MapCall implements Target.Call {
     private final Target.Completion completion;
     private final AtomicReference<@Nullable MapRequest> current = new AtomicReference<>();
     private final Consumer<ClientMessage> whenRead = this::onRead;
-    private final Consumer<ClientMessage> whenWritten = response -> onWritten();
+    private final Consumer<ClientMessage> whenWritten = this::onWritten;
 
     MapCall(
             final HazelcastClientInstanceImpl client,
@@ -138,7 +138,7 @@ final class MapCall implements Target.Call {
         completion.onDone(Outcome.OK, null);
     }
 
-    private void onWritten() {
+    private void onWritten(final ClientMessage unused) {
         completion.onDone(Outcome.OK, null);
     }
 
