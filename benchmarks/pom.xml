@@ -66,6 +66,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-etcd-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-micrometer</artifactId>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 package io.quorate.bench.figures;
 
 import io.quorate.bench.TemporaryFolder;
+import io.quorate.bench.atomic.AtomicComparison;
 import io.quorate.bench.peers.NewProcesses;
 import io.quorate.bench.peers.PeerComparison;
 import io.quorate.bench.peers.Program;
@@ -39,6 +40,14 @@ final class Measurements implements AutoCloseable {
                 pace == Pace.SMOKE
                         ? NewProcesses.measure(program(), 1, 2, List.of("--warmup=0s", "--duration=1s"))
                         : NewProcesses.measure(program(), 2, 30, List.of());
+            case ATOMIC ->
+                new AtomicComparison(
+                                pace == Pace.SMOKE
+                                        ? new AtomicComparison.Times(
+                                                0, 1, Duration.ofMillis(300), Duration.ofSeconds(1))
+                                        : new AtomicComparison.Times(
+                                                8, 5, Duration.ofMillis(700), Duration.ofSeconds(3)))
+                        .measure(program());
             default -> {
                 final List<String> options = part.compareOptions(pace);
                 yield comparisons.run(options).about("command", "benchmarks/compare " + String.join(" ", options));

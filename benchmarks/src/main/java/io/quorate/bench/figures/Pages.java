@@ -37,6 +37,7 @@ final class Pages {
             new Block(PERFORMANCE, "memory", Part.MEMORY, CompareTables::memory),
             new Block(PERFORMANCE, "unary", Part.UNARY, CompareTables::unary),
             new Block("docs/storage-performance.md", "durable", Part.DURABLE, CompareTables::durable),
+            new Block("docs/atomic-performance.md", "atomic", Part.ATOMIC, AtomicTables::all),
             new Block("docs/redis.md", "redis", Part.REDIS, CompareTables::redis));
 
     /** The plot is the name of one of the part's charts, or empty. */

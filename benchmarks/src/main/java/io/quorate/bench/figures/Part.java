@@ -36,6 +36,7 @@ enum Part {
             "--sides quorate-direct-durable,quorate-durable,lettuce-durable --ops put",
             "--warm-up-seconds 28 --rounds 5 --seconds 0.4"),
     REDIS("--sides quorate-redis,lettuce-fan-out", "--warm-up-seconds 24 --rounds 5 --seconds 0.4"),
+    ATOMIC,
     MEMORY("--memory 30000,300000", ""),
     UNARY("--sides quorate-stream,quorate-unary,tuned-unary", "--warm-up-seconds 150 --rounds 7 --seconds 1.2"),
     PEERS;
@@ -45,7 +46,7 @@ enum Part {
     private final String what;
     private final String howLong;
 
-    /** A part that is measured by {@code quorate run}. */
+    /** A part that is not measured by {@code benchmarks/compare}. */
     Part() {
         this("", "");
     }

@@ -1,21 +1,15 @@
 package io.quorate.bench.peers;
 
-import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetServer;
 import io.quorate.testkit.server.CassandraServer;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.HazelcastServers;
 import io.quorate.testkit.server.RedisServers;
-import io.quorate.testkit.server.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The servers of all peers, on the loopback interface. They run through the whole comparison, so that they are warm.
@@ -29,9 +23,6 @@ final class PeerServers implements AutoCloseable {
 
     private static final int COPIES = 3;
     private static final String CLUSTER = "peers";
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Program program;
     private final Path folder;
@@ -99,38 +90,9 @@ final class PeerServers implements AutoCloseable {
     }
 
     private void startQuorate() throws IOException, InterruptedException {
-        final List<Integer> ports = new ArrayList<>();
-        final List<String> nodes = new ArrayList<>();
-        for (int i = 0; i < COPIES; i++) {
-            ports.add(ServerProcess.freePort());
-            nodes.add("127.0.0.1:" + ports.get(i));
-        }
-        final List<Callable<TargetServer>> starts = new ArrayList<>();
-        for (final int port : ports) {
-            final List<String> command = program.command(
-                    List.of("node", "--listen=127.0.0.1:" + port, "--peers=" + String.join(",", nodes)));
-            starts.add(() -> ServerProcess.start(port, command, nodeLog(port)));
-        }
-        final String target = keep(ServerGroup.start(starts));
-        for (final int port : ports) {
-            awaitReady(nodeLog(port));
-        }
+        final String target = keep(NodeGroup.start(program, COPIES, folder, port -> List.of()));
         addQuorate(STREAM, target, "--transport=grpc");
         addQuorate(DIRECT, target, "--transport=direct");
-    }
-
-    private Path nodeLog(final int port) {
-        return folder.resolve("quorate-" + port + ".log");
-    }
-
-    private static void awaitReady(final Path log) throws IOException {
-        final long startNs = System.nanoTime();
-        while (!Files.readString(log).contains("listening on")) {
-            if (System.nanoTime() - startNs > PATIENCE.toNanos()) {
-                throw new IOException("a node does not get ready: " + Files.readString(log));
-            }
-            LockSupport.parkNanos(POLL_NS);
-        }
     }
 
     private void addQuorate(final String name, final String nodes, final String transport) {

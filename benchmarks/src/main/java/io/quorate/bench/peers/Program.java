@@ -57,8 +57,13 @@ public final class Program {
         return program;
     }
 
-    /** A place that has not been used yet. */
-    Path newPath(final String name) {
+    /**
+     * Returns a place that has not been used yet.
+     *
+     * @param name how its name begins
+     * @return a path at which there is nothing
+     */
+    public Path newPath(final String name) {
         return folder.resolve(name + "-" + ++count);
     }
 

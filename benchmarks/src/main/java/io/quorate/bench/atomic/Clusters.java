@@ -1,0 +1,112 @@
+package io.quorate.bench.atomic;
+
+import io.quorate.AsyncAtomicKeys;
+import io.quorate.CallOptions;
+import io.quorate.QuorateClient;
+import io.quorate.bench.Clients;
+import io.quorate.bench.peers.NodeGroup;
+import io.quorate.bench.peers.Program;
+import io.quorate.etcd.EtcdClient;
+import io.quorate.etcd.EtcdException;
+import io.quorate.etcd.EtcdOptions;
+import io.quorate.etcd.rpc.MaintenanceGrpc;
+import io.quorate.etcd.rpc.StatusRequest;
+import io.quorate.etcd.rpc.StatusResponse;
+import io.quorate.testkit.contract.target.TargetServer;
+import io.quorate.testkit.server.EtcdServers;
+import io.quorate.testkit.server.ServerGroup;
+import io.quorate.transport.direct.DirectTransport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Three durable nodes, three etcd members, and their clients. Threads: one. */
+final class Clusters implements AutoCloseable {
+
+    private static final int MEMBERS = 3;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final Deque<Runnable> closers = new ArrayDeque<>();
+    private @Nullable ServerGroup nodes;
+    private @Nullable ServerGroup etcd;
+
+    void start(final Program program) throws IOException, InterruptedException {
+        if (!EtcdServers.isInstalled()) {
+            throw new IOException(EtcdServers.MISSING);
+        }
+        final Path folder = Files.createDirectory(program.newPath("servers"));
+        // The load warms them, with the code that it needs.
+        nodes = NodeGroup.start(
+                program, MEMBERS, folder, port -> List.of("--data=" + folder.resolve("node-" + port), "--warmup=0s"));
+        closers.push(nodes::close);
+        // Otherwise it logs each request that it finds slow.
+        etcd = EtcdServers.start(MEMBERS, folder, "http", "--logger=zap", "--log-level=error");
+        closers.push(etcd::close);
+        awaitVotes();
+    }
+
+    ServerGroup nodes() {
+        return Objects.requireNonNull(nodes);
+    }
+
+    ServerGroup etcd() {
+        return Objects.requireNonNull(etcd);
+    }
+
+    AsyncAtomicKeys newQuorateClient() {
+        final QuorateClient client = Clients.connect(nodes().addresses(), DirectTransport.create());
+        closers.push(client::close);
+        return client.atomic().async();
+    }
+
+    /** Returns when a write has succeeded. Nodes listen before they have founded their cluster. */
+    private void awaitVotes() {
+        try (QuorateClient client = Clients.connect(nodes().addresses(), DirectTransport.create())) {
+            client.atomic().with(CallOptions.DEFAULT.withTimeout(PATIENCE)).put("ready", "yes");
+        }
+    }
+
+    EtcdClient newEtcdClient(final TargetServer members) throws IOException, InterruptedException {
+        final EtcdClient client =
+                new EtcdClient(new EtcdOptions(members.addresses(), null, null, null), (server, isConnected) -> {});
+        closers.push(client::close);
+        try {
+            client.connect(PATIENCE);
+        } catch (final EtcdException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        return client;
+    }
+
+    TargetServer etcdLeader() throws IOException, InterruptedException {
+        final long startNs = System.nanoTime();
+        for (int i = 0; System.nanoTime() - startNs < PATIENCE.toNanos(); i = (i + 1) % MEMBERS) {
+            final StatusResponse status = status(etcd().member(i));
+            if (status.getLeader() == status.getHeader().getMemberId()) {
+                return etcd().member(i);
+            }
+        }
+        throw new IOException("etcd has no leader after " + PATIENCE.toSeconds() + " s");
+    }
+
+    StatusResponse status(final TargetServer member) throws IOException, InterruptedException {
+        try (EtcdClient client = newEtcdClient(member)) {
+            return client.ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), PATIENCE);
+        } catch (final EtcdException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        while (!closers.isEmpty()) {
+            closers.pop().run();
+        }
+    }
+}
