@@ -115,7 +115,9 @@ public final class StoreHistory {
             return;
         }
         final boolean isLower = theirs.id().compareTo(history.id()) < 0;
-        change((isLower ? history.withId(theirs.id(), theirs.origin()) : history).withFactsOf(theirs), lossAtVoteMs);
+        // A founder that hears of the founding before it is recorded agrees on the ID as if the cluster were older.
+        final boolean takesId = isLower || theirs.origin() == Origin.FOUNDED;
+        change((takesId ? history.withId(theirs.id(), theirs.origin()) : history).withFactsOf(theirs), lossAtVoteMs);
     }
 
     /**
