@@ -1,8 +1,10 @@
 package io.quorate.node;
 
+import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.memory.Capacity;
 import io.quorate.node.internal.memory.KeyTable;
 import io.quorate.node.internal.memory.MemoryEntry;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
@@ -57,6 +59,7 @@ public final class MemoryEngine implements StorageEngine {
     private final StoreFacts facts = new MemoryFacts();
     private final long incarnationHigh;
     private final long incarnationLow;
+    private volatile boolean mayHaveAtomicKeys;
 
     /**
      * Creates an empty store for the default ring, which may use half of the heap.
@@ -155,10 +158,18 @@ public final class MemoryEngine implements StorageEngine {
         } else if (present == null && StorageEngine.refusesLateValue(request.flags(), ReplicaReply.ABSENT, true)) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
         } else if (present == null) {
+            if (!mayHaveAtomicKeys && AtomicNames.isReserved(key, 0, length)) {
+                mayHaveAtomicKeys = true;
+            }
             storeNew(stripe, slotHash(keyHash), key, request, reply);
         } else {
             overwrite(stripe, present, request, reply);
         }
+    }
+
+    @Override
+    public boolean mayHaveAtomicKeys() {
+        return mayHaveAtomicKeys;
     }
 
     @Override

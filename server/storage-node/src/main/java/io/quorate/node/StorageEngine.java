@@ -128,6 +128,15 @@ public interface StorageEngine extends AutoCloseable {
     }
 
     /**
+     * Spares a store of plain keys the scan for expired values.
+     *
+     * @return false only if the store has no {@linkplain io.quorate.ring.AtomicNames record of an atomic key}
+     */
+    default boolean mayHaveAtomicKeys() {
+        return true;
+    }
+
+    /**
      * The number of keys, tombstones included.
      *
      * @return the count

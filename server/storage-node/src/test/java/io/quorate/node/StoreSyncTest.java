@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.StorePull;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
@@ -493,6 +494,38 @@ class StoreSyncTest extends SyncedNodes {
         env.setWallMs(TestEnv.START_WALL_MS + tombstoneGraceMs + 10);
         run(2 * 86_400 * SECOND_NS);
         assertEquals(List.of(1, 1, 1), List.of(keyCount(0), keyCount(1), keyCount(2)));
+    }
+
+    @Test
+    void shouldForgetOtherTombstonesWhenTheStateOfAPromiseIsDamaged() {
+        tombstoneGraceMs = 3_600_000;
+        startAll();
+        run(SECOND_NS);
+        for (int number = 0; number < 3; number++) {
+            codeOf(
+                    number,
+                    new NodeRequest()
+                            .begin(ReplicaRequest.PREPARE)
+                            .version(timestamp(1), 0)
+                            .key(bytes("k")));
+            codeOf(
+                    number,
+                    new NodeRequest()
+                            .begin(ReplicaRequest.ACCEPT)
+                            .flags(ReplicaRequest.FLAG_TOMBSTONE)
+                            .version(timestamp(2), 1)
+                            .key(bytes("k")));
+            delete(number, "deleted", timestamp(3));
+            assertEquals(3, keyCount(number));
+            assertTrue(disks[number].keys.mayHaveAtomicKeys());
+        }
+        disks[0].isUnreadable = timestamp -> timestamp == timestamp(2);
+
+        env.setWallMs(TestEnv.START_WALL_MS + tombstoneGraceMs + 10);
+        run(3 * 86_400 * SECOND_NS);
+
+        disks[0].isUnreadable = timestamp -> false;
+        assertEquals(2, keyCount(0), "the promise and its state");
     }
 
     @Test

@@ -128,6 +128,11 @@ final class RocksEngine implements StorageEngine {
     }
 
     @Override
+    public boolean mayHaveAtomicKeys() {
+        return folder.identity().allowsAtomicRecords();
+    }
+
+    @Override
     public StoreFacts facts() {
         return folder.identity();
     }

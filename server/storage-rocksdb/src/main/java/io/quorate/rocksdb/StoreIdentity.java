@@ -194,6 +194,10 @@ final class StoreIdentity implements StoreFacts {
         return Long.parseLong(line(BOOTS));
     }
 
+    synchronized boolean allowsAtomicRecords() {
+        return Integer.toString(FORMAT).equals(line(FORMAT_KEY));
+    }
+
     /** Raises the format for records of atomic keys. When this returns, it is durable. */
     synchronized void allowAtomicRecords() throws IOException {
         final String before = lines.put(FORMAT_KEY, Integer.toString(FORMAT));

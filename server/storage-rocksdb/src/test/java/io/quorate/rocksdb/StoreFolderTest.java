@@ -2,15 +2,23 @@ package io.quorate.rocksdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StoreRefusedException;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.FakeEnv;
+import io.quorate.testkit.TestReply;
+import io.quorate.testkit.TestRequest;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +105,8 @@ class StoreFolderTest {
 
         Files.writeString(identity, text.replace("boots=1", "boots=9"));
         assertRefused(data, Stores.CONFIG, "is damaged or was edited");
-        Files.writeString(identity, text.replace("format=1", "format=2"));
-        assertRefused(data, Stores.CONFIG, "has format 2, this version of Quorate reads format 1");
+        Files.writeString(identity, text.replace("format=1", "format=3"));
+        assertRefused(data, Stores.CONFIG, "has format 3, this version of Quorate reads format 2");
         Files.writeString(identity, "");
         assertRefused(data, Stores.CONFIG, "is damaged or was edited");
         Files.delete(identity);
@@ -240,5 +248,36 @@ class StoreFolderTest {
         assertThrows(StoreRefusedException.class, () -> Stores.open(folder));
 
         assertEquals(before, Stores.contentOf(folder));
+    }
+
+    @Test
+    void shouldRaiseItsFormatOnlyWhenItGetsARecordOfAnAtomicKey() throws Exception {
+        final Path data = data();
+        final Path identity = data.resolve("store.properties");
+        final byte[] promise = AtomicNames.promiseOf(Stores.bytes("k"));
+        final Path crashed;
+        try (Stores store = Stores.open(data)) {
+            store.store("plain", "value", 5);
+            assertTrue(Files.readAllLines(identity).contains("format=1"), "older releases still open it");
+            assertFalse(store.engine.mayHaveAtomicKeys());
+
+            final Object answer = store.ask(TestRequest.of(
+                    ReplicaRequest.PREPARE,
+                    Stores.bytes("k"),
+                    new byte[0],
+                    new Version(HybridLogicalClock.of(new FakeEnv().wallMs(), 0), 0)));
+            assertInstanceOf(TestReply.class, answer, answer::toString);
+            crashed = Stores.crashed(data, temp.resolve("crashed"));
+        }
+
+        try (Stores store = Stores.open(crashed)) {
+            assertEquals("value", store.read("plain"));
+            assertTrue(store.engine.mayHaveAtomicKeys());
+            assertNotEquals(
+                    TestReply.ABSENT,
+                    assertInstanceOf(TestReply.class, store.ask(TestRequest.read(promise)))
+                            .result());
+        }
+        assertTrue(Files.readAllLines(crashed.resolve("store.properties")).contains("format=2"));
     }
 }

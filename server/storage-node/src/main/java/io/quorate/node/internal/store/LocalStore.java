@@ -112,11 +112,20 @@ public final class LocalStore {
         });
     }
 
+    public boolean mayHaveAtomicKeys() {
+        return engine.mayHaveAtomicKeys();
+    }
+
     /** Adds the versions that this store holds of some keys. Absent keys are left out. */
     public void lookUp(final List<PeerEntry> keys, final List<PeerEntry> entries) {
         for (final PeerEntry asked : keys) {
             page(placeOf(asked.key()), placeAfter(asked.key()), 1, false, entries);
         }
+    }
+
+    /** Adds the record of a key with its value, unless the key is absent. */
+    void read(final byte[] key, final List<PeerEntry> entries) {
+        page(placeOf(key), placeAfter(key), 1, true, entries);
     }
 
     private byte[] placeOf(final byte[] key) {

@@ -5,6 +5,7 @@ import io.quorate.node.RingPlace;
 import io.quorate.node.internal.ring.Range;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,8 @@ public final class PageReader {
     public record Page(List<PeerEntry> entries, byte @Nullable [] next, boolean isDamaged) {
         public static final Page NONE = new Page(List.of(), null, false);
     }
+
+    private static final int MAX_SOME_BYTES = 4 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(PageReader.class);
 
@@ -55,8 +58,27 @@ public final class PageReader {
         }
     }
 
-    /**
-     * Finds the end of the damage by an exponential and then a binary search. Null if it reaches the end of the range.
+    /** Scans so many keys, and reads only the wanted ones with their values. Leaves out those that are damaged. */
+    public Page readSome(final Range range, final int limitCount, final Predicate<PeerEntry> isWanted) {
+        final Page keys = read(range, limitCount, false);
+        final List<PeerEntry> entries = new ArrayList<>();
+        long bytes = 0;
+        for (final PeerEntry key : keys.entries().stream().filter(isWanted).toList()) {
+            final int count = entries.size();
+            try {
+                store.read(key.key(), entries);
+            } catch (final IllegalStateException e) {
+                LOG.debug("{} cannot read a record: {}", store.config().selfName(), e.getMessage());
+            }
+            bytes += entries.size() > count ? entries.get(count).value().length : 0;
+            if (bytes >= MAX_SOME_BYTES) {
+                return new Page(entries, store.placeAfter(key.key()), false);
+            }
+        }
+        return new Page(entries, keys.next(), keys.isDamaged());
+    }
+
+    /** Finds the end of the damage by an exponential and then a binary search. Null if it reaches the end of the range.
      */
     private byte @Nullable [] firstReadable(final Range range) {
         final long last = range.lastToken();

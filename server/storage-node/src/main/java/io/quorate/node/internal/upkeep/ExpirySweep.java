@@ -61,7 +61,11 @@ final class ExpirySweep {
     }
 
     void run() {
-        sweepFrom(Range.ALL.start());
+        if (store.mayHaveAtomicKeys()) {
+            sweepFrom(Range.ALL.start());
+        } else {
+            end();
+        }
     }
 
     void stop() {
@@ -74,7 +78,8 @@ final class ExpirySweep {
         }
         final PageReader.Page page;
         try {
-            page = read(new Range(start, Range.ALL.end()));
+            page = new PageReader(store)
+                    .readSome(new Range(start, Range.ALL.end()), PAGE_KEYS, ExpirySweep::isLiveState);
         } catch (final IllegalStateException e) {
             LOG.warn(
                     "{} cannot look for expired values before its next repair",
@@ -91,13 +96,6 @@ final class ExpirySweep {
         } else {
             expire(expiring, page.next());
         }
-    }
-
-    /** Reads values only where there are atomic keys. */
-    private PageReader.Page read(final Range range) {
-        final PageReader reader = new PageReader(store);
-        final PageReader.Page keys = reader.read(range, PAGE_KEYS, false);
-        return keys.entries().stream().anyMatch(ExpirySweep::isLiveState) ? reader.read(range, PAGE_KEYS, true) : keys;
     }
 
     private static boolean isLiveState(final PeerEntry entry) {

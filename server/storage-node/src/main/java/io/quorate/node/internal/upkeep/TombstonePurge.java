@@ -129,7 +129,12 @@ final class TombstonePurge implements KeySweep.Rules {
 
     private boolean mayGoHere(final PeerEntry promise) {
         final List<PeerEntry> state = new ArrayList<>(1);
-        store.lookUp(List.of(questionOf(promise)), state);
+        try {
+            store.lookUp(List.of(questionOf(promise)), state);
+        } catch (final IllegalStateException damaged) {
+            // The next repair mends the state. Other keys must not wait for that.
+            return false;
+        }
         return state.isEmpty() ? withoutState.add(ByteBuffer.wrap(promise.key())) : isAtLeast(state.get(0), promise);
     }
 
