@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link AtomicKeys} with futures.
  *
- * <p><b>Threads.</b> Immutable and thread-safe; never blocks. Futures complete on a thread that the client needs, unless
- * the {@linkplain #with options} have an executor. Changes of one key that one thread starts in a row are applied in that
+ * <p><b>Threads.</b> Immutable and thread-safe; never blocks. Futures complete on a thread that the client needs, or within
+ * any thread's atomic call, so callbacks must take no locks unless the {@linkplain #with options} have an executor.
+ * Changes of one key that one thread starts in a row are applied in that
  * order, unless they fail.
  *
  * <p><b>Errors.</b> Futures fail with what the blocking calls throw. Cancelling one stops its operation, which may have
- * been applied.
+ * been applied. That error is not retryable, and may have no attempts to ask {@code fateOf} about.
  */
 public final class AsyncAtomicKeys {
 

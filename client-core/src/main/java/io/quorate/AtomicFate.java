@@ -11,7 +11,8 @@ public enum AtomicFate {
     /** It did not take effect, and never will. It is safe to repeat. */
     NOT_APPLIED,
     /**
-     * The key no longer remembers. It does for a minute, unless 128 other clients change it or its value expires. If the
+     * The key no longer remembers. It does for a minute, unless 128 other writers change it or its value expires. A
+     * client counts as another writer after each doubt. If the
      * change has not taken effect by now, it never will.
      */
     UNKNOWN

@@ -204,7 +204,8 @@ public final class AtomicKeys {
     /**
      * Replaces a value by a function of it. Without a {@linkplain #withTtl TTL}, the key keeps its expiry.
      *
-     * <p>The function may run several times, on threads that the client needs. It must be quick, and have no side effects.
+     * <p>The function may run several times, on a thread that the client needs or that starts another atomic call. It
+     * must be quick, take no locks, and have no side effects.
      * If it throws, nothing is changed, and the operation fails with that exception.
      *
      * @param key text, encoded as UTF-8

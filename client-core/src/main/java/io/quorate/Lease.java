@@ -46,6 +46,9 @@ public final class Lease implements AutoCloseable {
     /** On the monotonic clock, counted from before the request, so that it ends before the key expires. */
     private volatile long heldUntilNs;
 
+    /** Makes one step of seeing that the lease is held and extending it, so that a lapsed lease never comes back. */
+    private final Object extending = new Object();
+
     private volatile Runnable cancelTimer = () -> {};
 
     Lease(
@@ -82,7 +85,9 @@ public final class Lease implements AutoCloseable {
 
     /** {@return whether the lease was held a moment ago; once false, it stays false} */
     public boolean isHeld() {
-        return !isOver.get() && env.nowNs() - heldUntilNs < 0;
+        synchronized (extending) {
+            return !isOver.get() && env.nowNs() - heldUntilNs < 0;
+        }
     }
 
     /**
@@ -123,10 +128,28 @@ public final class Lease implements AutoCloseable {
         }
     }
 
-    /** The key was written by a request from that instant. */
-    void begin(final long askedNs) {
-        heldUntilNs = askedNs + ttlNs - ttlNs / MARGIN_SHARE;
+    /** The key was written by a request from that instant. Returns false if that is too long ago. */
+    boolean begin(final long askedNs) {
+        heldUntilNs = endOf(askedNs);
+        if (!isHeld()) {
+            return false;
+        }
         renewAt(askedNs + ttlNs / RENEWALS_PER_TTL);
+        return true;
+    }
+
+    private boolean extend(final long askedNs) {
+        synchronized (extending) {
+            final boolean isHeld = isHeld();
+            if (isHeld) {
+                heldUntilNs = endOf(askedNs);
+            }
+            return isHeld;
+        }
+    }
+
+    private long endOf(final long askedNs) {
+        return askedNs + ttlNs - ttlNs / MARGIN_SHARE;
     }
 
     private void renewAt(final long atNs) {
@@ -152,8 +175,8 @@ public final class Lease implements AutoCloseable {
     private void onRenewal(final long askedNs, final @Nullable AtomicResult result) {
         if (result != null && !result.applied()) {
             lose("its key has expired, or was changed by somebody else");
-        } else if (result != null && isHeld()) {
-            begin(askedNs);
+        } else if (result != null && extend(askedNs)) {
+            renewAt(askedNs + ttlNs / RENEWALS_PER_TTL);
         } else if (!isOver.get()) {
             renewAt(env.nowNs() + ttlNs / RETRY_SHARE);
         }

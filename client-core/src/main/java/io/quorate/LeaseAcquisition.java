@@ -106,7 +106,8 @@ final class LeaseAcquisition {
         }
         final long token = Objects.requireNonNull(result.value().version()).timestamp();
         final Lease lease = new Lease(calls, blocking, name, holder, token, ttlNs);
-        lease.begin(askedNs);
-        return lease;
+        // After a slow claim the lease may be over already. The next claim renews it.
+        mayHold = !lease.begin(askedNs);
+        return mayHold ? null : lease;
     }
 }

@@ -97,10 +97,10 @@ public record BlockingCalls(Calls calls, long marginNs) {
         calls.engine().cancel(token);
         try {
             if (!call.await(marginNs)) {
-                throw unknownAfterInterrupt(what, interrupt);
+                throw unknownAfterInterrupt(what, true, interrupt);
             }
         } catch (final InterruptedException again) {
-            throw unknownAfterInterrupt(what, again);
+            throw unknownAfterInterrupt(what, true, again);
         } finally {
             Thread.currentThread().interrupt();
         }
@@ -136,7 +136,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
         } catch (final ExecutionException e) {
             throw rethrow(e.getCause());
         } catch (final TimeoutException | InterruptedException e) {
-            throw unknownAfterInterrupt(what, e);
+            throw unknownAfterInterrupt(what, future.isSafeToRepeat(), e);
         } finally {
             Thread.currentThread().interrupt();
         }
@@ -154,10 +154,11 @@ public record BlockingCalls(Calls calls, long marginNs) {
         throw error instanceof RuntimeException fault ? fault : new IllegalStateException(error);
     }
 
-    private static OperationCancelledException unknownAfterInterrupt(final String what, final Exception cause) {
+    private static OperationCancelledException unknownAfterInterrupt(
+            final String what, final boolean isRetryable, final Exception cause) {
         return new OperationCancelledException(
                 what + " was interrupted, and its outcome was not known in time; a write may have been applied",
-                new ErrorDetails(Outcome.INDETERMINATE, null, true, List.of(), cause));
+                new ErrorDetails(Outcome.INDETERMINATE, null, isRetryable, List.of(), cause));
     }
 
     private IllegalStateException broken(final String what, final long timeoutNs) {

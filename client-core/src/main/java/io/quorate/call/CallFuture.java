@@ -35,6 +35,11 @@ public abstract class CallFuture<T> extends OwnThreadFuture<T> {
     /** Requests an early end. {@link #succeed} or {@link #fail} follows, often before this returns. */
     abstract void abort();
 
+    /** Whether the caller may repeat the operation although it may have been applied. */
+    boolean isSafeToRepeat() {
+        return true;
+    }
+
     final boolean isCancelRequested() {
         return cancelRequested;
     }
@@ -67,7 +72,7 @@ public abstract class CallFuture<T> extends OwnThreadFuture<T> {
                 // been applied.
                 completeExceptionally(cancellation(new OperationCancelledException(
                         "the operation was cancelled inside a callback, or while another thread was working on it; a write may have been applied",
-                        new ErrorDetails(Outcome.INDETERMINATE, null, true, List.of(), null))));
+                        new ErrorDetails(Outcome.INDETERMINATE, null, isSafeToRepeat(), List.of(), null))));
             }
         }
         return isCancelled();

@@ -51,6 +51,12 @@ public final class ManagedFuture<T> extends CallFuture<T> {
         fail(error);
     }
 
+    /** A second increment, for example, would count too. */
+    @Override
+    boolean isSafeToRepeat() {
+        return false;
+    }
+
     @Override
     void abort() {
         onAbort.run();

@@ -60,7 +60,7 @@ final class AtomicSearchTest {
         @Override
         public int hashCode() {
             final int mixed = (promise * 1_021 + state) * 0x9E3779B9;
-            return (mixed ^ mixed >>> 15) * 0x85EBCA6B >>> 3;
+            return ((mixed ^ (mixed >>> 15)) * 0x85EBCA6B) >>> 3;
         }
 
         @Override
@@ -108,7 +108,7 @@ final class AtomicSearchTest {
 
     private final List<Phase> records = new ArrayList<>(List.of(NOTHING));
     private final Map<String, Integer> recordNumbers = new HashMap<>();
-    private final Map<Phase, Integer> numbersOfPhases = new IdentityHashMap<>();
+    private final IdentityHashMap<Phase, Integer> numbersOfPhases = new IdentityHashMap<>();
     private final Map<List<Object>, SearchedClient> successors = new HashMap<>();
     private final Set<World> visited = new HashSet<>();
     private final Deque<World> open = new ArrayDeque<>();

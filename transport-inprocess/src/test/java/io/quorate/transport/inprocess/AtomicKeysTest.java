@@ -18,6 +18,7 @@ import io.quorate.QuorateClient;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.InDoubtException;
+import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.ValidationException;
@@ -30,12 +31,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -377,5 +381,30 @@ final class AtomicKeysTest {
         public void close() {
             real.close();
         }
+    }
+
+    @Test
+    void shouldNotCallAChangeRetryableWhenItIsCancelledWhileAnotherThreadIsAtWork() throws Exception {
+        final CountDownLatch entered = new CountDownLatch(1);
+        final Semaphore goOn = new Semaphore(0);
+        final CompletableFuture<AtomicResult> other = CompletableFuture.supplyAsync(() -> keys.update("slow", text -> {
+            entered.countDown();
+            goOn.acquireUninterruptibly();
+            goOn.release();
+            return "done";
+        }));
+        assertTrue(entered.await(30, TimeUnit.SECONDS));
+
+        final CompletableFuture<AtomicResult> increment = keys.async().increment("counter", 1);
+        assertTrue(increment.cancel(true));
+        goOn.release();
+
+        Throwable cause = assertThrows(CancellationException.class, increment::join);
+        while (!(cause instanceof OperationCancelledException)) {
+            cause = cause.getCause();
+        }
+        assertEquals(Outcome.INDETERMINATE, ((OperationCancelledException) cause).outcome());
+        assertFalse(((OperationCancelledException) cause).retryable());
+        assertTrue(other.get(30, TimeUnit.SECONDS).applied());
     }
 }

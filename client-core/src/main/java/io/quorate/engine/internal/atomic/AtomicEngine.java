@@ -175,6 +175,6 @@ public final class AtomicEngine {
 
     /** Fails all operations that have not ended. */
     public void close() {
-        lanes.mailbox.post(lanes::close);
+        lanes.mailbox.postLast(lanes::close);
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * Runs tasks and timers one at a time, without a thread or a lock. The thread that posts a task runs it, unless another
  * one is at work already; that one runs it then. So all state of atomic keys is confined to whoever has the turn.
  *
- * <p><b>Threads.</b> {@link #post}, {@link #onTick} and {@link #isCurrent} on any; the rest only within a task.
+ * <p><b>Threads.</b> {@link #post}, {@link #postLast}, {@link #onTick} and {@link #isCurrent} on any; the rest only within a task.
  */
 final class Mailbox {
 
@@ -41,6 +41,7 @@ final class Mailbox {
             : Long.signum(first.atNs() - second.atNs()));
     private long timerCount;
     private volatile boolean hasTimers;
+    private volatile boolean isClosing;
     private boolean isClosed;
 
     /** {@code afterPass} runs after each series of tasks, so that it can do their work together. */
@@ -78,6 +79,12 @@ final class Mailbox {
         timers.remove(timer);
     }
 
+    /** Posts the task that closes. The timer thread is about to stop, so no thread may leave work to it. */
+    void postLast(final Runnable task) {
+        isClosing = true;
+        post(task);
+    }
+
     /** There is no timer thread from now on, so every timer is due at once. */
     void close() {
         isClosed = true;
@@ -87,14 +94,12 @@ final class Mailbox {
         int passes = 0;
         // Checks again after it has left: a thread that posted just before has not got the turn.
         while (!tasks.isEmpty() && worker.compareAndSet(null, Thread.currentThread())) {
-            final boolean handsOver;
             try {
                 pass();
-                handsOver = ++passes >= MAX_PASSES && !isClosed;
             } finally {
                 worker.set(null);
             }
-            if (handsOver && !tasks.isEmpty()) {
+            if (++passes >= MAX_PASSES && !isClosing && !tasks.isEmpty()) {
                 env.wakeAt(env.nowNs());
                 return;
             }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * What the replicas' wall clocks said during a phase. Expiry goes by the median of these and the client's own clock, so
- * one wrong clock expires nothing early.
+ * one wrong clock expires nothing early. A client on a replica's machine shares its clock, which then counts twice.
  *
  * @param replicaMs their readings, in milliseconds since 1970
  * @param askedNs no reading was taken before this instant

@@ -86,7 +86,7 @@ final class EnvelopeTest {
     void shouldRaiseTheFloorWhenALineageForgetsAnAttempt() {
         Lineage lineage = new Lineage(List.of(), Version.NONE);
         final List<Version> attempts = IntStream.rangeClosed(1, Lineage.MAX_ATTEMPTS + 1)
-                .mapToObj(writer -> Ballots.nextStep(Ballots.of(HybridLogicalClock.of(writer, 0), (long) writer << 16)))
+                .mapToObj(writer -> Ballots.nextStep(Ballots.of(HybridLogicalClock.of(writer, 0), writer << 16)))
                 .toList();
         for (final Version attempt : attempts) {
             lineage = lineage.with(attempt, true);
