@@ -57,14 +57,14 @@ enum AtomicBug {
 
     // Answers.
     FAILURE_WITHOUT_ACCEPT(
-            0, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
+            13, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
     SUCCESS_WITHOUT_ACCEPT(0, answersAtOnce("!attempt.isListed() && listed != null")),
     FAILURE_FROM_CACHE(0, answersAtOnce("!attempt.isListed() && (known.step().writerId() & 0xFFFF) != 0")),
 
     // The lineage.
     BLIND_RETRY(0, in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),
-    FLOOR_IGNORED(0, in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
-    ONLY_LAST_ATTEMPT_REMEMBERED(0, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
+    FLOOR_IGNORED(150, in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
+    ONLY_LAST_ATTEMPT_REMEMBERED(224, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
     GET_ENDS_THE_DOUBT(
             "shouldEndTheChanceOfAnAttemptWhenItIsSettledAsNotApplied",
             in(

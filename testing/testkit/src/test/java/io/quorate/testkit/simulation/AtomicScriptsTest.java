@@ -49,8 +49,10 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Schedules of atomic keys that random seeds rarely find, on real nodes and clients. {@link AtomicBug} names their bugs. */
+@ExtendWith(QuietLogs.class)
 final class AtomicScriptsTest {
 
     private static final byte[] KEY = {'k'};
