@@ -1138,10 +1138,12 @@
                 <includes>
                   <include>**/ScaleIT.java</include>
                   <include>**/DeletedKeysIT.java</include>
+                  <include>**/ExpiredKeysIT.java</include>
                   <include>**/ChangingClusterIT.java</include>
                 </includes>
                 <systemPropertyVariables>
                   <quorate.scale.keys>5000000</quorate.scale.keys>
+                  <quorate.expired.keys>1000000</quorate.expired.keys>
                   <quorate.outage.seconds>60</quorate.outage.seconds>
                 </systemPropertyVariables>
               </configuration>

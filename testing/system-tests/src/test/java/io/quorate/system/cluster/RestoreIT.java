@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.AtomicKeys;
+import io.quorate.AtomicValue;
 import io.quorate.GetResult;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.Cli;
@@ -14,6 +16,7 @@ import io.quorate.system.RingProcesses;
 import io.quorate.version.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -127,6 +130,43 @@ class RestoreIT {
                 Cli.run("node", "check", "--data=" + backup(2)).out());
         for (int number = 0; number < 3; number++) {
             old.node(number).kill();
+        }
+    }
+
+    @Test
+    void shouldKeepValuesVersionsAndExpiryWhenAtomicKeysGoIntoAnotherCluster() throws Exception {
+        try (RingProcesses old = new RingProcesses(Files.createDirectory(temp.resolve("old")), Map.of());
+                RingProcesses next = new RingProcesses(Files.createDirectory(temp.resolve("new")), Map.of())) {
+            old.init(3, ONLY_BY_HAND);
+            final AtomicValue counter;
+            final AtomicValue session;
+            try (QuorateClient client = old.client().connect()) {
+                counter = client.atomic().increment("counter", 41).value();
+                session = client.atomic()
+                        .withTtl(Duration.ofDays(1))
+                        .put("session", "ada")
+                        .value();
+                client.atomic().withTtl(Duration.ofMillis(100)).put("expired", "bob");
+                client.atomic().put("deleted", "eve");
+                client.atomic().delete("deleted");
+            }
+            for (int number = 0; number < 3; number++) {
+                assertBacksUp(old, number);
+                old.node(number).kill();
+                assertTrue(Files.readAllLines(Path.of(backup(number), "store.properties"))
+                        .contains("format=2"));
+            }
+
+            next.init(4);
+            next.succeed("restore", backup(0), backup(1), backup(2));
+
+            try (QuorateClient client = next.client().connect()) {
+                final AtomicKeys keys = client.atomic();
+                assertEquals(session.expiresAt(), keys.get("session").expiresAt());
+                assertFalse(keys.get("expired").found());
+                assertFalse(keys.get("deleted").found());
+                assertTrue(keys.replace("counter", "42", counter.version()).applied());
+            }
         }
     }
 }
