@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,10 +30,16 @@ final class GuardedProcess {
     /** A process that waits for a dead disk outlives even KILL. */
     private static final Duration KILL_PATIENCE = Duration.ofSeconds(5);
 
+    /** Exit codes above this one are those of a signal. */
+    private static final int KILLED_BY_SIGNAL = 128;
+
+    private static final Duration SIGNAL_DELAY = Duration.ofMillis(200);
+
     private final Lease lease;
     private final Duration grace;
     private final Consumer<String> say;
     private final AtomicInteger signalCount = new AtomicInteger();
+    private final CountDownLatch signalled = new CountDownLatch(1);
 
     /** Released when the command ends, the lease is lost, or a signal comes. */
     private final Semaphore news = new Semaphore(0);
@@ -47,6 +54,7 @@ final class GuardedProcess {
     void onSignal(final String signal) {
         // Kernel and shell may both tell of the same end of a terminal.
         signalCount.updateAndGet(count -> signal.equals(Signals.HANG_UP) ? Math.max(count, 1) : count + 1);
+        signalled.countDown();
         news.release();
     }
 
@@ -65,10 +73,15 @@ final class GuardedProcess {
             tree.refresh();
             awaitNews(WATCH);
         }
-        if (lease.isHeld() && signalCount.get() == 0) {
+        if (lease.isHeld() && signalCount.get() == 0 && !sharesSignal(process.exitValue())) {
             return process.exitValue();
         }
         return stop(tree);
+    }
+
+    /** A terminal signals the command too, which may end before this program hears of it, and leave descendants. */
+    private boolean sharesSignal(final int exitCode) throws InterruptedException {
+        return exitCode > KILLED_BY_SIGNAL && signalled.await(SIGNAL_DELAY.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private Process start(final List<String> command) {

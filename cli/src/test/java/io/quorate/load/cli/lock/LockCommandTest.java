@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
+import io.quorate.load.cli.Quorate;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import java.io.IOException;
@@ -56,6 +57,11 @@ class LockCommandTest {
                 .toArray(String[]::new);
     }
 
+    /** In a process of its own, which can be sent signals. */
+    private Program start(final String... args) throws IOException {
+        return Program.startClass(folder, "-XX:TieredStopAtLevel=1", Quorate.class, args);
+    }
+
     private static Cli.Result tryLock(final String name, final String... command) {
         return Cli.run(lock("--wait=0s", name, command));
     }
@@ -84,7 +90,7 @@ class LockCommandTest {
     @Test
     void shouldKillTheCommandAndItsDescendantsWhenTheLeaseIsLost() throws Exception {
         final String script = "sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' & wait";
-        try (Program holder = Program.start(folder, lock("--ttl=5s", "lost", "sh", "-c", script))) {
+        try (Program holder = start(lock("--ttl=5s", "lost", "sh", "-c", script))) {
             final long child = Long.parseLong(holder.awaitOut("child (\\d+)\n").group(1));
             final ProcessTree deaf = new ProcessTree(ProcessHandle.of(child).orElseThrow());
             try {
@@ -107,7 +113,7 @@ class LockCommandTest {
     void shouldReleaseOnlyAfterTheCommandHasEndedWhenInterrupted() throws Exception {
         final String script =
                 "finish() { echo stopping; " + AWAIT_GO + "; exit; }; trap finish TERM; sleep 150 & echo started; wait";
-        try (Program holder = Program.start(folder, lock("--ttl=60s", "slow", "sh", "-c", script))) {
+        try (Program holder = start(lock("--ttl=60s", "slow", "sh", "-c", script))) {
             holder.awaitOut("started");
             holder.signal("TERM");
             holder.awaitOut("stopping");
@@ -126,7 +132,7 @@ class LockCommandTest {
     @Test
     void shouldKillTheCommandWhenInterruptedTwice() throws Exception {
         final String script = "trap '' TERM; echo started; exec sleep 150";
-        try (Program holder = Program.start(folder, lock("--ttl=60s", "deaf", "sh", "-c", script))) {
+        try (Program holder = start(lock("--ttl=60s", "deaf", "sh", "-c", script))) {
             holder.awaitOut("started");
             holder.signal("TERM");
             holder.awaitErr("interrupt again");
