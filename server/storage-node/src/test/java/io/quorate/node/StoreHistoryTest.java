@@ -20,7 +20,7 @@ final class StoreHistoryTest {
     void shouldCountAsFoundedWhenAnyStoreOfItsClusterHasSeenTheFounding(
             final Origin own, final Origin theirs, final boolean isSameCluster, final Origin expected) {
         final StoreHistory history =
-                new StoreHistory(new MemoryEngine(new TestEnv()), 0, StoreRoster.Phase.NEW, published -> {});
+                new StoreHistory(new MemoryEngine(new TestEnv(1)), 0, StoreRoster.Phase.NEW, published -> {});
         final UUID id = history.get().id();
         history.settle(id, own);
 
