@@ -38,7 +38,7 @@ final class ExpiredKeysIT {
     private static final int STALE_KEYS = KEYS / 50;
 
     private static final String VALUE = "session ".repeat(12);
-    private static final String FAST = "--pull-rate=1G";
+    private static final String FAST = "--pull-rate=1000M";
 
     @TempDir
     private Path temp;
@@ -67,7 +67,7 @@ final class ExpiredKeysIT {
             assertEquals(ExitCode.FAILED, cluster.begin("repair").end(1_200).exitCode(), "one is away");
             for (int number = 0; number < 2; number++) {
                 cluster.node(number).awaitErr("has freed the values of [0-9]+ expired keys", 1_200);
-                assertEquals(2 * KEYS, cluster.keyCount(number), "a tombstone and a promise each");
+                assertEquals(2L * KEYS, cluster.keyCount(number), "a tombstone and a promise each");
             }
 
             cluster.start(2, FAST);
