@@ -41,7 +41,7 @@ class FutureCallTest {
         final CompletableFuture<PutResult> put = async.put("k", "v");
         final CompletableFuture<DeleteResult> delete = async.delete("k");
         assertFalse(get.isDone() || put.isDone() || delete.isDone());
-        for (final OperationKind kind : OperationKind.values()) {
+        for (final OperationKind kind : List.of(OperationKind.GET, OperationKind.PUT, OperationKind.DELETE)) {
             final FakeEngine.Begun begun = engine.next();
             assertEquals(kind, begun.kind());
             begun.decide(FakeEngine.found("x"));

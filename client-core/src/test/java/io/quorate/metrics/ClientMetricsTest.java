@@ -43,7 +43,7 @@ class ClientMetricsTest {
     @Test
     void shouldRefuseAnUnknownOperationCode() {
         assertThrows(IllegalArgumentException.class, () -> OperationKind.of((byte) 0));
-        assertThrows(IllegalArgumentException.class, () -> OperationKind.of((byte) 4));
+        assertThrows(IllegalArgumentException.class, () -> OperationKind.of((byte) 6));
     }
 
     @Test
