@@ -65,8 +65,9 @@ final class ExpiredKeysIT {
                 cluster.awaitVote(number);
             }
             assertEquals(ExitCode.FAILED, cluster.begin("repair").end(1_200).exitCode(), "one is away");
-            // The second node pulls the tombstones of the first, so it may have nothing left to free.
-            cluster.node(0).awaitErr("has freed the values of " + KEYS + " expired keys", 60 + KEYS / 2_000);
+            // Each node also pulls the other's tombstones, so one of them may have nothing left to free.
+            assertTrue(Program.eventually(60 + KEYS / 2_000, () -> IntStream.range(0, 2)
+                    .anyMatch(number -> cluster.node(number).hasSaid("has freed the values of"))));
             for (int number = 0; number < 2; number++) {
                 assertEquals(2L * KEYS, cluster.keyCount(number), "a tombstone and a promise each");
             }
