@@ -163,6 +163,9 @@ final class StateImage {
             return new PrimitiveArray(field);
         }
         final Class<?> element = type.isArray() ? type.getComponentType() : type;
+        if (element == Pairs.class) {
+            return new Unused(field);
+        }
         if (element == ValueBuffer.class) {
             return new Nested(field, List.of(new Bytes()));
         }
@@ -224,6 +227,19 @@ final class StateImage {
                 Array.set(array, in.place(i), fromNumber(array.getClass().getComponentType(), in.next()));
             }
         }
+    }
+
+    /** What only atomic keys use, which have a search of their own. */
+    private record Unused(Field field) implements Part {
+        @Override
+        public void save(final Object owner, final Out out) throws IllegalAccessException {
+            if (field.get(owner) != null) {
+                throw new AssertionError("a plain operation has set " + field);
+            }
+        }
+
+        @Override
+        public void restore(final Object owner, final In in) {}
     }
 
     /** An object, or one per replica. */
