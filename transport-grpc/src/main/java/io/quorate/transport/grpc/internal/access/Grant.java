@@ -26,8 +26,7 @@ public final class Grant {
                     ReplicaRequest.READ_VERSION,
                     ReplicaRequest.READ_PAIR,
                     ReplicaRequest.RING_STATE -> Role.READ;
-            case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT -> Role.WRITE;
-            case ReplicaRequest.STORE, ReplicaRequest.REPAIR ->
+            case ReplicaRequest.STORE, ReplicaRequest.REPAIR, ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT ->
                 (request.flags() & ReplicaRequest.FLAG_PURGE) == 0 ? Role.WRITE : Role.ADMIN;
             default -> Role.ADMIN;
         };

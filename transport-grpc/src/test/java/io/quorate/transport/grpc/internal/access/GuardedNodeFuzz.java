@@ -73,8 +73,11 @@ public final class GuardedNodeFuzz {
     private static void assertAllowed(final ReplicaRequest request, final Role role, final String prefix) {
         final TestRequest seen = TestRequest.copyOf(request);
         final boolean purges = (request.flags() & ReplicaRequest.FLAG_PURGE) != 0;
-        final boolean stores = request.kind() == ReplicaRequest.STORE || request.kind() == ReplicaRequest.REPAIR;
-        final boolean reads = request.kind() == ReplicaRequest.READ || request.kind() == ReplicaRequest.READ_VERSION;
+        final boolean stores = List.of(
+                        ReplicaRequest.STORE, ReplicaRequest.REPAIR, ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT)
+                .contains(request.kind());
+        final boolean reads = List.of(ReplicaRequest.READ, ReplicaRequest.READ_VERSION, ReplicaRequest.READ_PAIR)
+                .contains(request.kind());
         final boolean isRing = request.kind() == ReplicaRequest.RING_STATE;
         assertTrue(role != Role.NONE, () -> "somebody without rights sent " + seen);
         if (role != Role.ADMIN) {
