@@ -164,6 +164,8 @@ class QuorateMetricsTest {
                     case GETS -> "operations_total{operation=\"get\"}";
                     case PUTS -> "operations_total{operation=\"put\"}";
                     case DELETES -> "operations_total{operation=\"delete\"}";
+                    case ATOMIC_GETS -> "operations_total{operation=\"atomic_get\"}";
+                    case ATOMIC_WRITES -> "operations_total{operation=\"atomic_write\"}";
                     default ->
                         name.startsWith("failed_")
                                 ? "failures_total{cause=\"" + name.substring("failed_".length()) + "\"}"
