@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -92,16 +91,16 @@ public final class AllocationGate {
             throws RunnerException {
         out.println(Allocation.HEADING);
         final List<String> faults = new ArrayList<>();
-        final Map<Boolean, TreeMap<String, Double>> parts = baseline.allowedBytes().entrySet().stream()
-                .collect(Collectors.partitioningBy(
-                        entry -> entry.getKey().contains(IN_FLIGHT + "="),
-                        Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, same) -> one, TreeMap::new)));
-        if (!parts.get(false).isEmpty()) {
-            faults.addAll(check(new AllocationBaseline(parts.get(false)), options, ITERATIONS, ITERATION_MS, out));
+        final TreeMap<String, Double> local = new TreeMap<>();
+        final TreeMap<String, Double> network = new TreeMap<>();
+        baseline.allowedBytes()
+                .forEach((name, bytes) -> (name.contains(IN_FLIGHT + "=") ? network : local).put(name, bytes));
+        if (!local.isEmpty()) {
+            faults.addAll(check(new AllocationBaseline(local), options, ITERATIONS, ITERATION_MS, out));
         }
-        if (!parts.get(true).isEmpty()) {
-            faults.addAll(check(
-                    new AllocationBaseline(parts.get(true)), options, NETWORK_ITERATIONS, NETWORK_ITERATION_MS, out));
+        if (!network.isEmpty()) {
+            faults.addAll(
+                    check(new AllocationBaseline(network), options, NETWORK_ITERATIONS, NETWORK_ITERATION_MS, out));
         }
         return faults;
     }
