@@ -67,6 +67,14 @@ record AllocationBaseline(SortedMap<String, Double> allowedBytes) {
         return benchmark + (parameters.isEmpty() ? "" : " " + new TreeMap<>(parameters));
     }
 
+    /** Splits it, since JMH gives the values of a parameter to every benchmark of a run that has one of that name. */
+    List<AllocationBaseline> perBenchmark() {
+        final Map<String, SortedMap<String, Double>> parts = new TreeMap<>();
+        allowedBytes.forEach((name, bytes) ->
+                parts.computeIfAbsent(benchmarkOf(name), any -> new TreeMap<>()).put(name, bytes));
+        return parts.values().stream().map(AllocationBaseline::new).toList();
+    }
+
     /** The benchmarks that are listed, as patterns that match nothing else. */
     List<String> patterns() {
         final Set<String> patterns = new LinkedHashSet<>();

@@ -50,7 +50,7 @@ public final class AllocationGate {
      */
     private static final String IN_FLIGHT = "inFlight";
 
-    private static final int NETWORK_ITERATIONS = 8;
+    private static final int NETWORK_ITERATIONS = 16;
     private static final int NETWORK_ITERATION_MS = 1_000;
 
     private AllocationGate() {}
@@ -91,16 +91,11 @@ public final class AllocationGate {
             throws RunnerException {
         out.println(Allocation.HEADING);
         final List<String> faults = new ArrayList<>();
-        final TreeMap<String, Double> local = new TreeMap<>();
-        final TreeMap<String, Double> network = new TreeMap<>();
-        baseline.allowedBytes()
-                .forEach((name, bytes) -> (name.contains(IN_FLIGHT + "=") ? network : local).put(name, bytes));
-        if (!local.isEmpty()) {
-            faults.addAll(check(new AllocationBaseline(local), options, ITERATIONS, ITERATION_MS, out));
-        }
-        if (!network.isEmpty()) {
+        for (final AllocationBaseline one : baseline.perBenchmark()) {
             faults.addAll(
-                    check(new AllocationBaseline(network), options, NETWORK_ITERATIONS, NETWORK_ITERATION_MS, out));
+                    one.parameters().containsKey(IN_FLIGHT)
+                            ? check(one, options, NETWORK_ITERATIONS, NETWORK_ITERATION_MS, out)
+                            : check(one, options, ITERATIONS, ITERATION_MS, out));
         }
         return faults;
     }
