@@ -207,8 +207,8 @@ class UpgradeIT {
                 one.run("FLUSHALL");
                 commands.succeed(today, "redis rebuild --target=" + target);
                 commands.succeed(today, "redis configure --atomic --redis-prefix=q: --target=" + target);
-                final String increment = "atomic increment --transport=redis --consistency=linearizable --timeout=30s"
-                        + PATIENT + " --target=" + target + " counter";
+                final String increment = "atomic increment --transport=redis --timeout=30s" + PATIENT + " --target="
+                        + target + " counter";
                 assertEquals("1", commands.succeed(today, increment).strip());
                 load.awaitProgress();
 
