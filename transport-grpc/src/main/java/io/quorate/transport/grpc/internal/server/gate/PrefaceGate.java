@@ -36,6 +36,8 @@ public final class PrefaceGate extends ByteToMessageDecoder {
         if (!ByteBufUtil.equals(in, in.readerIndex(), PREFACE, PREFACE.readerIndex(), known)) {
             LOG.debug("{} does not speak HTTP/2", context.channel().remoteAddress());
             in.skipBytes(in.readableBytes());
+            // The settings of HTTP/2 are still queued. From them, a TLS client learns that this is no TLS server.
+            context.flush();
             context.close();
         } else if (known == PREFACE.readableBytes()) {
             final Http2ConnectionHandler http2 = context.pipeline().get(Http2ConnectionHandler.class);
