@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -25,6 +26,8 @@ import org.rocksdb.WriteOptions;
 
 /** An open RocksDB with everything native that belongs to it. Thread-safe but for {@link #close()}, after which no call may follow. */
 final class Database implements AutoCloseable {
+    private static final int COPY_TRIES = 5;
+
     private static final int OPEN_FILES = 512;
     private static final int BLOOM_BITS = 10;
     private static final int LOG_FILES = 3;
@@ -164,9 +167,23 @@ final class Database implements AutoCloseable {
     }
 
     /** Copies the database as it is now; files that never change again are linked where the file system can. */
-    void copyTo(final Path target) throws RocksDBException {
-        try (Checkpoint checkpoint = Checkpoint.create(db)) {
-            checkpoint.createCheckpoint(target.toString());
+    void copyTo(final Path target) throws RocksDBException, IOException {
+        for (int triesLeft = COPY_TRIES - 1; ; triesLeft--) {
+            try (Checkpoint checkpoint = Checkpoint.create(db)) {
+                checkpoint.createCheckpoint(target.toString());
+            }
+            // RocksDB copies a log up to the size that it had, and takes a size of 0 for "all of it". Such a copy runs
+            // on into the padding, and may find later writes behind zeros, which is damage.
+            final List<Path> logs = LogSync.logsOf(target);
+            final WriteAheadLog newest = logs.isEmpty() ? null : WriteAheadLog.read(logs.get(logs.size() - 1));
+            if (newest == null || newest.damagedAt() < 0 || (triesLeft == 0 && !newest.hasWritesBehindDamage())) {
+                return;
+            }
+            if (triesLeft == 0) {
+                throw new IOException("each of " + COPY_TRIES + " copies to " + target
+                        + " had a damaged log: check the store with 'quorate node check'");
+            }
+            StoreFolder.deleteAll(target);
         }
     }
 

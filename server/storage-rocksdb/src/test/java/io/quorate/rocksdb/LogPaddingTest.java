@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -164,7 +165,7 @@ class LogPaddingTest {
     }
 
     /** A copy that went on into the zeros could find later writes behind them. */
-    @Test
+    @RepeatedTest(10)
     void shouldCopyNoPaddingWhenABackupIsMadeUnderLoad() throws Exception {
         final Path data = temp.resolve("data");
         try (Database database = Database.open(data, Database.Access.CREATE, DiskOptions.LEAST_MEMORY_BYTES)) {
@@ -176,7 +177,7 @@ class LogPaddingTest {
                     before.add(acknowledged.get());
                     try {
                         database.copyTo(temp.resolve("copy-" + i));
-                    } catch (final RocksDBException e) {
+                    } catch (final RocksDBException | IOException e) {
                         throw new IllegalStateException(e);
                     }
                 }
