@@ -164,6 +164,7 @@ final class Session implements OpenRequests.Protocol {
             out.flush();
             if (!channel.isWritable() && channel.isActive() && !isOver) {
                 countUnread();
+                packer.shrink();
             }
         } while (large.canWrite() && unreadBytes == 0 && channel.isActive());
     }

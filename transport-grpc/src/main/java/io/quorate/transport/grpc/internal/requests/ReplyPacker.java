@@ -104,6 +104,13 @@ public final class ReplyPacker {
         receiver.onFrame(frame, length);
     }
 
+    /** Lets go of a grown buffer, if it is empty. Nothing else bounds the buffers of clients that do not read. */
+    public void shrink() {
+        if (count == 0 && frame.capacity() > FrameSizes.INITIAL_BYTES) {
+            frame = ByteBuffer.allocate(FrameSizes.INITIAL_BYTES);
+        }
+    }
+
     private void makeRoom(final int entryBytes) {
         if (at + entryBytes > FrameFormat.MAX_FRAME_BYTES) {
             send();

@@ -238,6 +238,9 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
             onFault(e);
             return;
         }
+        if (requests.isInFrame() && !call.isReady()) {
+            replies.packer().shrink();
+        }
         share.rest();
         readOn();
         endWhenIdle();
