@@ -208,7 +208,7 @@ public final class AsyncQuorateClient {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public CompletableFuture<Fate> fateOf(final byte[] key, final Version version, final CallOptions options) {
-        return futures.fateOf(key, version, options, options.executor());
+        return futures.fateOf(key, version, options);
     }
 
     /**
@@ -224,7 +224,7 @@ public final class AsyncQuorateClient {
      */
     public CompletableFuture<PutResult> resume(
             final byte[] key, final byte[] value, final Version version, final CallOptions options) {
-        return futures.resume(key, value, version, options, options.executor());
+        return futures.resume(key, value, version, options);
     }
 
     /**
@@ -238,7 +238,7 @@ public final class AsyncQuorateClient {
      */
     public CompletableFuture<DeleteResult> resumeDelete(
             final byte[] key, final Version version, final CallOptions options) {
-        return futures.resumeDelete(key, version, options, options.executor());
+        return futures.resumeDelete(key, version, options);
     }
 
     /**
@@ -255,7 +255,7 @@ public final class AsyncQuorateClient {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public CompletableFuture<Version> purge(final byte[] key, final Version version, final CallOptions options) {
-        return futures.purge(key, version, options, options.executor());
+        return futures.purge(key, version, options);
     }
 
     /**

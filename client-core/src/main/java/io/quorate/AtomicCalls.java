@@ -5,6 +5,7 @@ import io.quorate.call.Calls;
 import io.quorate.call.ManagedFuture;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.slot.Patient;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +27,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts every operation on an atomic key, for the blocking and the future-based API.
  *
- * <p><b>Threads.</b> Thread-safe; never blocks.
+ * <p><b>Threads.</b> Thread-safe; only {@link #blocking()} calls block, while they wait for room.
  *
  * @param calls the client's calls
  * @param options timeout and executor
  * @param ttlMs the TTL of writes, 0 for none
+ * @param whenFull what they do without room
  */
-record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
+record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFull) {
+
+    /** What an operation does if the client has no room for it. */
+    enum WhenFull {
+        FAIL,
+        WAIT,
+        /** For a lease: waiting callers would otherwise take all room, and it would be lost. There is one at a time. */
+        PASS
+    }
 
     private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
     private static final Duration LONGEST_TTL = Duration.ofDays(36_500);
@@ -42,16 +53,21 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
                     "ttl=" + ttl + " must be 1 ms to 100 years: leave it out for a value that never expires");
         }
         return new AtomicCalls(
-                calls, options, ttl.plusNanos(SHORTEST_TTL.toNanos() - 1).toMillis());
+                calls, options, ttl.plusNanos(SHORTEST_TTL.toNanos() - 1).toMillis(), whenFull);
     }
 
     AtomicCalls with(final CallOptions newOptions) {
-        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttlMs);
+        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttlMs, whenFull);
     }
 
     /** A thread that waits needs no executor. */
-    AtomicCalls withoutExecutor() {
-        return with(CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())));
+    AtomicCalls blocking() {
+        return new AtomicCalls(
+                calls, CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())), ttlMs, WhenFull.WAIT);
+    }
+
+    AtomicCalls ofLease() {
+        return new AtomicCalls(calls, options, ttlMs, WhenFull.PASS);
     }
 
     long timeoutNs() {
@@ -71,7 +87,8 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
     }
 
     CallFuture<AtomicValue> get(final byte[] key) {
-        return begin(verdict -> valueOf(verdict.after()), handler -> engine().get(key.clone(), timeoutNs(), handler));
+        return begin(key.length, verdict -> valueOf(verdict.after()), (handler, leftNs) -> engine().get(
+                        key.clone(), leftNs, handler));
     }
 
     CallFuture<AtomicResult> put(final byte[] key, final byte[] value, final UnaryOperator<Change> condition) {
@@ -81,7 +98,11 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
 
     CallFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
         Objects.requireNonNull(function, "function");
-        return change(key, null, Changes.update(function, ttlMs, engine()::invalid));
+        return change(key, null, updateBy(function));
+    }
+
+    Change updateBy(final UnaryOperator<byte @Nullable []> function) {
+        return Changes.update(function, ttlMs, engine()::invalid);
     }
 
     UnaryOperator<byte @Nullable []> onText(final UnaryOperator<@Nullable String> function) {
@@ -98,8 +119,9 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
 
     CallFuture<AtomicResult> change(final byte[] key, final byte @Nullable [] value, final Change change) {
         return begin(
+                (long) key.length + (value == null ? 0 : value.length),
                 verdict -> new AtomicResult(verdict.isApplied(), valueOf(verdict.after()), valueOf(verdict.before())),
-                handler -> engine().change(key.clone(), value, change, timeoutNs(), handler));
+                (handler, leftNs) -> engine().change(key.clone(), value, change, leftNs, handler));
     }
 
     CallFuture<AtomicFate> fateOf(final byte[] key, final List<Version> attempts) {
@@ -107,8 +129,8 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
         if (asked.isEmpty()) {
             throw new IllegalArgumentException("attempts is empty: pass the attempts() of the InDoubtException");
         }
-        return begin(verdict -> fateOf(asked, verdict.lineage()), handler -> engine().settle(
-                        key.clone(), timeoutNs(), handler));
+        return begin(key.length, verdict -> fateOf(asked, verdict.lineage()), (handler, leftNs) -> engine().settle(
+                        key.clone(), leftNs, handler));
     }
 
     private static AtomicFate fateOf(final List<Version> attempts, final Lineage lineage) {
@@ -119,9 +141,20 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
     }
 
     private <T> CallFuture<T> begin(
-            final Function<Verdict, T> reader, final Function<AtomicCall.Handler, AtomicCall> start) {
+            final long bytes,
+            final Function<Verdict, T> reader,
+            final BiFunction<AtomicCall.Handler, Long, AtomicCall> start) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
-        final AtomicCall call = start.apply(new AtomicCall.Handler() {
+        final Patient patient = whenFull == WhenFull.FAIL ? null : new Patient();
+        if (patient != null && whenFull == WhenFull.PASS) {
+            patient.turn(Patient.Turn.HOLDS_ROOM);
+        }
+        final AtomicCall.Handler handler = new AtomicCall.Handler() {
+            @Override
+            public @Nullable Patient patient() {
+                return patient;
+            }
+
             @Override
             public void onVerdict(final Verdict verdict) {
                 final Throwable fault = verdict.fault();
@@ -140,7 +173,11 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs) {
             public void onError(final QuorateException error) {
                 future.reject(error);
             }
-        });
+        };
+        final AtomicCall first = start.apply(handler, timeoutNs());
+        final AtomicCall call = patient != null && patient.turn() == Patient.Turn.TURNED_AWAY
+                ? calls.entrance().retry(patient, bytes, timeoutNs(), leftNs -> start.apply(handler, leftNs))
+                : first;
         future.onAbort(() -> engine().cancel(call));
         return future;
     }

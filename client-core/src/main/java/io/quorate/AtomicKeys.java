@@ -9,6 +9,7 @@ import io.quorate.version.Version;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ public final class AtomicKeys {
 
     AtomicKeys(final AtomicCalls settings) {
         this.settings = settings;
-        this.calls = settings.withoutExecutor();
+        this.calls = settings.blocking();
         this.blocking = new BlockingCalls(settings.calls(), BlockingCalls.MARGIN_NS);
     }
 
@@ -285,6 +286,28 @@ public final class AtomicKeys {
      */
     public Optional<Lease> acquire(final String name, final Duration ttl, final Duration wait) {
         return new LeaseAcquisition(calls, blocking, name, ttl).await(wait);
+    }
+
+    /**
+     * Returns typed values under a key prefix, with the TTL and options of this view.
+     *
+     * @param <V> the values
+     * @param name the prefix of the keys, without a {@code /}
+     * @param codec turns values into bytes
+     * @return a view; there is nothing to close
+     */
+    public <V> AtomicMap<V> map(final String name, final Codec<V> codec) {
+        return new AtomicKeyMap<>(this, new MapFormat<>(name, codec));
+    }
+
+    /** An update whose function is made for the version of the present value. */
+    AtomicResult updateVersioned(
+            final byte[] key, final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
+        return await(
+                "update",
+                () -> calls.change(
+                        key, null, present -> calls.updateBy(function.apply(present == null ? null : present.version()))
+                                .editOf(present)));
     }
 
     private <T> T await(final String what, final Supplier<CallFuture<T>> start) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param calls starts the operations
  */
-record FutureCalls(Calls calls) {
+record FutureCalls(Calls calls, boolean isBlocking) {
 
     long timeoutNs(final CallOptions options) {
         return options.timeoutNsOr(calls.requestTimeoutNs());
@@ -59,41 +59,34 @@ record FutureCalls(Calls calls) {
     }
 
     CallFuture<PutResult> resume(
-            final byte[] key,
-            final byte[] value,
-            final Version version,
-            final CallOptions options,
-            final @Nullable Executor executor) {
+            final byte[] key, final byte[] value, final Version version, final CallOptions options) {
         return calls.resume(
                 OperationKind.PUT,
                 key,
                 value,
                 Calls.chosen(version),
                 timeoutNs(options),
-                executor,
+                options.executor(),
                 Results.RESUMED_PUT);
     }
 
-    CallFuture<DeleteResult> resumeDelete(
-            final byte[] key, final Version version, final CallOptions options, final @Nullable Executor executor) {
+    CallFuture<DeleteResult> resumeDelete(final byte[] key, final Version version, final CallOptions options) {
         return calls.resume(
                 OperationKind.DELETE,
                 key,
                 Values.EMPTY,
                 Calls.chosen(version),
                 timeoutNs(options),
-                executor,
+                options.executor(),
                 Results.RESUMED_DELETE);
     }
 
-    CallFuture<Version> purge(
-            final byte[] key, final Version version, final CallOptions options, final @Nullable Executor executor) {
-        return calls.purge(key, Calls.chosen(version), timeoutNs(options), executor, Results.VERSION);
+    CallFuture<Version> purge(final byte[] key, final Version version, final CallOptions options) {
+        return calls.purge(key, Calls.chosen(version), timeoutNs(options), options.executor(), Results.VERSION);
     }
 
-    CallFuture<Fate> fateOf(
-            final byte[] key, final Version version, final CallOptions options, final @Nullable Executor executor) {
-        return calls.getConfirmed(key, timeoutNs(options), executor, Results.fateOf(Calls.chosen(version)));
+    CallFuture<Fate> fateOf(final byte[] key, final Version version, final CallOptions options) {
+        return calls.getConfirmed(key, timeoutNs(options), options.executor(), Results.fateOf(Calls.chosen(version)));
     }
 
     CallFuture<List<KeyResult<GetResult>>> getAll(
@@ -157,18 +150,18 @@ record FutureCalls(Calls calls) {
             final @Nullable Executor executor,
             final Function<List<KeyResult<T>>, R> assemble) {
         final boolean wantPrevious = kind != OperationKind.GET && options.wantPrevious();
-        return new Batch<T, KeyResult<T>, R>(
-                        calls,
-                        kind,
-                        keys,
-                        values,
-                        wantPrevious,
-                        timeoutNs(options),
-                        reader,
-                        executor,
-                        KeyResult::new,
-                        assemble)
-                .start();
+        final Batch<T, KeyResult<T>, R> batch = new Batch<>(
+                calls,
+                kind,
+                keys,
+                values,
+                wantPrevious,
+                timeoutNs(options),
+                reader,
+                executor,
+                KeyResult::new,
+                assemble);
+        return isBlocking ? batch.startBlocking() : batch.start();
     }
 
     /**

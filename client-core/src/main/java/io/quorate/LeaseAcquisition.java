@@ -67,7 +67,7 @@ final class LeaseAcquisition {
         } finally {
             if (mayHold) {
                 // Only so that others need not wait for the TTL.
-                final var unused = calls.change(key, null, Changes.ifValue(holder, Changes.DELETE));
+                final var unused = calls.ofLease().change(key, null, Changes.ifValue(holder, Changes.DELETE));
             }
         }
     }
@@ -105,7 +105,7 @@ final class LeaseAcquisition {
             return null;
         }
         final long token = Objects.requireNonNull(result.value().version()).timestamp();
-        final Lease lease = new Lease(calls, blocking, name, holder, token, ttlNs);
+        final Lease lease = new Lease(calls.ofLease(), blocking, name, holder, token, ttlNs);
         // After a slow claim the lease may be over already. The next claim renews it.
         mayHold = !lease.begin(askedNs);
         return mayHold ? null : lease;

@@ -2,12 +2,20 @@ package io.quorate;
 
 import io.quorate.call.BlockingCalls;
 import io.quorate.call.Calls;
+import io.quorate.call.ResultReader;
 import io.quorate.call.Values;
 import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
+import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.operation.Stamps;
+import io.quorate.error.ClockSkewException;
+import io.quorate.error.ErrorDetails;
 import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.Consistency;
+import io.quorate.url.internal.ClientUrl;
+import io.quorate.validation.KeyText;
 import io.quorate.validation.OptionChecks;
 import io.quorate.version.Version;
 import java.time.Duration;
@@ -23,8 +31,8 @@ import java.util.Map;
  * while they wait, so virtual threads are not pinned. On a thread that the client itself needs they throw {@link IllegalStateException}. An
  * interrupt ends a blocking call with {@link io.quorate.error.OperationCancelledException} and leaves the thread interrupted.
  *
- * <p><b>Units.</b> Keys are 1 to 128 bytes and values up to 2048 bytes of printable ASCII, unless you set another
- * {@linkplain QuorateClientBuilder#policy policy}.
+ * <p><b>Units.</b> A client from a URL takes any bytes: keys up to 256, values up to 1 MiB. One from {@link #builder()} takes printable ASCII:
+ * keys up to 128 bytes, values up to 2048. Either can have another {@linkplain QuorateClientBuilder#policy policy}.
  *
  * <p><b>Allocation.</b> A blocking get, put or delete allocates its result and one object
  * of at most 64 bytes.
@@ -49,15 +57,42 @@ public final class QuorateClient implements AutoCloseable {
 
     QuorateClient(final Calls calls) {
         this.calls = calls;
-        this.futures = new FutureCalls(calls);
+        this.futures = new FutureCalls(calls, true);
+        final FutureCalls neverBlocking = new FutureCalls(calls, false);
         this.blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
-        this.async = new AsyncQuorateClient(futures);
-        this.callbacks = new CallbackQuorateClient(futures);
-        this.atomic = new AtomicKeys(new AtomicCalls(calls, CallOptions.DEFAULT, 0));
+        this.async = new AsyncQuorateClient(neverBlocking);
+        this.callbacks = new CallbackQuorateClient(neverBlocking);
+        this.atomic = new AtomicKeys(new AtomicCalls(calls, CallOptions.DEFAULT, 0, AtomicCalls.WhenFull.FAIL));
     }
 
     /**
-     * Starts configuring a client.
+     * Connects to the cluster of a URL; the same as {@code builder(url).connect()}.
+     *
+     * @param url for example {@code quorate://a:7001,b:7001?timeout=500ms}
+     * @return the client
+     */
+    public static QuorateClient connect(final String url) {
+        return builder(url).connect();
+    }
+
+    /**
+     * Starts configuring a client from a URL. The scheme picks the transport, whose artifact must be on the class path: {@code quorate://} is
+     * direct; the others are {@code quorate+grpc://}, {@code quorate+redis://} and {@code quorate+embedded://}.
+     *
+     * <p>Unless they are set, the client takes N, hash, virtual nodes and {@code LINEARIZABLE} from the cluster, R and W are a majority of N, and
+     * keys and values may be any bytes.
+     *
+     * @param url scheme, servers, and parameters with the names of the command line's options; {@code docs/client.md} lists them
+     * @return a builder with the URL's options, which further calls override
+     * @throws IllegalArgumentException if the URL is malformed, or has an unknown parameter
+     */
+    public static QuorateClientBuilder builder(final String url) {
+        final ClientUrl parsed = ClientUrl.parse(url);
+        return new UrlOptions(parsed).applyTo(new QuorateClientBuilder(parsed));
+    }
+
+    /**
+     * Starts configuring a client without a URL.
      *
      * @return a builder with every option at its default
      */
@@ -78,6 +113,18 @@ public final class QuorateClient implements AutoCloseable {
     /** {@return the cluster's atomic keys, a key space of their own with conditional writes, counters, expiry and leases} */
     public AtomicKeys atomic() {
         return atomic;
+    }
+
+    /**
+     * Returns typed values under a key prefix, in plain keys. {@link AtomicKeys#map} does the same for atomic keys.
+     *
+     * @param <V> the values
+     * @param name the prefix of the keys, without a {@code /}
+     * @param codec turns values into bytes
+     * @return a view; there is nothing to close
+     */
+    public <V> QuorateMap<V> map(final String name, final Codec<V> codec) {
+        return new PlainKeyMap<>(this, new MapFormat<>(name, codec));
     }
 
     /**
@@ -345,8 +392,48 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public Fate fateOf(final byte[] key, final Version version, final CallOptions options) {
-        blocking.check("fateOf");
-        return blocking.await(futures.fateOf(key, version, options, null), futures.timeoutNs(options), "fateOf");
+        return getConfirmed("fateOf", key, options, Results.fateOf(Calls.chosen(version)));
+    }
+
+    /**
+     * Creates a version for a write that has not begun, so that you can log it first. Write by {@link #resume} or {@link #resumeDelete}, and use
+     * the version for one value only. The write is ordered as if it had begun now.
+     *
+     * <p>At {@code LINEARIZABLE} this reads the key, because the version must be above its present one. Otherwise it sends nothing.
+     *
+     * @param key text, encoded as UTF-8
+     * @return a version that no other write has
+     */
+    public Version newVersion(final String key) {
+        return newVersion(calls.encode("key", key));
+    }
+
+    /**
+     * Like {@link #newVersion(String)}, for bytes.
+     *
+     * @param key bytes
+     * @return a version that no other write has
+     */
+    public Version newVersion(final byte[] key) {
+        // Until the client is connected, its level is not known.
+        final boolean mustRead = !calls.entrance().isOpen() || replication().consistency() == Consistency.LINEARIZABLE;
+        final Version present =
+                mustRead ? getConfirmed("newVersion", key, CallOptions.DEFAULT, Results.VERSION) : Version.NONE;
+        final Version next = calls.engine().part(Stamps.class).newVersion(present.timestamp());
+        if (next == null) {
+            throw new ClockSkewException(
+                    "key \"" + KeyText.of(key) + "\" has version " + present + ", which is too far ahead of this"
+                            + " machine's clock: set the clock, or purge that version",
+                    ErrorDetails.PERMANENT);
+        }
+        return next;
+    }
+
+    private <T> T getConfirmed(
+            final String what, final byte[] key, final CallOptions options, final ResultReader<T> reader) {
+        return blocking.call(
+                what, key.length, futures.timeoutNs(options), reader, (timeoutNs, handler, call) -> calls.engine()
+                        .getConfirmed(key, timeoutNs, handler, call));
     }
 
     /**
@@ -361,8 +448,13 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public PutResult resume(final byte[] key, final byte[] value, final Version version, final CallOptions options) {
-        blocking.check("resume");
-        return blocking.await(futures.resume(key, value, version, options, null), futures.timeoutNs(options), "resume");
+        return blocking.call(
+                "resume",
+                (long) key.length + value.length,
+                futures.timeoutNs(options),
+                Results.RESUMED_PUT,
+                (timeoutNs, handler, call) -> calls.engine()
+                        .resume(OperationKind.PUT, key, value, Calls.chosen(version), timeoutNs, handler, call));
     }
 
     /**
@@ -375,9 +467,20 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public DeleteResult resumeDelete(final byte[] key, final Version version, final CallOptions options) {
-        blocking.check("resumeDelete");
-        return blocking.await(
-                futures.resumeDelete(key, version, options, null), futures.timeoutNs(options), "resumeDelete");
+        return blocking.call(
+                "resumeDelete",
+                key.length,
+                futures.timeoutNs(options),
+                Results.RESUMED_DELETE,
+                (timeoutNs, handler, call) -> calls.engine()
+                        .resume(
+                                OperationKind.DELETE,
+                                key,
+                                Values.EMPTY,
+                                Calls.chosen(version),
+                                timeoutNs,
+                                handler,
+                                call));
     }
 
     /**
@@ -394,8 +497,13 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public Version purge(final byte[] key, final Version version, final CallOptions options) {
-        blocking.check("purge");
-        return blocking.await(futures.purge(key, version, options, null), futures.timeoutNs(options), "purge");
+        return blocking.call(
+                "purge",
+                key.length,
+                futures.timeoutNs(options),
+                Results.VERSION,
+                (timeoutNs, handler, call) ->
+                        calls.engine().purge(key, Calls.chosen(version), timeoutNs, handler, call));
     }
 
     /**
@@ -492,6 +600,11 @@ public final class QuorateClient implements AutoCloseable {
     /** {@return the health of every node, as this client sees it now; sends no request} */
     public List<NodeStatus> nodes() {
         return calls.engine().nodes();
+    }
+
+    /** {@return N, R, W and the level in use; what the cluster decides has its default until the client is connected} */
+    public Replication replication() {
+        return calls.engine().replication();
     }
 
     /** {@return whether this client's view of the ring can be trusted now; sends no request} */

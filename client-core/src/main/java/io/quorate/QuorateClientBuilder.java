@@ -3,6 +3,8 @@ package io.quorate;
 import io.quorate.call.ClientConfig;
 import io.quorate.call.Startup;
 import io.quorate.engine.EngineConfig;
+import io.quorate.engine.EngineConfig.Adopted;
+import io.quorate.engine.Replication;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
@@ -10,18 +12,22 @@ import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.Seeds;
 import io.quorate.time.Env;
+import io.quorate.transport.DialTimeout;
 import io.quorate.transport.Transport;
+import io.quorate.url.internal.ClientUrl;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.validation.OptionChecks;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures and connects a {@link QuorateClient}. Required: servers ({@link #target} or {@link #seeds}) and a {@link #transport}. Everything
- * else has a default. If you set an option twice, the last value counts.
+ * Configures and connects a {@link QuorateClient}. Without a URL, it needs servers ({@link #target} or {@link #seeds}) and a
+ * {@link #transport}. Everything else has a default; {@link QuorateClient#builder(String)} says which ones differ with a URL. If you set an option twice, the last value counts.
  *
  * <p><b>Threads.</b> Not thread-safe. Only {@link #connect()} blocks.
  *
@@ -41,6 +47,14 @@ public final class QuorateClientBuilder {
     private static final int DEFAULT_QUORUM = 2;
     private static final int DEFAULT_BATCH_CONCURRENCY = 128;
 
+    /** The default attempt timeout is this part of the request timeout, and at most that of the defaults. */
+    private static final int ATTEMPTS_PER_REQUEST = 4;
+
+    private final @Nullable ClientUrl url;
+    /** What the cluster decides: with a URL, whatever has not been set. */
+    private final Set<Adopted> adopted = EnumSet.noneOf(Adopted.class);
+
+    private boolean connectInBackground;
     private List<String> seeds = List.of();
     private @Nullable Transport transport;
     private boolean closeTransport = true;
@@ -59,9 +73,9 @@ public final class QuorateClientBuilder {
     private String zone = READS.zone();
     private int largeValueBytes = READS.largeValueBytes();
 
-    private Duration dialTimeout = Duration.ofNanos(TIMING.dialTimeoutNs());
+    private @Nullable Duration dialTimeout;
     private Duration requestTimeout = Duration.ofNanos(TIMING.requestTimeoutNs());
-    private Duration attemptTimeout = Duration.ofNanos(TIMING.attemptTimeoutNs());
+    private @Nullable Duration attemptTimeout;
     private int maxRetries = TIMING.maxRetries();
     private Duration backoffBase = Duration.ofNanos(TIMING.backoffBaseNs());
     private Duration backoffCap = Duration.ofNanos(TIMING.backoffCapNs());
@@ -76,9 +90,16 @@ public final class QuorateClientBuilder {
     private int maxPendingRepairs = LIMITS.maxPendingRepairs();
     private int repairsPerSecond = LIMITS.repairsPerSecond();
     private int failuresUntilSick = LIMITS.failuresUntilSick();
-    private int batchConcurrency = DEFAULT_BATCH_CONCURRENCY;
+    private @Nullable Integer batchConcurrency;
 
-    QuorateClientBuilder() {}
+    QuorateClientBuilder() {
+        this.url = null;
+    }
+
+    QuorateClientBuilder(final ClientUrl url) {
+        this.url = url;
+        adopted.addAll(EnumSet.allOf(Adopted.class));
+    }
 
     /**
      * Sets the seed servers as one string. With Quorate nodes one reachable seed is enough: it names the others. With older servers, list all of
@@ -155,6 +176,7 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder replicationFactor(final int n) {
         replicationFactor = n;
+        adopted.remove(Adopted.REPLICATION_FACTOR);
         return this;
     }
 
@@ -167,6 +189,7 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder readQuorum(final int r) {
         readQuorum = r;
+        adopted.remove(Adopted.READ_QUORUM);
         return this;
     }
 
@@ -178,6 +201,7 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder writeQuorum(final int w) {
         writeQuorum = w;
+        adopted.remove(Adopted.WRITE_QUORUM);
         return this;
     }
 
@@ -189,6 +213,7 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder consistency(final Consistency newConsistency) {
         consistency = Objects.requireNonNull(newConsistency, "consistency");
+        adopted.remove(Adopted.CONSISTENCY);
         return this;
     }
 
@@ -235,6 +260,7 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder keyHash(final KeyHash newKeyHash) {
         keyHash = Objects.requireNonNull(newKeyHash, "keyHash");
+        adopted.remove(Adopted.KEY_HASH);
         return this;
     }
 
@@ -246,6 +272,7 @@ public final class QuorateClientBuilder {
      */
     public QuorateClientBuilder vnodesPerWeight(final int count) {
         vnodesPerWeight = count;
+        adopted.remove(Adopted.VNODES);
         return this;
     }
 
@@ -261,13 +288,28 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets how long {@link #connect()} waits for the first server to answer. Default: 5 s.
+     * Sets how long {@link #connect()} waits for the first server to answer. Default: 5 s, or the transport's if that is longer. The
+     * transport's dials follow it, unless the transport has its own. If every server refuses the connection, {@link #connect()} fails at once.
      *
      * @param timeout one limit for all seeds, which are dialled in parallel
      * @return this
      */
     public QuorateClientBuilder dialTimeout(final Duration timeout) {
         dialTimeout = Objects.requireNonNull(timeout, "dialTimeout");
+        return this;
+    }
+
+    /**
+     * Sets whether {@link #connect()} returns at once, so that a service can start before its cluster. Default: false.
+     *
+     * <p>The client then dials until it is closed. Until it is connected, {@link QuorateClient#ringHealth()} says why not, and operations fail with
+     * {@link io.quorate.error.NoNodesException}: blocking calls at their deadline, others at once.
+     *
+     * @param inBackground true to return a client that may not be connected yet
+     * @return this
+     */
+    public QuorateClientBuilder connectInBackground(final boolean inBackground) {
+        connectInBackground = inBackground;
         return this;
     }
 
@@ -283,8 +325,9 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets how long a replica may be silent before the client retries it. Default: 500 ms. A node that is busy sending other replies does not
-     * count as silent, if the transport can tell. The last attempt may use all the time that the operation has left.
+     * Sets how long a replica may be silent before the client retries it. Default: a quarter of the request timeout, at most 500 ms;
+     * without a URL, 500 ms if the request timeout is that long.
+     * A node that is busy sending other replies does not count as silent, if the transport can tell. The last attempt may use all the time that the operation has left.
      *
      * @param timeout at most the request timeout
      * @return this
@@ -356,8 +399,8 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets how many operations may be in flight. Beyond that, operations fail at once with {@link io.quorate.error.OverloadedException}.
-     * Default: 10,000.
+     * Sets how many operations may be in flight. Beyond that, blocking calls wait for room within their deadline, and others fail
+     * at once with {@link io.quorate.error.OverloadedException}. Default: 10,000.
      *
      * @param count 1 to 500,000
      * @return this
@@ -368,7 +411,7 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets how many key and value bytes may be in flight. Beyond that, operations fail as with {@link #maxInFlight}. Default: 64 MiB.
+     * Sets how many key and value bytes may be in flight. Beyond that, it is as with {@link #maxInFlight}. Default: 64 MiB.
      *
      * @param bytes at least the largest key and value that the policy allows
      * @return this
@@ -425,7 +468,7 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets how many operations of one {@code getAll} or {@code putAll} run in parallel. Default: 128.
+     * Sets how many operations of one {@code getAll} or {@code putAll} run in parallel. Default: 128, or {@link #maxInFlight} if that is less.
      *
      * @param count 1 to {@link #maxInFlight}
      * @return this
@@ -436,7 +479,7 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Connects and waits until a server has answered.
+     * Connects and waits until a server has answered, unless it {@linkplain #connectInBackground connects in the background}.
      *
      * @return the client
      * @throws IllegalArgumentException if options are invalid
@@ -460,14 +503,36 @@ public final class QuorateClientBuilder {
     }
 
     ClientConfig check() {
-        if (transport == null) {
+        final int majority = replicationFactor / 2 + 1;
+        final Replication replication = new Replication(
+                new RingConfig(keyHash, vnodesPerWeight, replicationFactor),
+                adopted.contains(Adopted.READ_QUORUM) ? majority : readQuorum,
+                adopted.contains(Adopted.WRITE_QUORUM) ? majority : writeQuorum,
+                consistency);
+        if (transport != null) {
+            return check(replication, transport, closeTransport);
+        }
+        if (url == null) {
             throw new IllegalArgumentException(
                     "transport is missing: set it by transport(...), for example to the gRPC transport");
         }
+        final Transport ofUrl = url.scheme().provider().create(url, replication, policy);
+        try {
+            return check(replication, ofUrl, true);
+        } catch (final RuntimeException e) {
+            ofUrl.close();
+            throw e;
+        }
+    }
+
+    private ClientConfig check(final Replication replication, final Transport used, final boolean closesIt) {
+        final long requestNs = OptionChecks.durationNs("requestTimeout", requestTimeout);
         final EngineConfig.Timing timing = new EngineConfig.Timing(
-                OptionChecks.durationNs("dialTimeout", dialTimeout),
-                OptionChecks.durationNs("requestTimeout", requestTimeout),
-                OptionChecks.durationNs("attemptTimeout", attemptTimeout),
+                agreeOnDialTimeoutNs(used.dialTimeout()),
+                requestNs,
+                attemptTimeout == null
+                        ? Math.max(1, defaultAttemptTimeoutNs(requestNs))
+                        : OptionChecks.durationNs("attemptTimeout", attemptTimeout),
                 maxRetries,
                 OptionChecks.durationNs("retryBackoff base", backoffBase),
                 OptionChecks.durationNs("retryBackoff cap", backoffCap),
@@ -478,15 +543,37 @@ public final class QuorateClientBuilder {
         final EngineConfig.Limits limits = new EngineConfig.Limits(
                 maxInFlight, maxInFlightBytes, maxLingering, maxPendingRepairs, repairsPerSecond, failuresUntilSick);
         final EngineConfig engine = new EngineConfig(
-                Seeds.check(seeds, transport.defaultPort()),
-                new RingConfig(keyHash, vnodesPerWeight, replicationFactor),
-                readQuorum,
-                writeQuorum,
-                consistency,
+                Seeds.check(seeds.isEmpty() ? used.defaultSeeds() : seeds, used.defaultPort()),
+                replication.ring(),
+                replication.readQuorum(),
+                replication.writeQuorum(),
+                replication.consistency(),
                 policy,
                 timing,
                 limits,
-                new EngineConfig.Reads(readFanOut, zone, largeValueBytes));
-        return new ClientConfig(engine, transport, closeTransport, env, listener, batchConcurrency);
+                new EngineConfig.Reads(readFanOut, zone, largeValueBytes),
+                new EngineConfig.Start(EnumSet.copyOf(adopted), connectInBackground, attemptTimeout == null));
+        final int batch =
+                batchConcurrency == null ? Math.min(DEFAULT_BATCH_CONCURRENCY, maxInFlight) : batchConcurrency;
+        return new ClientConfig(engine, used, closesIt, env, listener, batch);
+    }
+
+    private long defaultAttemptTimeoutNs(final long requestNs) {
+        final long longestNs = TIMING.attemptTimeoutNs();
+        // Released programs keep the attempt timeout that they have had.
+        return url == null && requestNs >= longestNs
+                ? longestNs
+                : Math.min(longestNs, requestNs / ATTEMPTS_PER_REQUEST);
+    }
+
+    private long agreeOnDialTimeoutNs(final @Nullable DialTimeout ofTransport) {
+        if (dialTimeout == null) {
+            return Math.max(TIMING.dialTimeoutNs(), ofTransport == null ? 0 : ofTransport.ns());
+        }
+        final long ns = OptionChecks.durationNs("dialTimeout", dialTimeout);
+        if (ofTransport != null) {
+            ofTransport.follow(ns);
+        }
+        return ns;
     }
 }

@@ -233,7 +233,7 @@ class BlockingCallTest {
     @Test
     void shouldNotWaitForEverForAnEngineThatNeverDecides() throws InterruptedException {
         engine.cancelDecides = false;
-        final Calls calls = new Calls(engine, new SystemEnv("never started"), fixture.faults, 2_000_000, 2, 3, 1);
+        final Calls calls = new Calls(engine, new SystemEnv("never started"), fixture.faults, 2_000_000, 1);
         final BlockingCalls impatient = new BlockingCalls(calls, 1_000_000);
         final IllegalStateException broken = assertThrows(
                 IllegalStateException.class,
@@ -249,7 +249,8 @@ class BlockingCallTest {
     void shouldNotWaitForEverForABatchThatIsNeverDecided() throws InterruptedException {
         engine.cancelDecides = false;
         final BlockingCalls impatient = new BlockingCalls(fixture.calls, 1_000_000);
-        final CallFuture<GetResult> future = new FutureCalls(fixture.calls).get(new byte[] {'k'}, CallOptions.DEFAULT);
+        final CallFuture<GetResult> future =
+                new FutureCalls(fixture.calls, false).get(new byte[] {'k'}, CallOptions.DEFAULT);
         assertThrows(IllegalStateException.class, () -> impatient.await(future, 2_000_000, "getAll"));
         assertTrue(engine.wasCancelled(engine.next()));
     }

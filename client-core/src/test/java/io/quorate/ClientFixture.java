@@ -14,7 +14,7 @@ final class ClientFixture {
     final ManualEnv env = new ManualEnv();
     final RecordingListener listener = new RecordingListener(true);
     final Faults faults = new Faults(engine.metrics(), listener);
-    final Calls calls = new Calls(engine, env, faults, TIMEOUT_NS, 2, 3, CONCURRENCY);
+    final Calls calls = new Calls(engine, env, faults, TIMEOUT_NS, CONCURRENCY);
     final QuorateClient client = new QuorateClient(calls);
     final AsyncQuorateClient async = client.async();
 }

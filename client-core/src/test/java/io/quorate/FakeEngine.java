@@ -8,6 +8,7 @@ import io.quorate.engine.Engine;
 import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.OperationView;
+import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.StartHandler;
 import io.quorate.error.ErrorDetails;
@@ -17,6 +18,8 @@ import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Gauges;
 import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.Consistency;
+import io.quorate.ring.RingConfig;
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -215,6 +218,11 @@ final class FakeEngine implements Engine {
     @Override
     public List<NodeStatus> nodes() {
         return List.of();
+    }
+
+    @Override
+    public Replication replication() {
+        return new Replication(RingConfig.DEFAULT, 2, 3, Consistency.QUORUM);
     }
 
     @Override

@@ -145,7 +145,6 @@ class QuorateClientBuilderTest {
                 mistake(
                         b -> b.attemptTimeout(Duration.ofSeconds(3)),
                         "attemptTimeout=PT3S > requestTimeout=PT2S: lower attemptTimeout or raise requestTimeout"),
-                mistake(b -> b.requestTimeout(Duration.ofMillis(400)), "attemptTimeout=PT0.5S > requestTimeout=PT0.4S"),
                 mistake(
                         b -> b.requestTimeout(Duration.ZERO),
                         "requestTimeout=PT0S must be more than 0, and at most 24 hours"),
@@ -178,7 +177,7 @@ class QuorateClientBuilderTest {
                 mistake(b -> b.failuresUntilSick(0), "failuresUntilSick=0 must be 1 to 1000"),
                 mistake(b -> b.batchConcurrency(0), "batchConcurrency=0 must be 1 to 500000"),
                 mistake(
-                        b -> b.maxInFlight(100),
+                        b -> b.maxInFlight(100).batchConcurrency(128),
                         "batchConcurrency=128 > maxInFlight=100: lower batchConcurrency or raise maxInFlight"),
                 mistake(b -> b.seeds(List.of()), "seeds is empty: name at least one server as host:port"),
                 mistake(b -> b.target(""), "target=\"\" has an empty server"),

@@ -2,6 +2,8 @@ package io.quorate.call;
 
 import io.quorate.engine.DecisionHandler;
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.Patient.Turn;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
@@ -12,8 +14,11 @@ import io.quorate.validation.KeyText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -34,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Batch<T, E, R> extends CallFuture<R> {
 
-    private static final DecisionHandler HANDLER =
-            (view, attachment) -> ((Batch<?, ?, ?>.Item) attachment).decided(view);
+    private static final DecisionHandler HANDLER = (view, attachment) ->
+            (attachment instanceof PatientItem patient ? patient.item : (Batch<?, ?, ?>.Item) attachment).decided(view);
 
     private final Calls calls;
     private final OperationKind kind;
@@ -61,6 +66,11 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     private volatile @Nullable Thread bursting;
 
     private volatile boolean finishDue;
+
+    /** The turn of the next key; null if no caller is blocked, so that a full client refuses keys. */
+    private volatile @Nullable Turn nextTurn;
+    /** Completes when a key is turned away. No other is started until the caller has waited for its room. */
+    private volatile CompletableFuture<@Nullable Void> stall = new CompletableFuture<>();
 
     /**
      * Creates a batch; {@link #start} starts it.
@@ -103,6 +113,37 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         this.undecided = new AtomicInteger(keys.size());
     }
 
+    /** {@return this, started for a caller that awaits it by {@link BlockingCalls}} */
+    public Batch<T, E, R> startBlocking() {
+        nextTurn = Turn.FIRST;
+        return start();
+    }
+
+    @Override
+    void awaitRoomAsNeeded() throws InterruptedException {
+        while (awaitStall()) {
+            final long bytes = (long) keys.get(begun).length + valueOf(begun).length;
+            final Turn turn = calls.entrance().await(bytes, deadlineNs);
+            try {
+                stall = new CompletableFuture<>();
+                nextTurn = turn;
+                pump();
+            } finally {
+                calls.entrance().release(turn, bytes);
+            }
+        }
+    }
+
+    /** Returns false at the end of the batch, or once it is overdue. */
+    private boolean awaitStall() throws InterruptedException {
+        try {
+            anyOf(this, stall).get(deadlineNs - calls.env().nowNs() + BlockingCalls.MARGIN_NS, TimeUnit.NANOSECONDS);
+            return !isDone() && !aborted;
+        } catch (final ExecutionException | TimeoutException e) {
+            return false;
+        }
+    }
+
     /** {@return this, started} */
     public Batch<T, E, R> start() {
         if (keys.isEmpty()) {
@@ -141,7 +182,9 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         final boolean burst = calls.engine().beginBurst();
         bursting = burst ? Thread.currentThread() : null;
         try {
-            while (begun < keys.size() && inFlight.get() < calls.batchConcurrency()) {
+            while (begun < keys.size()
+                    && inFlight.get() < calls.batchConcurrency()
+                    && (nextTurn != Turn.TURNED_AWAY || aborted)) {
                 begin(begun);
             }
         } finally {
@@ -165,17 +208,32 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         }
         inFlight.incrementAndGet();
         final byte[] key = keys.get(index);
-        final byte[] value = values.isEmpty() ? Values.EMPTY : values.get(index);
+        final Item item = new Item(index);
+        final Turn turn = nextTurn;
+        final Object attachment = turn == null ? item : new PatientItem(item, turn);
         try {
-            tokens.set(index, calls.begin(kind, key, value, wantPrevious, leftNs, HANDLER, new Item(index)));
+            tokens.set(index, calls.begin(kind, key, valueOf(index), wantPrevious, leftNs, HANDLER, attachment));
         } catch (final Throwable fault) {
             aborted = true;
             fail(fault);
+        }
+        if (attachment instanceof PatientItem patient) {
+            if (patient.turn() == Turn.TURNED_AWAY) {
+                inFlight.decrementAndGet();
+                nextTurn = Turn.TURNED_AWAY;
+                stall.complete(null);
+                return;
+            }
+            nextTurn = Turn.FIRST;
         }
         begun = index + 1;
         if (aborted && results.get(index) == null) {
             calls.engine().cancel(tokens.get(index));
         }
+    }
+
+    private byte[] valueOf(final int index) {
+        return values.isEmpty() ? Values.EMPTY : values.get(index);
     }
 
     private void end(final int index, final E result) {
@@ -243,6 +301,16 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         return new OperationCancelledException(
                 "a batch of " + keys.size() + ' ' + kind + "s was cancelled when " + succeeded.get() + " had succeeded",
                 new ErrorDetails(outcome, null, true, List.of(), null));
+    }
+
+    /** A key of a batch whose caller is blocked. */
+    private static final class PatientItem extends Patient {
+        private final Batch<?, ?, ?>.Item item;
+
+        PatientItem(final Batch<?, ?, ?>.Item item, final Turn turn) {
+            this.item = item;
+            turn(turn);
+        }
     }
 
     /** One key of the batch. */

@@ -1,5 +1,7 @@
 package io.quorate.call;
 
+import io.quorate.engine.DecisionHandler;
+import io.quorate.engine.internal.slot.Patient;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
@@ -75,7 +77,60 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final ResultReader<T> reader) {
         check(what);
         final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
-        final long token = calls.begin(kind, key, value, wantPrevious, timeoutNs, BlockingCall.HANDLER, call);
+        long token = calls.begin(kind, key, value, wantPrevious, timeoutNs, BlockingCall.HANDLER, call);
+        if (call.turn() == Patient.Turn.TURNED_AWAY) {
+            token = calls.entrance()
+                    .retry(
+                            call,
+                            (long) key.length + value.length,
+                            timeoutNs,
+                            leftNs -> calls.begin(kind, key, value, wantPrevious, leftNs, BlockingCall.HANDLER, call));
+        }
+        return result(what, call, token, timeoutNs);
+    }
+
+    /** Starts an operation in the engine, and returns its id. */
+    @FunctionalInterface
+    public interface Starter {
+        /**
+         * Starts the operation.
+         *
+         * @param timeoutNs timeout from now
+         * @param handler for the engine
+         * @param attachment for the engine
+         * @return the operation's id
+         */
+        long start(long timeoutNs, DecisionHandler handler, Object attachment);
+    }
+
+    /**
+     * Runs an operation off the hot path, and waits for its result.
+     *
+     * @param <T> the result
+     * @param what name of the called method, for messages
+     * @param bytes of its key and value
+     * @param timeoutNs timeout from now
+     * @param reader creates the result
+     * @param starter starts it
+     * @return the result
+     */
+    public <T> T call(
+            final String what,
+            final long bytes,
+            final long timeoutNs,
+            final ResultReader<T> reader,
+            final Starter starter) {
+        check(what);
+        final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
+        long token = starter.start(timeoutNs, BlockingCall.HANDLER, call);
+        if (call.turn() == Patient.Turn.TURNED_AWAY) {
+            token = calls.entrance()
+                    .retry(call, bytes, timeoutNs, leftNs -> starter.start(leftNs, BlockingCall.HANDLER, call));
+        }
+        return result(what, call, token, timeoutNs);
+    }
+
+    private <T> T result(final String what, final BlockingCall<T> call, final long token, final long timeoutNs) {
         try {
             if (!call.await(timeoutNs + marginNs)) {
                 calls.engine().cancel(token);
@@ -117,6 +172,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
      */
     public <T> T await(final CallFuture<T> future, final long timeoutNs, final String what) {
         try {
+            future.awaitRoomAsNeeded();
             return future.get(timeoutNs + marginNs, TimeUnit.NANOSECONDS);
         } catch (final ExecutionException e) {
             throw rethrow(e.getCause());

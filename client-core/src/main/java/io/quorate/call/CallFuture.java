@@ -35,6 +35,9 @@ public abstract class CallFuture<T> extends OwnThreadFuture<T> {
     /** Requests an early end. {@link #succeed} or {@link #fail} follows, often before this returns. */
     abstract void abort();
 
+    /** Lends the blocked caller's thread to operations that have to wait for room, until there can be none any more. */
+    void awaitRoomAsNeeded() throws InterruptedException {}
+
     /** Whether the caller may repeat the operation although it may have been applied. */
     boolean isSafeToRepeat() {
         return true;

@@ -2,6 +2,8 @@ package io.quorate.call;
 
 import io.quorate.engine.DecisionHandler;
 import io.quorate.engine.Engine;
+import io.quorate.engine.Replication;
+import io.quorate.engine.internal.operation.Entrance;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -19,18 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param env clock for the deadlines of batches
  * @param faults receives exceptions of executors
  * @param requestTimeoutNs default timeout of a call
- * @param readQuorum R, for messages
- * @param writeQuorum W, for messages
  * @param batchConcurrency most concurrent operations of one batch
  */
-public record Calls(
-        Engine engine,
-        Env env,
-        Faults faults,
-        long requestTimeoutNs,
-        int readQuorum,
-        int writeQuorum,
-        int batchConcurrency) {
+public record Calls(Engine engine, Env env, Faults faults, long requestTimeoutNs, int batchConcurrency) {
 
     /**
      * Starts an operation.
@@ -166,7 +159,13 @@ public record Calls(
         }
     }
 
+    /** {@return where blocking callers wait for room} */
+    public Entrance entrance() {
+        return engine.part(Entrance.class);
+    }
+
     int quorumOf(final OperationKind kind) {
-        return kind == OperationKind.GET ? readQuorum : writeQuorum;
+        final Replication replication = engine.replication();
+        return kind == OperationKind.GET ? replication.readQuorum() : replication.writeQuorum();
     }
 }

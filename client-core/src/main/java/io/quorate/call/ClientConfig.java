@@ -1,8 +1,8 @@
 package io.quorate.call;
 
 import io.quorate.engine.EngineConfig;
+import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.metrics.ClientListener;
-import io.quorate.quorum.Consistency;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
@@ -47,20 +47,11 @@ public record ClientConfig(
     }
 
     private static void checkQuorums(final EngineConfig engine) {
-        final int n = engine.ring().replicationFactor();
-        final int r = engine.readQuorum();
-        final int w = engine.writeQuorum();
-        checkQuorum("readQuorum", r, n);
-        checkQuorum("writeQuorum", w, n);
-        if (engine.consistency() == Consistency.LINEARIZABLE && r + w <= n) {
-            throw new IllegalArgumentException("consistency=LINEARIZABLE needs readQuorum=" + r + " + writeQuorum=" + w
-                    + " > replicationFactor=" + n + ": raise one of the quorums");
+        OptionChecks.range("readQuorum", engine.readQuorum(), 1, RingConfig.MAX_REPLICATION_FACTOR);
+        OptionChecks.range("writeQuorum", engine.writeQuorum(), 1, RingConfig.MAX_REPLICATION_FACTOR);
+        if (!engine.start().adopted().contains(EngineConfig.Adopted.REPLICATION_FACTOR)) {
+            QuorumRules.check(engine.replication());
         }
-    }
-
-    private static void checkQuorum(final String name, final int quorum, final int replicationFactor) {
-        OptionChecks.range(name, quorum, 1, RingConfig.MAX_REPLICATION_FACTOR);
-        OptionChecks.notMore(name, quorum, "replicationFactor", replicationFactor);
     }
 
     private static void checkTiming(final EngineConfig.Timing timing) {

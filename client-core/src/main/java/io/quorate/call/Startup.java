@@ -3,6 +3,7 @@ package io.quorate.call;
 import io.quorate.engine.Engine;
 import io.quorate.engine.EngineConfig;
 import io.quorate.engine.QuorumEngine;
+import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
@@ -53,6 +54,9 @@ public final class Startup<C> {
      * @throws QuorateException if no ring was found in time
      */
     public C connect() {
+        if (config.engine().start().inBackground()) {
+            return connectInBackground();
+        }
         if (config.transport().onTransportThread()) {
             throw new IllegalStateException("connect would block "
                     + Thread.currentThread().getName()
@@ -80,6 +84,9 @@ public final class Startup<C> {
 
     /** {@return a future of the connected client; cancelling it closes everything that was opened} */
     public CompletableFuture<C> connectAsync() {
+        if (config.engine().start().inBackground()) {
+            return CompletableFuture.completedFuture(connectInBackground());
+        }
         final StartFuture future = new StartFuture();
         final C client = client();
         boolean ok = false;
@@ -100,23 +107,26 @@ public final class Startup<C> {
         return future;
     }
 
+    private C connectInBackground() {
+        final C client = client();
+        try {
+            engine.start(ended -> {});
+        } catch (final RuntimeException | Error e) {
+            closeAside(() -> {});
+            throw e;
+        }
+        return client;
+    }
+
     private C client() {
         final EngineConfig numbers = config.engine();
         final Faults faults = new Faults(engine.metrics(), config.listener());
-        final int n = numbers.ring().replicationFactor();
-        if (numbers.readQuorum() + numbers.writeQuorum() <= n) {
-            faults.warn("readQuorum=" + numbers.readQuorum() + " + writeQuorum=" + numbers.writeQuorum()
-                    + " <= replicationFactor=" + n
-                    + ": a get may miss an earlier put; raise one of the quorums if it must not");
+        final String gap = QuorumRules.gap(numbers.replication(), numbers.ring().replicationFactor());
+        if (gap != null && !numbers.start().adopted().contains(EngineConfig.Adopted.REPLICATION_FACTOR)) {
+            faults.warn(gap);
         }
-        return newClient.apply(new Calls(
-                engine,
-                env,
-                faults,
-                numbers.timing().requestTimeoutNs(),
-                numbers.readQuorum(),
-                numbers.writeQuorum(),
-                config.batchConcurrency()));
+        return newClient.apply(
+                new Calls(engine, env, faults, numbers.timing().requestTimeoutNs(), config.batchConcurrency()));
     }
 
     /** Closes on another thread, because closing waits for the client's threads, and the caller may be one of them. */

@@ -19,8 +19,14 @@ public final class Values {
 
     private Values() {}
 
-    /** Encodes text as UTF-8. Refuses text that cannot be encoded, instead of storing a question mark. */
-    static byte[] encode(final String what, final String text) {
+    /**
+     * Encodes text as UTF-8. Refuses text that cannot be encoded, instead of storing a question mark.
+     *
+     * @param what "key" or "value", for the message
+     * @param text the text
+     * @return its UTF-8 form
+     */
+    public static byte[] encode(final String what, final String text) {
         for (int i = 0; i < text.length(); i++) {
             final char c = text.charAt(i);
             if (Character.isSurrogate(c)) {

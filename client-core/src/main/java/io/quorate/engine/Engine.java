@@ -140,6 +140,9 @@ public interface Engine {
     /** {@return whether the current ring can be trusted} */
     RingHealth ringHealth();
 
+    /** {@return the settings in use; they are final once the start has ended} */
+    Replication replication();
+
     /** {@return live counters and latencies} */
     ClientMetrics metrics();
 

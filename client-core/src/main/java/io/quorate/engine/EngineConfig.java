@@ -4,7 +4,9 @@ import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.RingConfig;
 import io.quorate.validation.KeyValuePolicy;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The configuration of an engine. The caller has already checked it.
@@ -20,6 +22,7 @@ import java.util.List;
  * @param timing deadlines and intervals
  * @param limits limits on memory and concurrency
  * @param reads which replicas a get asks, and for what
+ * @param start how the client finds its cluster
  */
 public record EngineConfig(
         List<String> seeds,
@@ -30,7 +33,67 @@ public record EngineConfig(
         KeyValuePolicy policy,
         Timing timing,
         Limits limits,
-        Reads reads) {
+        Reads reads,
+        Start start) {
+
+    /**
+     * Creates a configuration with {@link Start#DEFAULT}.
+     *
+     * @param seeds addresses to dial, {@code host:port}
+     * @param ring hash, virtual nodes and N
+     * @param readQuorum R
+     * @param writeQuorum W
+     * @param consistency consistency level
+     * @param policy which keys and values are valid
+     * @param timing deadlines and intervals
+     * @param limits limits on memory and concurrency
+     * @param reads which replicas a get asks, and for what
+     */
+    public EngineConfig(
+            final List<String> seeds,
+            final RingConfig ring,
+            final int readQuorum,
+            final int writeQuorum,
+            final Consistency consistency,
+            final KeyValuePolicy policy,
+            final Timing timing,
+            final Limits limits,
+            final Reads reads) {
+        this(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, reads, Start.DEFAULT);
+    }
+
+    /** {@return the settings that hold unless the cluster announces others for {@link Start#adopted()}} */
+    public Replication replication() {
+        return new Replication(ring, readQuorum, writeQuorum, consistency);
+    }
+
+    /** A setting that a client can take from its cluster. */
+    public enum Adopted {
+        /** N. */
+        REPLICATION_FACTOR,
+        /** R, as a majority of N. */
+        READ_QUORUM,
+        /** W, as a majority of N. */
+        WRITE_QUORUM,
+        /** The level. */
+        CONSISTENCY,
+        /** The hash, unless it has a key. */
+        KEY_HASH,
+        /** The virtual nodes. */
+        VNODES
+    }
+
+    /**
+     * How the client finds its cluster.
+     *
+     * @param adopted the settings that it takes from the cluster
+     * @param inBackground whether it tries for ever, while callers already have the client
+     * @param isPatient whether a node may take longer than the attempt timeout to tell its ring
+     */
+    public record Start(Set<Adopted> adopted, boolean inBackground, boolean isPatient) {
+        /** Adopts nothing, and gives up. */
+        public static final Start DEFAULT = new Start(Collections.emptySet(), false, false);
+    }
 
     /**
      * Creates a configuration with {@link Reads#DEFAULT}.

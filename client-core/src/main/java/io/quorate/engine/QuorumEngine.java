@@ -2,12 +2,14 @@ package io.quorate.engine;
 
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.node.Correlation;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
 import io.quorate.engine.internal.operation.Burst;
+import io.quorate.engine.internal.operation.Entrance;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.OperationSetup;
@@ -20,6 +22,7 @@ import io.quorate.engine.internal.operation.ReplyRouter;
 import io.quorate.engine.internal.operation.RetryBudget;
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.read.ReadPlanner;
+import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.Lingering;
@@ -83,6 +86,11 @@ public final class QuorumEngine implements Engine {
     private final Heartbeat heartbeat;
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final CurrentTopology topology = new CurrentTopology();
+    private final CurrentReplication replication;
+    private final Entrance entrance;
+    private final Stamps stamps;
+    private final GuardedListener listener;
+    private final boolean adoptsReplicationFactor;
     private final Burst burst = new Burst();
 
     /**
@@ -115,6 +123,8 @@ public final class QuorumEngine implements Engine {
             final Protocol protocol) {
         this.env = env;
         this.transport = transport;
+        this.replication = new CurrentReplication(config.replication());
+        this.adoptsReplicationFactor = config.start().adopted().contains(EngineConfig.Adopted.REPLICATION_FACTOR);
 
         // What is in progress, and who watches it.
         final EngineConfig.Limits limits = config.limits();
@@ -125,21 +135,25 @@ public final class QuorumEngine implements Engine {
         this.slots = new SlotPool<>(limits.maxInFlight() + lingeringTable.capacity() + REPAIR_SLOTS);
         this.lingering = new Lingering(lingeringTable, slots);
         this.metrics = new ClientMetrics(new EngineGauges(inFlight, lingering, repairQueue));
-        final GuardedListener listener = new GuardedListener(clientListener, metrics);
+        this.listener = new GuardedListener(clientListener, metrics);
 
         // Operations.
         final long attemptTimeoutNs = config.timing().attemptTimeoutNs();
         final RetryBudget retryBudget = new RetryBudget(metrics, env.nowNs());
         final ReadPlanner reads = new ReadPlanner(config, env, metrics);
-        final Admission admission = new Admission(config);
-        final Stamps stamps = new Stamps(env);
+        final Admission admission = new Admission(config.policy(), replication);
+        this.entrance = new Entrance(env, inFlight, !config.start().inBackground(), () -> rings().startProblem());
+        this.stamps = new Stamps(env);
         final OperationAccounting accounting =
                 new OperationAccounting(env, stamps, attemptTimeoutNs, metrics, listener, topology);
-        final OperationSetup setup = new OperationSetup(config, protocol, env, admission, stamps, accounting);
+        final OperationSetup setup =
+                new OperationSetup(config, replication, protocol, env, admission, stamps, accounting);
         this.repairer = new ReadRepairer(
                 repairQueue, attemptTimeoutNs, env, running, topology, slots, setup, accounting, metrics, listener);
         this.start = new OperationStart(
                 config,
+                replication,
+                entrance,
                 protocol,
                 env,
                 running,
@@ -159,6 +173,7 @@ public final class QuorumEngine implements Engine {
                 config.policy(),
                 env,
                 running,
+                entrance,
                 inFlight,
                 start::noteTimeout,
                 phases,
@@ -172,12 +187,13 @@ public final class QuorumEngine implements Engine {
         final ReplyRouter replies = new ReplyRouter(slots, metrics);
         this.rings = new RingManager(
                 config,
+                replication,
                 env,
                 metrics,
                 listener,
                 topology,
                 (descriptor, watcher) ->
-                        new Node(descriptor, config, env, transport, metrics, listener, watcher, replies),
+                        new Node(descriptor, config, replication, env, transport, metrics, listener, watcher, replies),
                 start::longestTimeoutNs,
                 () -> slots.forEach(OperationSlot::ringChanged));
         this.heartbeat = new Heartbeat(slots, rings, repairer, reads, atomic, turns, listener, env);
@@ -203,7 +219,23 @@ public final class QuorumEngine implements Engine {
     @Override
     public void start(final StartHandler handler) {
         env.start(heartbeat::beat);
-        rings.start(handler);
+        rings.start(error -> {
+            if (error == null && adoptsReplicationFactor) {
+                warnOfQuorums();
+            }
+            entrance.open();
+            handler.onStarted(error);
+        });
+    }
+
+    private void warnOfQuorums() {
+        final Topology found = topology.get();
+        final String gap = found == null
+                ? null
+                : QuorumRules.gap(replication.get(), found.ring().replicaCount());
+        if (gap != null) {
+            listener.onConfigurationWarning(gap);
+        }
     }
 
     @Override
@@ -359,7 +391,18 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public <T> T part(final Class<T> type) {
-        return type.isInstance(atomic) ? type.cast(atomic) : Engine.super.part(type);
+        if (type.isInstance(atomic)) {
+            return type.cast(atomic);
+        }
+        if (type.isInstance(entrance)) {
+            return type.cast(entrance);
+        }
+        return type.isInstance(stamps) ? type.cast(stamps) : Engine.super.part(type);
+    }
+
+    @Override
+    public Replication replication() {
+        return replication.get();
     }
 
     @Override

@@ -11,6 +11,9 @@ package io.quorate.time;
  */
 public interface Env extends AutoCloseable {
 
+    /** What {@link #wallUs()} returns if the clock has only milliseconds. */
+    long NO_MICROSECONDS = Long.MIN_VALUE;
+
     /**
      * Monotonic clock, used for all deadlines.
      *
@@ -24,6 +27,15 @@ public interface Env extends AutoCloseable {
      * @return milliseconds since 1970-01-01T00:00:00Z
      */
     long wallMs();
+
+    /**
+     * The wall clock with microseconds, which order the writes of different clients within a millisecond.
+     *
+     * @return microseconds since 1970-01-01T00:00:00Z, or {@link #NO_MICROSECONDS}
+     */
+    default long wallUs() {
+        return NO_MICROSECONDS;
+    }
 
     /**
      * A random number, for ids and jitter.

@@ -1,6 +1,7 @@
 package io.quorate.time;
 
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +22,12 @@ public final class SystemEnv implements Env {
     private static final long LONGEST_PARK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long AFTER_FAULT_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_MS = 5_000;
+
+    /** One for the process, so that all its clients agree. */
+    private static final FineClock WALL = new FineClock(System::currentTimeMillis, System::nanoTime, () -> {
+        final Instant now = Instant.now();
+        return TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + TimeUnit.NANOSECONDS.toMicros(now.getNano());
+    });
 
     /** Instants are relative to this origin, so that plain comparison works although {@code nanoTime} may wrap. */
     private final long originNs = System.nanoTime();
@@ -50,6 +57,12 @@ public final class SystemEnv implements Env {
     @Override
     public long wallMs() {
         return System.currentTimeMillis();
+    }
+
+    /** {@inheritDoc} Java tells them only in a new object, so they are counted on from the monotonic clock. */
+    @Override
+    public long wallUs() {
+        return WALL.nowUs();
     }
 
     /** {@inheritDoc} The thread's own generator, which needs no atomic step, mixed with a secure random number. */

@@ -1,6 +1,8 @@
 package io.quorate.transport;
 
 import io.quorate.ring.NodeDescriptor;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects a client to nodes: opens one {@link ReplicaConnection} per node and owns the I/O threads.
@@ -32,6 +34,16 @@ public interface Transport extends AutoCloseable {
     /** {@return the port of a seed that is given without one; 0 if seeds need a port} */
     default int defaultPort() {
         return 0;
+    }
+
+    /** {@return the servers for a client that was given none; empty if this transport knows none} */
+    default List<String> defaultSeeds() {
+        return List.of();
+    }
+
+    /** {@return the limit of this transport's dials, which its client keeps in line with its own; null if there is none} */
+    default @Nullable DialTimeout dialTimeout() {
+        return null;
     }
 
     /** Closes every connection, fails pending sends, and stops the threads. Idempotent. */

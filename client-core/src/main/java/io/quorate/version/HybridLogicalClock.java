@@ -19,7 +19,8 @@ import java.lang.invoke.VarHandle;
  * <p><b>Guarantee.</b> Every result of {@code next} is higher than all earlier results, and higher than every timestamp that
  * {@link #observe(long, long)} has followed.
  *
- * <p>In each millisecond the counter starts at a value derived from the writer id, in the lower half of its range, so that different writers
+ * <p>{@link #nextAtUs} puts the microsecond into the counter's upper 10 bits, so that writers with good clocks keep their order within a
+ * millisecond. With {@link #next}, in each millisecond the counter starts at a value derived from the writer id, in the lower half of its range, so that different writers
  * rarely produce the same timestamp. An overflow carries into the milliseconds.
  *
  * <p>Source: Kulkarni, Demirbas, Madappa, Avva, Leone: <i>Logical Physical Clocks and Consistent Snapshots in Globally Distributed
@@ -39,6 +40,10 @@ public final class HybridLogicalClock {
     private static final long LAST_TIMESTAMP = -1L;
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
     private static final int START_BITS = COUNTER_BITS - 1;
+    private static final int US_PER_MS = 1_000;
+    /** Counts within a microsecond. 1,000 times as many still fit the counter. */
+    private static final int SUB_US_BITS = 6;
+
     private static final VarHandle LATEST = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "latest", VarHandle.class, HybridLogicalClock.class, long.class);
 
@@ -86,7 +91,27 @@ public final class HybridLogicalClock {
      */
     public long next(final long wallMs) {
         checkWallMs(wallMs);
-        final long byWallClock = (wallMs << COUNTER_BITS) | startCounter;
+        return nextFrom((wallMs << COUNTER_BITS) | startCounter);
+    }
+
+    /**
+     * Creates a new timestamp that also holds the microsecond.
+     *
+     * @param wallUs wall time now, in microseconds since 1970
+     * @return a timestamp higher (unsigned) than every one returned or followed before
+     * @throws IllegalArgumentException if {@code wallUs} is out of range
+     * @throws IllegalStateException if no higher timestamp exists
+     */
+    public long nextAtUs(final long wallUs) {
+        final long wallMs = Math.floorDiv(wallUs, US_PER_MS);
+        checkWallMs(wallMs);
+        final long microsecond = wallUs - wallMs * US_PER_MS;
+        return nextFrom((wallMs << COUNTER_BITS)
+                | (microsecond << SUB_US_BITS)
+                | (startCounter >>> (COUNTER_BITS - SUB_US_BITS)));
+    }
+
+    private long nextFrom(final long byWallClock) {
         while (true) {
             final long last = latest;
             final long candidate;

@@ -2,6 +2,7 @@ package io.quorate.transport.direct;
 
 import io.quorate.internal.net.Hosts;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.DialTimeout;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -82,6 +83,11 @@ public final class DirectTransport implements Transport {
     public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
         final EventLoop loop = loops.get(Math.floorMod(opened.getAndIncrement(), loops.size()));
         return DirectConnection.open(node, listener, loop, dialer, options);
+    }
+
+    @Override
+    public DialTimeout dialTimeout() {
+        return dialer.timeout();
     }
 
     @Override

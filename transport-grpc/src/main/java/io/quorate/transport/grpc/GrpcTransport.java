@@ -3,6 +3,7 @@ package io.quorate.transport.grpc;
 import io.grpc.ManagedChannel;
 import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.DialTimeout;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -108,6 +109,11 @@ public final class GrpcTransport implements Transport {
             connection.close();
         }
         return connection;
+    }
+
+    @Override
+    public DialTimeout dialTimeout() {
+        return channels.dialTimeout();
     }
 
     @Override

@@ -1,10 +1,14 @@
 package io.quorate.transport.inprocess;
 
+import io.quorate.QuorateClient;
+import io.quorate.QuorateClientBuilder;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
+import io.quorate.url.internal.Scheme;
+import io.quorate.validation.KeyValuePolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  * A complete cluster inside this JVM, for tests, experiments and load without a network.
  *
  * <pre>{@code
- * try (EmbeddedCluster cluster = EmbeddedCluster.start(3)) {
- *     Transport transport = cluster.transport();      // one for each client
- *     List<String> servers = cluster.addresses();
+ * try (EmbeddedCluster cluster = EmbeddedCluster.start(3);
+ *         QuorateClient client = cluster.client()) {
  *     cluster.node(1).faults().requests(FaultPlan.NONE.withDrop(0.1));
  *     cluster.node(2).crash();
  * }
@@ -31,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * {@link StorageNode}s. The same seed and the same sequence of messages give the same faults.
  */
 public final class EmbeddedCluster implements AutoCloseable {
+    /** So that the largest value fits the bytes that a client has in flight by default. */
+    private static final int MAX_CLIENT_VALUE_BYTES = 32 << 20;
+
     private final EmbeddedClusterConfig config;
     private final Env env;
     private final Scheduler scheduler;
@@ -81,6 +87,45 @@ public final class EmbeddedCluster implements AutoCloseable {
      */
     public static EmbeddedClusterBuilder builder() {
         return new EmbeddedClusterBuilder();
+    }
+
+    /**
+     * Connects a client that fits this cluster; the same as {@code clientBuilder().connect()}.
+     *
+     * @return a new client, which the caller closes
+     */
+    public QuorateClient client() {
+        return clientBuilder().connect();
+    }
+
+    /**
+     * Starts configuring a client that fits this cluster. It has the cluster's placement and level, and takes any bytes up to the nodes' limits. R
+     * and W are a majority of the replicas that a key has now, so that one node is enough. If nodes are then added to a
+     * cluster of fewer than N, connect a new client: the quorums of this one may no longer overlap.
+     *
+     * @return a builder with a transport of its own, for one client
+     */
+    public QuorateClientBuilder clientBuilder() {
+        return fit(QuorateClient.builder(Scheme.EMBEDDED.prefix()));
+    }
+
+    /**
+     * Makes a builder's client use this cluster, as one from {@link #clientBuilder()} does. Other options stay as they are.
+     *
+     * @param builder from a URL, for example an application's own
+     * @return the same builder
+     */
+    public QuorateClientBuilder fit(final QuorateClientBuilder builder) {
+        final int n = config.placement().replicationFactor();
+        if (members.size() < n && !config.linearizablePuts()) {
+            builder.readQuorum(members.size() / 2 + 1).writeQuorum(members.size() / 2 + 1);
+        }
+        return builder.seeds(addresses())
+                .transport(transport())
+                .keyHash(config.placement().hash())
+                .policy(KeyValuePolicy.binary(
+                        Math.min(config.maxKeyBytes(), KeyValuePolicy.BINARY_MAX_KEY_BYTES),
+                        Math.min(config.maxValueBytes(), MAX_CLIENT_VALUE_BYTES)));
     }
 
     /**

@@ -101,7 +101,10 @@ final class InProcessConnection implements ReplicaConnection {
             if (dialling && dial == dialCount) {
                 transport
                         .scheduler()
-                        .schedule(dialTimeout, transport.scheduler().nowNs() + transport.dialTimeoutNs());
+                        .schedule(
+                                dialTimeout,
+                                transport.scheduler().nowNs()
+                                        + transport.dialTimeout().ns());
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.quorate.transport.inprocess;
 
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.DialTimeout;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -34,7 +35,11 @@ public final class InProcessTransport implements Transport {
     private final ThreadLocal<CallStack> stacks = ThreadLocal.withInitial(CallStack::new);
     private final Set<InProcessConnection> connections = new LinkedHashSet<>();
 
+    private final DialTimeout dialTimeout;
+
     InProcessTransport(final EmbeddedCluster cluster, final Scheduler scheduler) {
+        this.dialTimeout =
+                new DialTimeout(cluster.dialTimeoutNs(), EmbeddedClusterBuilder.DEFAULT_DIAL_TIMEOUT.toNanos());
         this.cluster = cluster;
         this.scheduler = scheduler;
     }
@@ -55,6 +60,17 @@ public final class InProcessTransport implements Transport {
             connections.add(connection);
         }
         return connection;
+    }
+
+    /** {@return the cluster's members} */
+    @Override
+    public List<String> defaultSeeds() {
+        return cluster.addresses();
+    }
+
+    @Override
+    public DialTimeout dialTimeout() {
+        return dialTimeout;
     }
 
     @Override
@@ -98,10 +114,6 @@ public final class InProcessTransport implements Transport {
 
     CallStack stack() {
         return stacks.get();
-    }
-
-    long dialTimeoutNs() {
-        return cluster.dialTimeoutNs();
     }
 
     void forget(final InProcessConnection connection) {

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedTrace;
+import io.quorate.engine.internal.slot.Patient;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
@@ -17,6 +18,11 @@ public final class AtomicCall extends Proposal {
         void onVerdict(Verdict verdict);
 
         void onError(QuorateException error);
+
+        /** Null unless the caller waits for room. */
+        default @Nullable Patient patient() {
+            return null;
+        }
     }
 
     final OperationKind kind;

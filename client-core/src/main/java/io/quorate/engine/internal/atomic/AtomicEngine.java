@@ -3,10 +3,12 @@ package io.quorate.engine.internal.atomic;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
 import io.quorate.engine.internal.operation.Burst;
+import io.quorate.engine.internal.operation.Entrance;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.Patient;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
@@ -33,7 +35,7 @@ public final class AtomicEngine {
     private final KeyValuePolicy policy;
     private final Env env;
     private final AtomicBoolean running;
-    private final InFlight inFlight;
+    private final Entrance entrance;
     private final LongConsumer onTimeout;
     private final OperationAccounting accounting;
     private final ClientMetrics metrics;
@@ -45,6 +47,7 @@ public final class AtomicEngine {
             final KeyValuePolicy policy,
             final Env env,
             final AtomicBoolean running,
+            final Entrance entrance,
             final InFlight inFlight,
             final LongConsumer onTimeout,
             final PhaseStart phases,
@@ -56,7 +59,7 @@ public final class AtomicEngine {
         this.policy = policy;
         this.env = env;
         this.running = running;
-        this.inFlight = inFlight;
+        this.entrance = entrance;
         this.onTimeout = onTimeout;
         this.accounting = accounting;
         this.metrics = metrics;
@@ -105,8 +108,12 @@ public final class AtomicEngine {
         final long bytes = (long) key.length + (value == null ? 0 : value.length);
         final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler);
         QuorateException error = refusalOf(key, value);
-        if (error == null && !inFlight.enter(bytes)) {
-            error = Admission.overloaded(inFlight.describe());
+        final boolean isOpen = entrance.isOpen();
+        if (error == null && !(isOpen && entrance.enter(bytes, handler.patient()))) {
+            if (Patient.turnAway(handler.patient())) {
+                return call;
+            }
+            error = entrance.refusal(handler.patient(), isOpen);
         }
         if (error != null) {
             accounting.refused(kind.code(), error);

@@ -7,7 +7,6 @@ import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.LatencySnapshot;
 import io.quorate.metrics.NodeLatency;
-import io.quorate.quorum.Consistency;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;
@@ -76,6 +75,7 @@ public final class Node {
     public Node(
             final NodeDescriptor descriptor,
             final EngineConfig config,
+            final CurrentReplication replication,
             final Env env,
             final Transport transport,
             final ClientMetrics metrics,
@@ -92,7 +92,7 @@ public final class Node {
         this.replies = replies;
         this.health = new NodeHealth(config.limits().failuresUntilSick());
         this.latency = metrics.node(descriptor.name());
-        this.trust = new NodeTrust(config.consistency() == Consistency.LINEARIZABLE);
+        this.trust = new NodeTrust(replication::isLinearizable);
         this.probes = new ProbeSchedule(timing, env);
         this.route = new Route(descriptor);
     }
@@ -223,6 +223,12 @@ public final class Node {
         if (rosterWishes.getAndIncrement() == 0) {
             rings.ask(this);
         }
+    }
+
+    /** Asks for its ring state at the next probe. */
+    public void askLater() {
+        rosterWishes.incrementAndGet();
+        probes.planSoon();
     }
 
     /** The peer at the present address is trusted: the former one is not needed any more. */

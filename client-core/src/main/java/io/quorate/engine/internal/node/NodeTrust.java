@@ -5,6 +5,7 @@ import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ public final class NodeTrust {
      * Other replicas do not. With linearizable puts, the store of such a member is pinned for the epoch: a store with another UUID lacks its
      * predecessor's data, and gets no vote until the operator raises the epoch.
      */
-    private final boolean pinned;
+    private final BooleanSupplier isPinned;
     private volatile @Nullable StoreRecord own;
     private volatile List<StoreRecord> told = List.of();
     private volatile @Nullable String noVote;
@@ -46,8 +47,8 @@ public final class NodeTrust {
     private volatile boolean refuted;
     private long pinnedEpoch;
 
-    NodeTrust(final boolean pinned) {
-        this.pinned = pinned;
+    NodeTrust(final BooleanSupplier isPinned) {
+        this.isPinned = isPinned;
     }
 
     /** Whether operations may be sent. */
@@ -150,7 +151,7 @@ public final class NodeTrust {
                 return text;
             }
             own = newOwn;
-        } else if (pinned && before.isKnown() && !before.equals(newStore) && pinnedEpoch == epoch) {
+        } else if (isPinned.getAsBoolean() && before.isKnown() && !before.equals(newStore) && pinnedEpoch == epoch) {
             final String text =
                     "its store was replaced: linearizable puts that it has acknowledged may be gone, so it has no"
                             + " vote; restart it with its data, or raise the epoch of all nodes once";

@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.operation;
 
-import io.quorate.engine.EngineConfig;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
@@ -8,24 +8,26 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
 import io.quorate.error.ValidationException;
-import io.quorate.quorum.Consistency;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.transport.Capabilities;
 import io.quorate.validation.KeyText;
+import io.quorate.validation.KeyValuePolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks an operation before anything is sent. Each check returns null, or the error that the operation fails with.
  *
- * <p><b>Threads.</b> Immutable. <b>Allocation.</b> Only errors.
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> Only errors.
  */
 public final class Admission {
 
-    private final EngineConfig config;
+    private final KeyValuePolicy policy;
+    private final CurrentReplication replication;
 
-    public Admission(final EngineConfig config) {
-        this.config = config;
+    public Admission(final KeyValuePolicy policy, final CurrentReplication replication) {
+        this.policy = policy;
+        this.replication = replication;
     }
 
     @Nullable
@@ -38,9 +40,9 @@ public final class Admission {
             final byte[] value,
             final int valueOffset,
             final int valueLength) {
-        String problem = config.policy().validateKey(key, keyOffset, keyLength);
+        String problem = policy.validateKey(key, keyOffset, keyLength);
         if (problem == null && operation == OperationCodes.PUT) {
-            problem = config.policy().validateValue(value, valueOffset, valueLength);
+            problem = policy.validateValue(value, valueOffset, valueLength);
         }
         if (problem != null) {
             return new ValidationException(problem, ErrorDetails.PERMANENT);
@@ -52,7 +54,8 @@ public final class Admission {
     QuorateException tooFewMembers(
             final byte operation, final RingSnapshot ring, final byte[] key, final int keyOffset, final int keyLength) {
         final boolean isGet = operation == OperationCodes.GET;
-        final int needed = isGet ? config.readQuorum() : config.writeQuorum();
+        final int needed =
+                isGet ? replication.get().readQuorum() : replication.get().writeQuorum();
         final int members = Math.min(ring.replicaCount(), ring.formerReplicaCount());
         if (members >= needed) {
             return null;
@@ -86,13 +89,13 @@ public final class Admission {
         if (OperationCodes.isPhase(operation)) {
             return unsupported("atomic keys", describe(operation, key, keyOffset, keyLength));
         }
-        if (config.consistency() == Consistency.LINEARIZABLE) {
+        if (replication.isLinearizable()) {
             return unsupported("linearizable operations", describe(operation, key, keyOffset, keyLength));
         }
         if (operation == OperationCodes.DELETE && !Capabilities.has(common, Capabilities.TOMBSTONE)) {
             return unsupported("deletes", describe(operation, key, keyOffset, keyLength));
         }
-        if (!config.policy().requiresText()
+        if (!policy.requiresText()
                 && !Capabilities.has(common, Capabilities.BINARY)
                 && !(Utf8.isValid(key, keyOffset, keyLength) && Utf8.isValid(value, valueOffset, valueLength))) {
             return unsupported("keys and values that are not UTF-8", describe(operation, key, keyOffset, keyLength));

@@ -2,6 +2,7 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.EngineConfig;
 import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.OperationState;
@@ -21,6 +22,7 @@ public final class OperationSetup {
     private static final int IDS_PER_BLOCK = 1 << 10;
 
     private final EngineConfig config;
+    private final CurrentReplication replication;
     private final Protocol protocol;
     private final Env env;
     private final Admission admission;
@@ -30,12 +32,14 @@ public final class OperationSetup {
 
     public OperationSetup(
             final EngineConfig config,
+            final CurrentReplication replication,
             final Protocol protocol,
             final Env env,
             final Admission admission,
             final Stamps stamps,
             final OperationAccounting accounting) {
         this.config = config;
+        this.replication = replication;
         this.protocol = protocol;
         this.env = env;
         this.admission = admission;
@@ -53,7 +57,7 @@ public final class OperationSetup {
             final int confirm,
             final long deadlineNs) {
         final EngineConfig.Timing timing = config.timing();
-        state.reset(n, required, confirm, config.consistency() == Consistency.EVENTUAL, env.random());
+        state.reset(n, required, confirm, replication.get().consistency() == Consistency.EVENTUAL, env.random());
         state.limits(
                 deadlineNs,
                 timing.attemptTimeoutNs(),
@@ -73,7 +77,9 @@ public final class OperationSetup {
 
     /** The number of replies or acks that the operation's next phase needs. */
     int required(final byte operation, final boolean hasVersion) {
-        return operation == OperationCodes.GET || !hasVersion ? config.readQuorum() : config.writeQuorum();
+        return operation == OperationCodes.GET || !hasVersion
+                ? replication.get().readQuorum()
+                : replication.get().writeQuorum();
     }
 
     /** The number of replicas that must hold a get's result, or of acks that a put or a phase finally needs. */
@@ -82,8 +88,10 @@ public final class OperationSetup {
         if (OperationCodes.isPhase(operation)) {
             return n / 2 + 1;
         }
-        final int readers = config.readQuorum();
-        return operation == OperationCodes.GET ? protocol.confirmCount().applyAsInt(n, readers) : config.writeQuorum();
+        final int readers = replication.get().readQuorum();
+        return operation == OperationCodes.GET
+                ? protocol.confirmCount().applyAsInt(n, readers)
+                : replication.get().writeQuorum();
     }
 
     /** Whether an operation from an older ring can continue on this one. */

@@ -4,18 +4,19 @@ import io.quorate.engine.DecisionHandler;
 import io.quorate.engine.Engine;
 import io.quorate.engine.EngineConfig;
 import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.Patient;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.Turns;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.QuorateException;
-import io.quorate.quorum.Consistency;
 import io.quorate.quorum.OperationState;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
@@ -43,7 +44,8 @@ public final class OperationStart {
         CONFIRM
     }
 
-    private final EngineConfig config;
+    private final CurrentReplication replication;
+    private final Entrance entrance;
     private final Protocol protocol;
     private final Env env;
     private final AtomicBoolean running;
@@ -63,6 +65,8 @@ public final class OperationStart {
 
     public OperationStart(
             final EngineConfig config,
+            final CurrentReplication replication,
+            final Entrance entrance,
             final Protocol protocol,
             final Env env,
             final AtomicBoolean running,
@@ -76,7 +80,8 @@ public final class OperationStart {
             final OperationAccounting accounting,
             final Turns turns,
             final GuardedListener listener) {
-        this.config = config;
+        this.replication = replication;
+        this.entrance = entrance;
         this.protocol = protocol;
         this.env = env;
         this.running = running;
@@ -121,12 +126,13 @@ public final class OperationStart {
             final Object attachment) {
         final boolean resumed = intent == Intent.RESUME;
         final boolean hasVersion = resumed || intent == Intent.PURGE;
-        final Topology current = topology.get();
         QuorateException error = admission.invalid(
                 operation, intent == Intent.PURGE, key, keyOffset, keyLength, value, valueOffset, valueLength);
-        if (error == null) {
-            error = notReady(current);
+        if (error == null && !entrance.isOpen()) {
+            return keepOut(false, operation, resumed, givenTimestamp, givenWriterId, handler, attachment);
         }
+        final Topology current = topology.get();
+        error = error == null ? notReady(current) : error;
         if (error != null || current == null) {
             final QuorateException told = Objects.requireNonNull(error);
             return refuse(operation, refusal(told, resumed, givenTimestamp, givenWriterId), handler, attachment);
@@ -147,13 +153,12 @@ public final class OperationStart {
         }
         final boolean isGet = operation == OperationCodes.GET;
         // Before anything is acquired, because a clock out of range throws.
-        final boolean stampedLater = config.consistency() == Consistency.LINEARIZABLE && !hasVersion;
+        final boolean stampedLater = replication.isLinearizable() && !hasVersion;
         final HybridLogicalClock clock = stamps.clock();
-        final long timestamp = hasVersion ? givenTimestamp : isGet || stampedLater ? 0 : clock.next(env.wallMs());
+        final long timestamp = hasVersion ? givenTimestamp : isGet || stampedLater ? 0 : stamps.next(clock);
         final long bytes = (long) keyLength + valueLength;
-        if (!inFlight.enter(bytes)) {
-            error = Admission.overloaded(inFlight.describe());
-            return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
+        if (!entrance.enter(bytes, attachment)) {
+            return keepOut(true, operation, resumed, givenTimestamp, givenWriterId, handler, attachment);
         }
         final OperationSlot slot = acquireSlot(bytes);
         if (slot == null) {
@@ -215,6 +220,23 @@ public final class OperationStart {
             slot.closeClient();
         }
         return operationId;
+    }
+
+    private long keepOut(
+            final boolean wasOpen,
+            final byte operation,
+            final boolean resumed,
+            final long timestamp,
+            final long writerId,
+            final DecisionHandler handler,
+            final Object attachment) {
+        return Patient.turnAway(attachment)
+                ? Engine.NO_OPERATION
+                : refuse(
+                        operation,
+                        refusal(entrance.refusal(attachment, wasOpen), resumed, timestamp, writerId),
+                        handler,
+                        attachment);
     }
 
     private @Nullable QuorateException notReady(final @Nullable Topology current) {

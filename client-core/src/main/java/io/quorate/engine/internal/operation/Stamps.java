@@ -2,6 +2,8 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source of new versions: a logical clock whose timestamps are unique for its writer id.
@@ -21,6 +23,18 @@ public final class Stamps {
     /** The clock for new writes. */
     public HybridLogicalClock clock() {
         return clock;
+    }
+
+    /** The timestamp of a write that begins now, by the given {@link #clock()}. */
+    long next(final HybridLogicalClock stamping) {
+        final long wallUs = env.wallUs();
+        return wallUs == Env.NO_MICROSECONDS ? stamping.next(env.wallMs()) : stamping.nextAtUs(wallUs);
+    }
+
+    /** A version for a write that begins later; null if the clock cannot get above the given timestamp. */
+    public @Nullable Version newVersion(final long aboveTimestamp) {
+        final HybridLogicalClock stamping = clock;
+        return stamping.observe(aboveTimestamp, env.wallMs()) ? new Version(next(stamping), stamping.writerId()) : null;
     }
 
     /**

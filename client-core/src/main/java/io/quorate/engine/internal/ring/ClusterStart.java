@@ -1,7 +1,9 @@
 package io.quorate.engine.internal.ring;
 
 import io.quorate.engine.EngineConfig;
+import io.quorate.engine.Replication;
 import io.quorate.engine.StartHandler;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.error.ConnectionFailedException;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a client's start ends. It succeeds once there is a ring and the reachability of its members is known, and fails once no server is
- * left that could provide a ring.
+ * left that could provide a ring. A start in the background never fails.
  *
  * <p><b>Threads.</b> Guarded by the lock of its {@link RingManager}.
  */
@@ -29,6 +31,7 @@ final class ClusterStart {
     record End(StartHandler handler, @Nullable QuorateException error) {}
 
     private final EngineConfig config;
+    private final CurrentReplication replication;
     private final Env env;
     private @Nullable StartHandler handler;
     private @Nullable QuorateException refusal;
@@ -36,8 +39,9 @@ final class ClusterStart {
     private long settleAtNs;
     private long deadlineNs;
 
-    ClusterStart(final EngineConfig config, final Env env) {
+    ClusterStart(final EngineConfig config, final CurrentReplication replication, final Env env) {
         this.config = config;
+        this.replication = replication;
         this.env = env;
     }
 
@@ -48,6 +52,18 @@ final class ClusterStart {
 
     boolean isUnderWay() {
         return handler != null;
+    }
+
+    /** Whether the start is under way, and ends by {@link #deadlineNs}. */
+    boolean hasDeadline() {
+        return handler != null && (settling || !config.start().inBackground());
+    }
+
+    /** Why there is no ring yet. */
+    String problem(final Collection<Node> nodes) {
+        return settling
+                ? "it waits for the cluster's members"
+                : String.valueOf((refusal == null ? unreachable(nodes) : refusal).getMessage());
     }
 
     /** The latest end of the start. */
@@ -75,6 +91,9 @@ final class ClusterStart {
         if (found != null) {
             return mustSettle(nowNs, found) || mayBeStray(nowNs, found, nodes) ? null : end(handler, null);
         }
+        if (config.start().inBackground()) {
+            return null;
+        }
         if (refusal != null) {
             return end(handler, refusal);
         }
@@ -89,6 +108,9 @@ final class ClusterStart {
     private boolean mustSettle(final long nowNs, final Topology found) {
         if (!settling) {
             settling = true;
+            if (config.start().inBackground()) {
+                deadlineNs = nowNs + config.timing().dialTimeoutNs();
+            }
             final long settledNs = nowNs + SETTLE_NS;
             settleAtNs = settledNs - deadlineNs < 0 ? settledNs : deadlineNs;
             env.wakeAt(settleAtNs);
@@ -104,21 +126,29 @@ final class ClusterStart {
 
     /** Whether a node that calls itself a whole cluster may be a member of the one that another of the user's servers has yet to report. */
     private boolean mayBeStray(final long nowNs, final Topology found, final Collection<Node> nodes) {
-        return found.ring().nodeCount() == 1 && deadlineNs - nowNs > 0 && !noneIsLeft(nodes);
+        return found.ring().nodeCount() == 1
+                && deadlineNs - nowNs > 0
+                && !nodes.stream().allMatch(this::isSettled);
+    }
+
+    /** In the background, a failed dial settles nothing: the cluster may not have been there yet. */
+    private boolean isSettled(final Node node) {
+        return node.isSettled() && (node.isConnected() || !config.start().inBackground());
     }
 
     /** The number of members whose reachability is still unknown. */
-    private static int unsettledMembers(final Topology topology) {
+    private int unsettledMembers(final Topology topology) {
         int count = 0;
         for (int i = 0; i < topology.ring().nodeCount(); i++) {
-            count += topology.node(i).isSettled() ? 0 : 1;
+            count += isSettled(topology.node(i)) ? 0 : 1;
         }
         return count;
     }
 
     /** Whether some key may have so many of these members as replicas that it cannot meet its quorum without them. */
     private boolean quorumMayMiss(final int members) {
-        return members > config.ring().replicationFactor() - Math.max(config.readQuorum(), config.writeQuorum());
+        final Replication own = replication.get();
+        return members > own.ring().replicationFactor() - Math.max(own.readQuorum(), own.writeQuorum());
     }
 
     /** Whether every node is known to be unreachable or without a ring. */

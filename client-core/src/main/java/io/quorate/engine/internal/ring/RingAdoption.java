@@ -1,6 +1,8 @@
 package io.quorate.engine.internal.ring;
 
 import io.quorate.engine.EngineConfig;
+import io.quorate.engine.Replication;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.StoreId;
@@ -11,6 +13,7 @@ import io.quorate.error.RingMismatchException;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
@@ -42,11 +45,13 @@ final class RingAdoption {
     private final RingTrust trust;
     private final ClusterStart start;
     private final Runnable onRingChanged;
-    private final RingClaims claims;
+    private final CurrentReplication replication;
+    private final ReplicationChoice settings;
     private final ClusterChoice choice = new ClusterChoice();
 
     RingAdoption(
             final EngineConfig config,
+            final CurrentReplication replication,
             final ClientMetrics metrics,
             final GuardedListener listener,
             final CurrentTopology topology,
@@ -62,14 +67,19 @@ final class RingAdoption {
         this.trust = trust;
         this.start = start;
         this.onRingChanged = onRingChanged;
-        this.claims = new RingClaims(config);
+        this.replication = replication;
+        this.settings =
+                new ReplicationChoice(config.replication(), config.start().adopted());
     }
 
     /** Builds the ring of a state that is likely to be adopted, otherwise returns null. Needs no lock. */
     @Nullable
     RingSnapshot prepare(final RingState state) {
-        return !state.legacy() && RingClaims.isNewer(state, topology.get()) && claims.differenceOf(state) == null
-                ? RingSnapshot.of(state, config.ring())
+        final Replication own = replication.get();
+        return !state.legacy()
+                        && RingClaims.isNewer(state, topology.get())
+                        && RingClaims.differenceOf(state, own) == null
+                ? RingSnapshot.of(state, own.ring())
                 : null;
     }
 
@@ -81,7 +91,52 @@ final class RingAdoption {
             final StoreId store,
             final @Nullable RingSnapshot prepared,
             final List<Runnable> afterwards) {
+        if (takesSettingsOf(node, state)) {
+            final String unfit = adoptSettings(state);
+            if (unfit != null) {
+                return refuteSettings(node, unfit, afterwards);
+            }
+        }
         return state.legacy() ? adoptLegacy(afterwards) : adoptQuorate(node, state, store, prepared, afterwards);
+    }
+
+    /** The first ring brings its settings. So does one that replaces it during the start: the first may be a stray node's. */
+    private boolean takesSettingsOf(final Node node, final RingState state) {
+        if (settings.adopted().isEmpty() || !start.isUnderWay()) {
+            return false;
+        }
+        final Topology current = topology.get();
+        return current == null || (!state.legacy() && (!current.quorate() || startsOver(node, state, current)));
+    }
+
+    /** Returns why the cluster's settings do not fit those that the client has of its own, or null. */
+    private @Nullable String adoptSettings(final RingState state) {
+        final Replication completed;
+        try {
+            completed = settings.of(state);
+            QuorumRules.check(completed);
+        } catch (final IllegalArgumentException e) {
+            return e.getMessage();
+        }
+        final String difference = RingClaims.differenceOf(state, completed);
+        if (difference == null) {
+            replication.adopt(completed);
+        }
+        return difference;
+    }
+
+    private String refuteSettings(final Node node, final String difference, final List<Runnable> afterwards) {
+        final String problem = "node " + node.name() + " belongs to a cluster with different settings: " + difference
+                + (settings.adopted().isEmpty() || start.isUnderWay()
+                        ? "; give client and nodes the same settings"
+                        : "; if that is the right cluster, restart this client");
+        node.trust().refute(problem);
+        refuse(node, problem, afterwards);
+        return problem;
+    }
+
+    private boolean startsOver(final Node node, final RingState state, final Topology current) {
+        return (node.name().equals(state.selfName()) || !current.includes(node)) && choice.startsOver(state, current);
     }
 
     /** Whether a member with a vote has reported the ring in use. */
@@ -94,7 +149,7 @@ final class RingAdoption {
         if (current != null) {
             return current.quorate() ? "an older server cannot tell the ring of this cluster" : null;
         }
-        publish(RingSnapshot.build(seedDescriptors(), config.ring(), 0), false, afterwards);
+        publish(RingSnapshot.build(seedDescriptors(), replication.get().ring(), 0), false, afterwards);
         afterwards.add(() -> listener.onConfigurationWarning(
                 "the servers know no ring epoch: keys are placed on the servers that this client was given, so"
                         + " give every client the same ones"));
@@ -108,20 +163,16 @@ final class RingAdoption {
             final @Nullable RingSnapshot prepared,
             final List<Runnable> afterwards) {
         final Topology current = topology.get();
-        final String difference = claims.differenceOf(state);
+        final String difference = RingClaims.differenceOf(state, replication.get());
         if (difference != null) {
-            final String problem = "node " + node.name() + " belongs to a cluster with different settings: "
-                    + difference + "; give client and nodes the same settings";
-            node.trust().refute(problem);
-            refuse(node, problem, afterwards);
-            return problem;
+            return refuteSettings(node, difference, afterwards);
         }
         final boolean isThisMember = node.name().equals(state.selfName());
         final UUID history = ClusterChoice.historyOf(state);
         final boolean isNews = !node.trust().votesIn(history);
         node.trust().noteVote(isThisMember && ClusterChoice.votes(state) ? history : null);
         if (current != null && current.quorate()) {
-            if ((isThisMember || !current.includes(node)) && choice.startsOver(state, current)) {
+            if (startsOver(node, state, current)) {
                 startOver(node, state, afterwards);
             } else {
                 final String objection = choice.objection(node, state, current);
@@ -155,7 +206,7 @@ final class RingAdoption {
         choice.start(state);
         members.identify(node, state, afterwards);
         askOthers(node, afterwards);
-        publish(RingSnapshot.of(state, config.ring()), true, afterwards);
+        publish(RingSnapshot.of(state, replication.get().ring()), true, afterwards);
     }
 
     private void askOthers(final Node node, final List<Runnable> afterwards) {
@@ -173,14 +224,16 @@ final class RingAdoption {
             final @Nullable RingSnapshot prepared,
             final List<Runnable> afterwards) {
         final Topology current = topology.get();
-        final String wrong = claims.contradiction(node, state, store, current, members);
+        final String wrong = RingClaims.contradiction(node, state, store, current, members);
         if (wrong != null) {
             node.trust().refute(wrong);
             return contradiction(node, wrong, afterwards);
         }
         members.identify(node, state, afterwards);
         if (RingClaims.isNewer(state, current)) {
-            publish(prepared == null ? RingSnapshot.of(state, config.ring()) : prepared, true, afterwards);
+            final RingConfig placement = replication.get().ring();
+            final boolean fits = prepared != null && prepared.config().equals(placement);
+            publish(fits ? Objects.requireNonNull(prepared) : RingSnapshot.of(state, placement), true, afterwards);
         }
         final Topology used = Objects.requireNonNull(topology.get());
         final String replaced = learnStores(node, state, store, used.ring().epoch(), afterwards);
@@ -190,7 +243,7 @@ final class RingAdoption {
         trust.agrees(node.name());
         if (state.epoch() == used.ring().epoch()) {
             choice.agreed(state);
-            final String unsafe = claims.unsafeWriteQuorum(state);
+            final String unsafe = RingClaims.unsafeWriteQuorum(state, replication.get());
             afterwards.add(() -> trust.warnOfCluster(unsafe));
         }
         return state.epoch() < used.ring().epoch() ? "its ring is of the older epoch " + state.epoch() : null;

@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.ring;
 
-import io.quorate.engine.EngineConfig;
+import io.quorate.engine.Replication;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.StoreId;
 import io.quorate.engine.internal.node.Topology;
@@ -17,42 +17,36 @@ import org.jspecify.annotations.Nullable;
  * Checks what a node claims about itself and the ring against the member that it should be. A node that contradicts the current ring gets no
  * operations, because its acks would be worthless.
  *
- * <p><b>Threads.</b> Immutable.
+ * <p><b>Threads.</b> Thread-safe; pure functions.
  */
 final class RingClaims {
 
-    private final EngineConfig config;
-
-    RingClaims(final EngineConfig config) {
-        this.config = config;
-    }
+    private RingClaims() {}
 
     /** Describes how the cluster's settings differ from this client's; null if they do not. */
-    @Nullable
-    String differenceOf(final RingState state) {
+    static @Nullable String differenceOf(final RingState state, final Replication own) {
         if (state.fingerprintText() == null) {
             return null;
         }
         final RingFingerprint cluster = RingFingerprint.parse(state.fingerprintText());
-        return state.fingerprintWith(config.ring(), config.consistency() == Consistency.LINEARIZABLE)
+        return state.fingerprintWith(own.ring(), own.consistency() == Consistency.LINEARIZABLE)
                 .differenceTo(cluster);
     }
 
     /** A warning if the cluster may lose writes that this client's quorums promise to keep; null otherwise. */
-    @Nullable
-    String unsafeWriteQuorum(final RingState state) {
+    static @Nullable String unsafeWriteQuorum(final RingState state, final Replication own) {
         final ClusterFacts cluster = state.cluster();
         final int replicas =
-                Math.min(config.ring().replicationFactor(), state.members().size());
+                Math.min(own.ring().replicationFactor(), state.members().size());
         if (cluster == null
-                || config.writeQuorum() >= cluster.safeWriteQuorum()
-                || config.readQuorum() + config.writeQuorum() <= replicas) {
+                || own.writeQuorum() >= cluster.safeWriteQuorum()
+                || own.readQuorum() + own.writeQuorum() <= replicas) {
             return null;
         }
-        return "writeQuorum=" + config.writeQuorum() + " is below " + cluster.safeWriteQuorum()
+        return "writeQuorum=" + own.writeQuorum() + " is below " + cluster.safeWriteQuorum()
                 + ", which this cluster counts on when it rebuilds a lost replica, so acknowledged writes may then be"
                 + " lost without an error: raise writeQuorum, or give the cluster a write quorum of "
-                + config.writeQuorum() + " with the --write-quorum of any one node, or of 'quorate redis configure'";
+                + own.writeQuorum() + " with the --write-quorum of any one node, or of 'quorate redis configure'";
     }
 
     /** Whether this state replaces the current ring. */
@@ -72,8 +66,7 @@ final class RingClaims {
      * @param members the known nodes
      * @return the contradiction, or null
      */
-    @Nullable
-    String contradiction(
+    static @Nullable String contradiction(
             final Node node,
             final RingState state,
             final StoreId store,

@@ -3,6 +3,7 @@ package io.quorate.engine.internal.ring;
 import io.quorate.engine.EngineConfig;
 import io.quorate.engine.RingHealth;
 import io.quorate.engine.StartHandler;
+import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.RingWatcher;
@@ -72,6 +73,7 @@ public final class RingManager implements RingWatcher {
      */
     public RingManager(
             final EngineConfig config,
+            final CurrentReplication replication,
             final Env env,
             final ClientMetrics metrics,
             final GuardedListener listener,
@@ -86,9 +88,10 @@ public final class RingManager implements RingWatcher {
         this.topology = topology;
         this.newNode = descriptor -> newNode.apply(descriptor, this);
         this.trust = new RingTrust(env, metrics, listener);
-        this.start = new ClusterStart(config, env);
+        this.start = new ClusterStart(config, replication, env);
         this.members = new Members(config.seeds(), env, longestTimeoutNs, this.newNode);
-        this.adoption = new RingAdoption(config, metrics, listener, topology, members, trust, start, onRingChanged);
+        this.adoption = new RingAdoption(
+                config, replication, metrics, listener, topology, members, trust, start, onRingChanged);
     }
 
     public void start(final StartHandler handler) {
@@ -141,7 +144,7 @@ public final class RingManager implements RingWatcher {
 
     private void send(final Ask ask) {
         final ReplicaConnection connection = ask.node().connection();
-        final long deadlineNs = env.nowNs() + config.timing().attemptTimeoutNs();
+        final long deadlineNs = env.nowNs() + ringTimeoutNs();
         String problem = "the question for its ring could not be sent";
         try {
             if (connection.send(ask.correlationId(), RingRequest.INSTANCE, deadlineNs) == ReplicaConnection.ACCEPTED) {
@@ -156,6 +159,16 @@ public final class RingManager implements RingWatcher {
         if (partOfRefresh != null) {
             ended(ask.node(), partOfRefresh, problem);
         }
+    }
+
+    private long ringTimeoutNs() {
+        final EngineConfig.Timing timing = config.timing();
+        if (!config.start().isPatient()) {
+            return timing.attemptTimeoutNs();
+        }
+        // A short request timeout, or a cold JVM, must not keep the client from its ring.
+        return Math.max(
+                EngineConfig.Timing.DEFAULT.attemptTimeoutNs(), topology.get() == null ? timing.dialTimeoutNs() : 0);
     }
 
     @Override
@@ -190,7 +203,7 @@ public final class RingManager implements RingWatcher {
         List<Node> toDial = List.of();
         final List<Node> toClose;
         synchronized (this) {
-            if (start.isUnderWay()) {
+            if (start.hasDeadline()) {
                 env.wakeAt(start.deadlineNs());
             }
             toTick = members.all().toArray(toTick);
@@ -284,7 +297,16 @@ public final class RingManager implements RingWatcher {
         return current == null ? 0 : current.ring().nodeCount();
     }
 
+    /** Why the start has not ended; null if it has. */
+    public synchronized @Nullable String startProblem() {
+        return start.isUnderWay() ? start.problem(members.all()) : null;
+    }
+
     public RingHealth health() {
+        final String problem = config.start().inBackground() ? startProblem() : null;
+        if (problem != null) {
+            return new RingHealth(false, "not connected yet: " + problem, null, 0, 0, 0, 0, 0);
+        }
         return trust.health(topology.get(), env.nowNs());
     }
 
@@ -320,6 +342,9 @@ public final class RingManager implements RingWatcher {
         }
         toForget.forEach(Node::forget);
         node.ringAnswered(problem);
+        if (problem != null && config.start().inBackground() && topology.get() == null) {
+            node.askLater();
+        }
         if (problem == null) {
             trust.confirmed(env.nowNs());
             if (!isConfirmed) {

@@ -56,7 +56,7 @@ final class RedisReplica implements ReplicaConnection {
         this.listener = new SafeListener(listener);
         this.states = new StateTeller(node, this.listener);
         this.limits = new RedisLimits(
-                options.dialTimeoutNs(),
+                transport.dialTimeout().ns(),
                 options.silenceNs(),
                 MAX_ORPHANS,
                 // Purged versions and the server's own framing come on top of the value.

@@ -5,6 +5,7 @@ import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
 import io.quorate.redis.RedisTls;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.DialTimeout;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -37,10 +38,12 @@ public final class RedisTransport implements Transport {
     private final RedisThreads threads;
     private final Set<RedisReplica> replicas = ConcurrentHashMap.newKeySet();
     private final Witnesses witnesses = new Witnesses();
+    private final DialTimeout dialTimeout;
     private volatile boolean closed;
 
     private RedisTransport(final RedisTransportOptions options) {
         this.options = options;
+        this.dialTimeout = new DialTimeout(options.dialTimeoutNs(), RedisTransportOptions.DEFAULT.dialTimeoutNs());
         checkPasswordFile(options);
         this.tls = tls(options);
         this.threads = new RedisThreads("quorate-redis", options.eventLoopThreads());
@@ -89,6 +92,11 @@ public final class RedisTransport implements Transport {
     @Override
     public int defaultPort() {
         return RedisServer.DEFAULT_PORT;
+    }
+
+    @Override
+    public DialTimeout dialTimeout() {
+        return dialTimeout;
     }
 
     @Override

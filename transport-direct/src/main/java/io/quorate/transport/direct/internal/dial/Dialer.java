@@ -5,6 +5,7 @@ import io.quorate.internal.net.Hosts;
 import io.quorate.internal.net.PeerText;
 import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.DialTimeout;
 import io.quorate.transport.direct.DirectTls;
 import io.quorate.transport.direct.DirectTransportOptions;
 import io.quorate.transport.internal.packet.Goodbye;
@@ -38,8 +39,10 @@ public final class Dialer implements AutoCloseable {
     private final Hosts hosts;
     private final int maxFrameBytes;
     private final @Nullable Credentials credentials;
+    private final DialTimeout timeout;
 
     public Dialer(final DirectTransportOptions options, final Hosts hosts) {
+        this.timeout = new DialTimeout(options.dialTimeoutNs(), DirectTransportOptions.DEFAULT.dialTimeoutNs());
         final DirectTls tls = options.tls();
         this.hosts = hosts;
         this.maxFrameBytes = options.maxMessageBytes();
@@ -163,5 +166,9 @@ public final class Dialer implements AutoCloseable {
         if (credentials != null) {
             credentials.close();
         }
+    }
+
+    public DialTimeout timeout() {
+        return timeout;
     }
 }

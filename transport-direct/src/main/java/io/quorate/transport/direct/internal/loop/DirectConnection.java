@@ -132,7 +132,7 @@ public final class DirectConnection implements ReplicaConnection {
     // ---- on the event loop
 
     private void startDial() {
-        final long deadlineNs = System.nanoTime() + options.dialTimeoutNs();
+        final long deadlineNs = System.nanoTime() + dialer.timeout().ns();
         final Thread started = new Thread(() -> dial(deadlineNs), "quorate-direct-dial");
         started.setDaemon(true);
         started.start();
@@ -156,7 +156,7 @@ public final class DirectConnection implements ReplicaConnection {
 
     private String timeoutText() {
         return "no answer to the handshake within dialTimeout ("
-                + TimeUnit.NANOSECONDS.toMillis(options.dialTimeoutNs()) + " ms)";
+                + TimeUnit.NANOSECONDS.toMillis(dialer.timeout().ns()) + " ms)";
     }
 
     private void onDialled(final Thread source, final Greeted socket) {

@@ -50,7 +50,7 @@ final class Dial {
         this.renewalNs = runtime.nowNs()
                 + (long) (runtime.options().maxConnectionAgeNs()
                         * ThreadLocalRandom.current().nextDouble(LEAST_AGE, 1));
-        this.deadline = Deadline.after(runtime.options().dialTimeoutNs(), TimeUnit.NANOSECONDS);
+        this.deadline = Deadline.after(runtime.channels().dialTimeout().ns(), TimeUnit.NANOSECONDS);
     }
 
     /** Whether the connection should be replaced, because credentials have changed since or it is old. */
@@ -159,7 +159,8 @@ final class Dial {
     private String causeOf(final Status status) {
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED || STREAM_NOT_OPENED.equals(status.getDescription())
                 ? "no answer to the handshake within dialTimeout ("
-                        + TimeUnit.NANOSECONDS.toMillis(runtime.options().dialTimeoutNs()) + " ms)"
+                        + TimeUnit.NANOSECONDS.toMillis(
+                                runtime.channels().dialTimeout().ns()) + " ms)"
                 : Causes.ofHandshake(status);
     }
 

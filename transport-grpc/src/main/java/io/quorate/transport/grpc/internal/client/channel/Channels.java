@@ -7,6 +7,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.quorate.internal.tls.TokenFile;
 import io.quorate.ring.HostPort;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.DialTimeout;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.internal.netty.GrpcCredentials;
 import io.quorate.transport.grpc.internal.netty.NettyIo;
@@ -32,16 +33,22 @@ public final class Channels {
     private final @Nullable ClientToken token;
     private final TransportThreads threads;
     private final Set<ManagedChannel> channels = ConcurrentHashMap.newKeySet();
+    private final DialTimeout dialTimeout;
     private volatile boolean closing;
 
     public Channels(final GrpcTransportOptions options, final AddressLookup lookup) {
         this.options = options;
         this.lookup = lookup;
+        this.dialTimeout = new DialTimeout(options.dialTimeoutNs(), GrpcTransportOptions.DEFAULT.dialTimeoutNs());
         this.credentials = options.tls() == null ? null : new GrpcCredentials(options.tls());
         this.token = credentials == null || options.tokenFile() == null
                 ? null
                 : new ClientToken(new TokenFile(options.tokenFile(), credentials.files()));
         this.threads = new TransportThreads("quorate-grpc", options.eventLoopThreads());
+    }
+
+    public DialTimeout dialTimeout() {
+        return dialTimeout;
     }
 
     /** Creates a channel that connects once, at its first call. */
@@ -62,7 +69,7 @@ public final class Channels {
             builder.intercept(token);
         }
         final ManagedChannel channel = builder.nameResolverFactory(
-                        QuietResolver.factory(server, lookup, options.dialTimeoutNs()))
+                        QuietResolver.factory(server, lookup, dialTimeout.ns()))
                 .directExecutor()
                 .disableRetry()
                 .disableServiceConfigLookUp()
@@ -71,7 +78,7 @@ public final class Channels {
                 .eventLoopGroup(threads.group())
                 .channelFactory(() -> NettyIo.newClientChannel(heard))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
-                        Math.max(1, TimeUnit.NANOSECONDS.toMillis(options.dialTimeoutNs())))
+                        Math.max(1, TimeUnit.NANOSECONDS.toMillis(dialTimeout.ns())))
                 .flowControlWindow(options.flowControlWindowBytes())
                 .maxInboundMessageSize(options.maxInboundMessageBytes())
                 .keepAliveTime(options.keepAliveTimeNs(), TimeUnit.NANOSECONDS)

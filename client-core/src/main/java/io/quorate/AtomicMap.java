@@ -1,0 +1,33 @@
+package io.quorate;
+
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link QuorateMap} of atomic keys. Get one from {@link AtomicKeys#map}; it has the TTL and the timeout of that view.
+ *
+ * @param <V> the values
+ */
+public interface AtomicMap<V> extends QuorateMap<V> {
+
+    /**
+     * Writes a value if the key has none.
+     *
+     * @param key without the prefix
+     * @param value not null
+     * @return whether it was written
+     */
+    boolean putIfAbsent(String key, V value);
+
+    /**
+     * Replaces a value by a function of it, as {@link AtomicKeys#update(String, UnaryOperator)} does. The function may run several
+     * times, on a thread that the client needs: it must be quick, take no locks, and have no side effects.
+     *
+     * @param key without the prefix
+     * @param function takes the present value, or null; returns the new one, or null to delete it
+     * @return the new value, if there is one
+     * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored; nothing is changed
+     */
+    Optional<V> update(String key, UnaryOperator<@Nullable V> function);
+}

@@ -1,0 +1,56 @@
+package io.quorate;
+
+import io.quorate.call.Values;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.Outcome;
+import io.quorate.error.UndecodableValueException;
+import io.quorate.validation.KeyText;
+import io.quorate.version.Version;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a map stores its keys and values.
+ *
+ * @param <V> the values
+ * @param name the prefix of its keys, without the separator
+ * @param codec for its values
+ */
+record MapFormat<V>(String name, Codec<V> codec) {
+
+    private static final char SEPARATOR = '/';
+
+    MapFormat {
+        Objects.requireNonNull(codec, "codec");
+        if (name.isEmpty() || name.indexOf(SEPARATOR) >= 0) {
+            throw new IllegalArgumentException("map name=\"" + name
+                    + "\" must not be empty or have a /, so that no two maps share a key: use a name like users");
+        }
+    }
+
+    byte[] key(final String key) {
+        return Values.encode("key", name + SEPARATOR + Objects.requireNonNull(key, "key"));
+    }
+
+    byte[] encode(final V value) {
+        return codec.encode(Objects.requireNonNull(value, "value is null: to remove a value, call delete"));
+    }
+
+    /** The value of a key that has these bytes; empty if it has none. */
+    Optional<V> decode(final String key, final byte @Nullable [] bytes, final @Nullable Version version) {
+        if (bytes == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Objects.requireNonNull(codec.decode(bytes), "the codec has returned null"));
+        } catch (final RuntimeException e) {
+            throw new UndecodableValueException(
+                    "the value of key \"" + KeyText.of(key(key)) + "\", version " + version + ", " + bytes.length
+                            + " bytes, cannot be decoded: use the codec that wrote it, or put or delete the key",
+                    name + SEPARATOR + key,
+                    new ErrorDetails(Outcome.NOT_APPLIED, version, false, List.of(), e));
+        }
+    }
+}
