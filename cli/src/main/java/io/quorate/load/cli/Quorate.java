@@ -145,7 +145,7 @@ public final class Quorate implements Runnable {
     /** Runs a command line, including its configuration file. */
     static int execute(final CommandLine commandLine, final String... args) {
         ConfigOptions.install(commandLine, args);
-        return commandLine.execute(args);
+        return commandLine.execute(UrlTarget.expand(commandLine, args));
     }
 
     /** Reading the options of all commands would take most of the program's start. */

@@ -15,9 +15,12 @@ import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.LegacyServers;
+import io.quorate.url.internal.ClientUrl;
+import io.quorate.url.internal.Parameter;
 import io.quorate.validation.KeyValuePolicy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,6 +33,9 @@ public final class ConnectionOptions {
 
     static final KeyValuePolicy BINARY =
             KeyValuePolicy.binary(NodeConfig.DEFAULT_MAX_KEY_BYTES, NodeConfig.DEFAULT_MAX_VALUE_BYTES);
+    /** The hidden option with those parameters of a URL that have no option of their own. */
+    public static final String CLIENT_URL = "client-url";
+
     private static final Duration SHORTEST = Duration.ofMillis(1);
     private static final Duration LONGEST = Duration.ofHours(24);
 
@@ -96,6 +102,9 @@ public final class ConnectionOptions {
                             + " uuencoded.")
     private boolean binary;
 
+    @Option(names = "--" + CLIENT_URL, hidden = true)
+    private @Nullable String clientUrl;
+
     /** {@return the options of the ring} */
     public RingOptions ring() {
         return ring;
@@ -108,7 +117,13 @@ public final class ConnectionOptions {
 
     /** {@return the policy that keys and values must meet} */
     public KeyValuePolicy policy() {
-        return binary ? BINARY : KeyValuePolicy.original();
+        if (!binary || clientUrl == null) {
+            return binary ? BINARY : KeyValuePolicy.original();
+        }
+        final ClientUrl url = ClientUrl.parse(clientUrl);
+        return KeyValuePolicy.binary(
+                Objects.requireNonNullElse(url.get(Parameter.MAX_KEY_BYTES, Integer.class), BINARY.maxKeyBytes()),
+                Objects.requireNonNullElse(url.get(Parameter.MAX_VALUE_BYTES, Integer.class), BINARY.maxValueBytes()));
     }
 
     /** {@return the key in UTF-8, if it is valid} */
@@ -271,7 +286,7 @@ public final class ConnectionOptions {
     QuorateClientBuilder client() {
         final RingConfig config = ring.config();
         final int majority = config.replicationFactor() / 2 + 1;
-        return QuorateClient.builder()
+        return (clientUrl == null ? QuorateClient.builder() : QuorateClient.builder(clientUrl))
                 .replicationFactor(config.replicationFactor())
                 .keyHash(config.hash())
                 .vnodesPerWeight(config.vnodesPerWeight())

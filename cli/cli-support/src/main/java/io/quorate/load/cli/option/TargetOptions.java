@@ -23,7 +23,8 @@ public final class TargetOptions {
             paramLabel = "HOST:PORT,...",
             required = true,
             description =
-                    "Servers to connect to, separated by commas. One running Quorate node is enough; older servers must all be listed.")
+                    "Servers to connect to, separated by commas. One running Quorate node is enough; older servers must all be listed."
+                            + " Or a client's URL, such as quorate://a:7001?timeout=500ms.")
     private String target;
 
     /** Connects for operations; fails with {@link CommandFailure} or a usage error. */

@@ -1,0 +1,165 @@
+package io.quorate.load.cli;
+
+import io.quorate.QuorateClient;
+import io.quorate.engine.Replication;
+import io.quorate.error.QuorateException;
+import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.option.OptionNames;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.url.internal.ClientUrl;
+import io.quorate.url.internal.Parameter;
+import io.quorate.url.internal.Scheme;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * Replaces {@code --target=quorate://...} by the options that it stands for. So every command takes a URL, and a run records plain options.
+ * Options on the command line beat the URL's parameters, which beat what the cluster announces.
+ */
+final class UrlTarget {
+
+    private static final String TARGET = "--target";
+
+    private final CommandSpec command;
+    /** The command line without {@code --target}. */
+    private final List<String> rest = new ArrayList<>();
+    /** The values of the options in it; "true" for a flag. */
+    private final Map<String, String> given = new LinkedHashMap<>();
+
+    private final List<String> added = new ArrayList<>();
+
+    private UrlTarget(final CommandSpec command, final List<String> args) {
+        this.command = command;
+        for (int i = 0; i < args.size(); i++) {
+            if (args.get(i).equals("--")) {
+                rest.addAll(args.subList(i, args.size()));
+                break;
+            }
+            final int first = i;
+            final String[] parts = args.get(i).split("=", 2);
+            final OptionSpec option = parts[0].startsWith("-") ? command.findOption(parts[0]) : null;
+            if (option != null) {
+                final boolean valueFollows = parts.length == 1 && option.arity().min() > 0 && i + 1 < args.size();
+                given.put(option.longestName(), valueFollows ? args.get(++i) : parts.length == 2 ? parts[1] : "true");
+            }
+            if (!parts[0].equals(TARGET)) {
+                rest.addAll(args.subList(first, i + 1));
+            }
+        }
+    }
+
+    /** Returns the same arguments unless the target is such a URL. Fails with a {@link CommandFailure}. */
+    static String[] expand(final CommandLine program, final String... args) {
+        CommandLine named = program;
+        int start = 0;
+        for (int i = 0; i < args.length && !named.getSubcommands().isEmpty(); i++) {
+            if (named.getSubcommands().containsKey(args[i])) {
+                named = named.getSubcommands().get(args[i]);
+                start = i + 1;
+            }
+        }
+        final OptionSpec option = named.getCommandSpec().findOption(TARGET);
+        if (option == null) {
+            return args;
+        }
+        final UrlTarget target =
+                new UrlTarget(named.getCommandSpec(), List.of(args).subList(start, args.length));
+        // The default may come from a configuration file.
+        final String text = target.given.containsKey(TARGET) ? target.given.get(TARGET) : option.defaultValueString();
+        if (text == null || Scheme.of(text) == null || target.given.containsKey("--help")) {
+            return args;
+        }
+        try {
+            target.replace(ClientUrl.parse(text));
+        } catch (final IllegalArgumentException e) {
+            throw new CommandFailure(ExitCode.USAGE, TARGET + ": " + e.getMessage(), e);
+        } catch (final QuorateException e) {
+            throw new CommandFailure(ExitCode.of(e), OptionNames.in(String.valueOf(e.getMessage())), e);
+        }
+        return Stream.of(List.of(args).subList(0, start), target.added, target.rest)
+                .flatMap(List::stream)
+                .toArray(String[]::new);
+    }
+
+    private void replace(final ClientUrl written) {
+        ClientUrl url = written;
+        for (final Parameter parameter : Parameter.values()) {
+            final String value = given.get("--" + parameter.text());
+            if (value != null && parameter.schemes().contains(url.scheme())) {
+                url = url.with(parameter, value);
+            }
+        }
+        // A command has nothing to do without its cluster.
+        url = url.with(Parameter.CONNECT_IN_BACKGROUND, "false");
+        if (given.containsKey("--transport")) {
+            throw new IllegalArgumentException("the URL names the transport: leave out --transport");
+        }
+        if (url.scheme() == Scheme.EMBEDDED) {
+            addEmbedded(url);
+        } else {
+            addServers(url);
+        }
+        ClientUrl withoutOption = ClientUrl.parse(url.scheme().prefix() + String.join(",", url.servers()));
+        for (final Map.Entry<Parameter, String> parameter : url.parameters().entrySet()) {
+            if (!add(parameter.getKey().text(), parameter.getValue())
+                    && parameter.getKey() != Parameter.CONNECT_IN_BACKGROUND) {
+                withoutOption = withoutOption.with(parameter.getKey(), parameter.getValue());
+            }
+        }
+        if (!withoutOption.parameters().isEmpty()) {
+            add(ConnectionOptions.CLIENT_URL, withoutOption.toString());
+        }
+        add(Parameter.BINARY.text(), "true");
+    }
+
+    private void addEmbedded(final ClientUrl url) {
+        if (command.findOption(TARGET).required()) {
+            throw new IllegalArgumentException(
+                    "quorate+embedded:// would end with this command, and its data too: name running servers");
+        }
+        if (!Objects.requireNonNullElse(url.get(Parameter.NODES, Integer.class), 3)
+                .equals(3)) {
+            throw new IllegalArgumentException("a load runs on three embedded nodes: leave out nodes");
+        }
+        added.add(TARGET + "=inprocess");
+    }
+
+    private void addServers(final ClientUrl url) {
+        added.add(TARGET + "=" + String.join(",", url.servers()));
+        if (add("transport", OptionNames.value(url.scheme()))) {
+            try (QuorateClient client = QuorateClient.connect(url.toString())) {
+                final Replication adopted = client.replication();
+                add(Parameter.REPLICATION_FACTOR.text(), "" + adopted.ring().replicationFactor());
+                add(Parameter.HASH.text(), adopted.ring().hash().name());
+                add(Parameter.VNODES.text(), "" + adopted.ring().vnodesPerWeight());
+                add(Parameter.READ_QUORUM.text(), "" + adopted.readQuorum());
+                add(Parameter.WRITE_QUORUM.text(), "" + adopted.writeQuorum());
+                add(Parameter.CONSISTENCY.text(), OptionNames.value(adopted.consistency()));
+            }
+        } else if ((url.scheme() == Scheme.REDIS) != command.parent().name().equals("redis")) {
+            throw new IllegalArgumentException(command.qualifiedName() + " is not for the servers of "
+                    + url.scheme().prefix() + ": see its --help");
+        }
+    }
+
+    /** Adds an option, unless it is there already. Returns false if the command has no such option. */
+    private boolean add(final String name, final String value) {
+        final OptionSpec option = command.findOption("--" + name);
+        if (option != null && given.putIfAbsent("--" + name, value) == null) {
+            if (option.arity().max() > 0) {
+                added.add("--" + name + "=" + value);
+            } else if (Boolean.parseBoolean(value)) {
+                added.add("--" + name);
+            }
+        }
+        return option != null;
+    }
+}
