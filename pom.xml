@@ -48,6 +48,9 @@
     <module>integrations/transport-redis</module>
     <module>integrations/micrometer</module>
     <module>integrations/opentelemetry</module>
+    <module>integrations/jackson</module>
+    <module>testing/junit</module>
+    <module>integrations/spring-boot-starter</module>
     <module>server/node-metrics</module>
     <module>load-targets/load-target-redis</module>
     <module>integrations/etcd-client</module>
@@ -94,6 +97,8 @@
     <guava.version>33.6.0-jre</guava.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jackson2.version>2.21.4</jackson2.version>
+    <jackson3.version>3.1.8</jackson3.version>
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
     <jazzer.version>0.24.0</jazzer.version>
@@ -101,6 +106,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <micrometer.version>1.18.0</micrometer.version>
+    <micrometer-tracing.version>1.5.12</micrometer-tracing.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <kubernetes.version>25.0.0</kubernetes.version>
@@ -108,6 +114,9 @@
     <gson.version>2.14.0</gson.version>
     <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <!-- The starter is compiled against both, and runs on either. -->
+    <spring-boot3.version>3.5.16</spring-boot3.version>
+    <spring-boot4.version>4.0.10</spring-boot4.version>
     <uplot.version>1.6.30</uplot.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
@@ -273,6 +282,21 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-node-metrics</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

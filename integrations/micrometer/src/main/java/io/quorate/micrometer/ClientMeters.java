@@ -28,16 +28,22 @@ final class ClientMeters {
 
     private final MeterRegistry registry;
     private final Tags tags;
+    private final MetricsDetail detail;
     private final List<Meter> lasting = new ArrayList<>();
     private final Map<String, List<Meter>> byNode = new TreeMap<>();
     private final Reading<Map<String, NodeStatus>> nodes = new Reading<>(client ->
             client.nodes().stream().collect(Collectors.toMap(NodeStatus::name, Function.identity(), (a, b) -> a)));
     private boolean removed;
 
-    ClientMeters(final MeterRegistry registry, final Tags tags, final QuorateClient client) {
+    ClientMeters(
+            final MeterRegistry registry, final Tags tags, final QuorateClient client, final MetricsDetail detail) {
         this.registry = registry;
         this.tags = tags;
+        this.detail = detail;
         for (final Counter counter : Counter.values()) {
+            if (detail == MetricsDetail.BASIC && !isBasic(counter)) {
+                continue;
+            }
             lasting.add(FunctionCounter.builder(
                             nameOf(counter), client, read -> read.metrics().value(counter))
                     .tags(tags.and(tagsOf(counter)))
@@ -47,15 +53,6 @@ final class ClientMeters {
         gauge(client, "in.flight", null, "Operations in flight.", read -> read.metrics()
                 .gauges()
                 .inFlight());
-        gauge(client, "in.flight.size", "bytes", "Keys and values of operations in flight.", read -> read.metrics()
-                .gauges()
-                .inFlightBytes());
-        gauge(client, "lingering", null, "Decided operations that still wait for late replies.", read -> read.metrics()
-                .gauges()
-                .lingering());
-        gauge(client, "repairs.pending", null, "Read repairs queued or waiting for their ack.", read -> read.metrics()
-                .gauges()
-                .pendingRepairs());
         final Reading<RingHealth> ring = new Reading<>(QuorateClient::ringHealth);
         gauge(
                 client,
@@ -75,16 +72,38 @@ final class ClientMeters {
             final String what = "Time from an operation's start to its decision.";
             latency(client, "operation", ofKind.and("outcome", "success"), what, read -> read.metrics()
                     .decisions(kind));
-            latency(client, "operation", ofKind.and("outcome", "failure"), what, read -> read.metrics()
-                    .failures(kind));
+            if (detail == MetricsDetail.ALL) {
+                latency(client, "operation", ofKind.and("outcome", "failure"), what, read -> read.metrics()
+                        .failures(kind));
+            }
         }
+        if (detail == MetricsDetail.ALL) {
+            registerDetails(client);
+        }
+        followRing(client);
+    }
+
+    private void registerDetails(final QuorateClient client) {
+        gauge(client, "in.flight.size", "bytes", "Keys and values of operations in flight.", read -> read.metrics()
+                .gauges()
+                .inFlightBytes());
+        gauge(client, "lingering", null, "Decided operations that still wait for late replies.", read -> read.metrics()
+                .gauges()
+                .lingering());
+        gauge(client, "repairs.pending", null, "Read repairs queued or waiting for their ack.", read -> read.metrics()
+                .gauges()
+                .pendingRepairs());
         latency(client, "repair", tags, "Time from a read repair to its ack.", read -> read.metrics()
                 .repairs());
         latency(client, "write.back", tags, "Time from a get's write-back to its ack.", read -> read.metrics()
                 .writeBacks());
         latency(client, "retry", tags, "Time from a retry to its reply.", read -> read.metrics()
                 .retries());
-        followRing(client);
+    }
+
+    private static boolean isBasic(final Counter counter) {
+        // Those with a tag are the operations and the failures.
+        return counter == Counter.RETRIES || tagsOf(counter).iterator().hasNext();
     }
 
     /** The name of a counter without its prefix: {@code FAILED_X} is one meter with a tag, and so are gets, puts and deletes. */
@@ -157,6 +176,9 @@ final class ClientMeters {
                 .tags(ofNode)
                 .description("1 if the node is sick, after too many failures in a row, else 0.")
                 .register(registry));
+        if (detail == MetricsDetail.BASIC) {
+            return meters;
+        }
         meters.add(Gauge.builder(prefix + "failures.in.row", client, status(name, NodeStatus::failuresInRow))
                 .tags(ofNode)
                 .description("Failures since the node's last success.")
@@ -166,6 +188,7 @@ final class ClientMeters {
                 client,
                 prefix + "reply.duration",
                 ofNode,
+                detail,
                 "Time from a send to the node's reply.",
                 read -> orEmpty(read.metrics().replies(name)),
                 meters::add);
@@ -203,7 +226,7 @@ final class ClientMeters {
             final String description,
             final Function<QuorateClient, LatencySnapshot> source) {
         LatencyMeters.register(
-                registry, client, PREFIX + name + ".duration", ofThis, description, source, lasting::add);
+                registry, client, PREFIX + name + ".duration", ofThis, detail, description, source, lasting::add);
     }
 
     synchronized void remove() {

@@ -46,6 +46,8 @@ final class LatencyMeters {
         "+Inf"
     };
 
+    private static final String[] BASIC_BUCKETS = {"0.001", "0.005", "0.025", "0.1", "0.5", "+Inf"};
+
     private static final double NS_PER_S = 1e9;
     private static final int PERCENT = 100;
 
@@ -56,6 +58,7 @@ final class LatencyMeters {
             final QuorateClient client,
             final String name,
             final Tags tags,
+            final MetricsDetail detail,
             final String description,
             final Function<QuorateClient, LatencySnapshot> source,
             final Consumer<Meter> registered) {
@@ -71,6 +74,15 @@ final class LatencyMeters {
                 .tags(tags)
                 .description(description)
                 .register(registry));
+        for (final String bucket : detail == MetricsDetail.ALL ? BUCKETS : BASIC_BUCKETS) {
+            registered.accept(FunctionCounter.builder(name + ".buckets", client, reading.meter(upTo(bucket)))
+                    .tags(tags.and("le", bucket))
+                    .description(description + " How many took at most le seconds.")
+                    .register(registry));
+        }
+        if (detail == MetricsDetail.BASIC) {
+            return;
+        }
         registered.accept(
                 TimeGauge.builder(name + ".max", client, TimeUnit.NANOSECONDS, reading.meter(Histogram::getMaxValue))
                         .tags(tags)
@@ -85,12 +97,6 @@ final class LatencyMeters {
                             reading.meter(values -> values.getValueAtPercentile(percentile)))
                     .tags(tags.and("phi", phi))
                     .description(description + " Percentiles since the client started.")
-                    .register(registry));
-        }
-        for (final String bucket : BUCKETS) {
-            registered.accept(FunctionCounter.builder(name + ".buckets", client, reading.meter(upTo(bucket)))
-                    .tags(tags.and("le", bucket))
-                    .description(description + " How many took at most le seconds.")
                     .register(registry));
         }
     }

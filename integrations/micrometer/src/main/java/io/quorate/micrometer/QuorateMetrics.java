@@ -26,6 +26,7 @@ import java.util.List;
 public final class QuorateMetrics implements MeterBinder, AutoCloseable {
     private final QuorateClient client;
     private final Tags tags;
+    private final MetricsDetail detail;
     private final List<ClientMeters> bound = new ArrayList<>();
 
     /**
@@ -44,13 +45,25 @@ public final class QuorateMetrics implements MeterBinder, AutoCloseable {
      * @param tags added to every meter; needed if several clients share a registry
      */
     public QuorateMetrics(final QuorateClient client, final Iterable<Tag> tags) {
+        this(client, tags, MetricsDetail.ALL);
+    }
+
+    /**
+     * Creates a binder that may publish fewer meters.
+     *
+     * @param client the client to read
+     * @param tags added to every meter
+     * @param detail which meters
+     */
+    public QuorateMetrics(final QuorateClient client, final Iterable<Tag> tags, final MetricsDetail detail) {
+        this.detail = detail;
         this.client = client;
         this.tags = Tags.of(tags);
     }
 
     @Override
     public synchronized void bindTo(final MeterRegistry registry) {
-        bound.add(new ClientMeters(registry, tags, client));
+        bound.add(new ClientMeters(registry, tags, client, detail));
     }
 
     /** Removes the meters from every registry. Idempotent. */

@@ -1,0 +1,89 @@
+package io.quorate.jackson;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.quorate.Codec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/**
+ * Codecs for JSON in UTF-8, by Jackson 2: {@code client.map("users", JacksonCodec.of(User.class))}.
+ *
+ * <p><b>Threads.</b> The codecs are thread-safe. <b>Errors.</b> Text behind the value is an error, and so is JSON's {@code null}.
+ */
+public final class JacksonCodec {
+
+    private static final ObjectMapper DEFAULT = JsonMapper.builder()
+            .addModule(new JavaTimeModule())
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            // While an application is upgraded, its old version reads what the new one has written.
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    private JacksonCodec() {}
+
+    /**
+     * Creates a codec that writes times in ISO 8601, and skips properties that it does not know.
+     *
+     * @param <V> the values
+     * @param type their class
+     * @return the codec
+     */
+    public static <V> Codec<V> of(final Class<V> type) {
+        return of(DEFAULT, type);
+    }
+
+    /**
+     * Creates a codec with your own mapper.
+     *
+     * @param <V> the values
+     * @param mapper fully configured
+     * @param type their class
+     * @return the codec
+     */
+    public static <V> Codec<V> of(final ObjectMapper mapper, final Class<V> type) {
+        return codec(mapper.readerFor(type), mapper.writerFor(type));
+    }
+
+    /**
+     * Creates a codec for a generic type, such as a list.
+     *
+     * @param <V> the values
+     * @param mapper fully configured
+     * @param type their type
+     * @return the codec
+     */
+    public static <V> Codec<V> of(final ObjectMapper mapper, final TypeReference<V> type) {
+        return codec(mapper.readerFor(type), mapper.writerFor(type));
+    }
+
+    private static <V> Codec<V> codec(final ObjectReader lenient, final ObjectWriter writer) {
+        final ObjectReader reader = lenient.with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        return new Codec<>() {
+            @Override
+            public byte[] encode(final V value) {
+                try {
+                    return writer.writeValueAsBytes(value);
+                } catch (final IOException e) {
+                    throw new IllegalArgumentException(
+                            "a " + value.getClass().getName() + " cannot be written as JSON", e);
+                }
+            }
+
+            @Override
+            public V decode(final byte[] bytes) {
+                try {
+                    return reader.readValue(bytes);
+                } catch (final IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        };
+    }
+}

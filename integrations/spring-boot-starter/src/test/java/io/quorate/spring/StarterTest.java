@@ -1,0 +1,213 @@
+package io.quorate.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.micrometer.tracing.Tracer;
+import io.micrometer.tracing.test.simple.SimpleSpan;
+import io.micrometer.tracing.test.simple.SimpleTracer;
+import io.quorate.QuorateClient;
+import io.quorate.engine.Replication;
+import io.quorate.error.ClientClosedException;
+import io.quorate.error.ValidationException;
+import io.quorate.micrometer.QuorateMetrics;
+import io.quorate.quorum.Consistency;
+import io.quorate.ring.RingConfig;
+import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.transport.inprocess.EmbeddedNode;
+import io.quorate.url.internal.Parameter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+
+class StarterTest {
+
+    private static final String HEALTH_3 = "org.springframework.boot.actuate.health";
+    private static final String HEALTH_4 = "org.springframework.boot.health";
+
+    private final ApplicationContextRunner anyBoot = new ApplicationContextRunner()
+            .withConfiguration(
+                    AutoConfigurations.of(QuorateAutoConfiguration.class, QuorateMonitoringAutoConfiguration.class));
+    private final ApplicationContextRunner runner = anyBoot.withClassLoader(new FilteredClassLoader(HEALTH_4));
+    private final ApplicationContextRunner embedded = runner.withPropertyValues("quorate.url=quorate+embedded://");
+
+    @Test
+    void shouldStoreTextAndCloseTheClientWhenThereIsOnlyAUrl() {
+        final List<QuorateClient> used = new ArrayList<>();
+        anyBoot.withClassLoader(new FilteredClassLoader(HEALTH_3, HEALTH_4, "io.micrometer"))
+                .withPropertyValues("quorate.url=quorate+embedded://")
+                .run(context -> {
+                    final QuorateClient client = context.getBean(QuorateClient.class);
+                    client.put("name", "Zoë");
+                    assertEquals("Zoë", client.get("name").text());
+                    used.add(client);
+                });
+
+        assertThrows(ClientClosedException.class, () -> used.get(0).get("name"));
+    }
+
+    @Test
+    void shouldOverrideTheUrlWhenPropertiesAreSet() {
+        runner.withPropertyValues(
+                        "quorate.url=quorate+embedded://?read-quorum=1&nodes=5",
+                        "quorate.read-quorum=3",
+                        "quorate.consistency=linearizable",
+                        "quorate.timeout=PT1.5S",
+                        "quorate.client-zone=",
+                        "quorate.max-value-bytes=1KB")
+                .run(context -> {
+                    final QuorateClient client = context.getBean(QuorateClient.class);
+                    client.put("k", "v".repeat(1_024));
+                    assertThrows(ValidationException.class, () -> client.put("k", "v".repeat(1_025)));
+                    assertEquals(
+                            new Replication(RingConfig.DEFAULT, 3, 2, Consistency.LINEARIZABLE), client.replication());
+                    assertEquals(5, client.nodes().size());
+                });
+    }
+
+    @Test
+    void shouldHaveADescribedPropertyWhenTheUrlHasAParameter() throws IOException {
+        final String metadata = Files.readString(Path.of(
+                QuorateProperties.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .getPath(),
+                "META-INF",
+                "spring-configuration-metadata.json"));
+        final Set<String> expected = new TreeSet<>(List.of("url", "metrics"));
+        Arrays.stream(Parameter.values()).map(Parameter::text).forEach(expected::add);
+
+        assertEquals(
+                expected,
+                Pattern.compile("\"name\": \"quorate\\.([a-z-]+)\",\\s+\"type\": \"[^\"]+\",\\s+\"description\"")
+                        .matcher(metadata)
+                        .results()
+                        .map(found -> found.group(1))
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @Test
+    void shouldNameThePropertyWhenItIsMissingOrMisspelt() {
+        runner.run(context -> assertTrue(causeOf(context.getStartupFailure()).startsWith("quorate.url is not set")));
+        embedded.withPropertyValues("quorate.timout=1s")
+                .run(context -> assertTrue(causeOf(context.getStartupFailure()).contains("quorate.timout")));
+    }
+
+    private static String causeOf(final Throwable failure) {
+        return NestedExceptionUtils.getMostSpecificCause(failure).getMessage();
+    }
+
+    @Test
+    void shouldStartAndBeDownUntilTheClusterIsThereWhenItStartsLater() {
+        final EmbeddedCluster cluster = EmbeddedCluster.start(3);
+        cluster.nodes().forEach(EmbeddedNode::crash);
+        runner.withBean(EmbeddedCluster.class, () -> cluster)
+                .withPropertyValues(
+                        "quorate.url=quorate://production.invalid:7001",
+                        "quorate.timeout=60s",
+                        "quorate.dial-timeout=60s")
+                .run(context -> {
+                    final HealthIndicator health = context.getBean(HealthIndicator.class);
+                    assertEquals(Status.DOWN, health.health().getStatus());
+                    assertTrue(health.health()
+                            .getDetails()
+                            .get("problem")
+                            .toString()
+                            .startsWith("not connected yet"));
+
+                    cluster.nodes().forEach(EmbeddedNode::restart);
+                    context.getBean(QuorateClient.class).put("k", "v");
+                    assertEquals(Status.UP, health.health().getStatus());
+                });
+    }
+
+    @Test
+    void shouldBeDownOnlyWhenNoQuorumIsLeft() {
+        runner.withBean(EmbeddedCluster.class, () -> EmbeddedCluster.start(3)).run(context -> {
+            final EmbeddedCluster cluster = context.getBean(EmbeddedCluster.class);
+            final HealthIndicator health = context.getBean(HealthIndicator.class);
+            context.getBean(QuorateClient.class).put("k", "v");
+
+            cluster.node(0).crash();
+            assertEquals(Status.UP, health.health().getStatus());
+            assertEquals(2, health.health().getDetails().get("available"));
+            cluster.node(1).crash();
+            assertEquals(Status.DOWN, health.health().getStatus());
+        });
+    }
+
+    @Test
+    void shouldPublishFewSeriesWhenNoMoreAreAskedFor() {
+        embedded.run(context -> {
+            final List<String> series = seriesOf(context);
+            assertEquals(67, series.size(), series.toString());
+            assertTrue(series.contains("quorate_client_operations_total{operation=\"put\"} 1.0"), series.toString());
+        });
+        embedded.withPropertyValues("quorate.metrics=all")
+                .run(context -> assertTrue(seriesOf(context).size() > 400));
+    }
+
+    private static List<String> seriesOf(final ApplicationContext context) {
+        final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        context.getBean(QuorateClient.class).put("k", "v");
+        context.getBean(QuorateMetrics.class).bindTo(registry);
+        return registry.scrape().lines().filter(line -> !line.startsWith("#")).toList();
+    }
+
+    @Test
+    void shouldAddASpanOnlyWhenTheCallerIsTraced() {
+        final SimpleTracer tracer = new SimpleTracer();
+        embedded.withBean(Tracer.class, () -> tracer).run(context -> {
+            final QuorateClient client = context.getBean(QuorateClient.class);
+            client.put("k", "v");
+            assertEquals(0, tracer.getSpans().size());
+
+            final SimpleSpan caller = tracer.nextSpan().start();
+            caller.context().setSampled(true);
+            final Tracer.SpanInScope scope = tracer.withSpan(caller);
+            try (scope) {
+                client.get("k");
+            }
+
+            final SimpleSpan get = tracer.getSpans().getLast();
+            assertEquals("get", get.getName());
+            assertEquals(caller.getSpanId(), get.getParentId());
+            assertEquals("quorate", get.getTags().get("db.system.name"));
+        });
+    }
+
+    @Test
+    void shouldApplyACustomizerAndStepBackWhenTheApplicationHasItsOwnBeans() {
+        embedded.withBean(QuorateClientCustomizer.class, () -> builder -> builder.writeQuorum(3))
+                .run(context -> assertEquals(
+                        3, context.getBean(QuorateClient.class).replication().writeQuorum()));
+        runner.withBean("own", QuorateClient.class, () -> QuorateClient.connect("quorate+embedded://"))
+                .run(context -> {
+                    assertEquals(
+                            Set.of("own"),
+                            context.getBeansOfType(QuorateClient.class).keySet());
+                    assertEquals(
+                            Status.UP,
+                            context.getBean(HealthIndicator.class).health().getStatus());
+                });
+    }
+}

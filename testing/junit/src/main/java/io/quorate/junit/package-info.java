@@ -1,0 +1,5 @@
+/** An embedded cluster for JUnit tests. */
+@NullMarked
+package io.quorate.junit;
+
+import org.jspecify.annotations.NullMarked;
