@@ -1,0 +1,68 @@
+package io.quorate.samples.profiles;
+
+import io.quorate.AtomicKeys;
+import io.quorate.AtomicMap;
+import io.quorate.Codec;
+import io.quorate.QuorateClient;
+import io.quorate.QuorateMap;
+import io.quorate.jackson.JacksonCodec;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.stereotype.Service;
+
+/** Everything that the service stores. */
+@Service
+public class Accounts {
+
+    private final AtomicKeys atomic;
+    /** By id. Plain keys, because nobody competes for an id. */
+    private final QuorateMap<Profile> profiles;
+    /** The id of each user name. */
+    private final AtomicMap<String> names;
+    /** The user name of each token. */
+    private final AtomicMap<String> sessions;
+
+    public Accounts(final QuorateClient client, @Value("${sessions.ttl}") final Duration sessionTtl) {
+        this.atomic = client.atomic();
+        this.profiles = client.map("profiles", JacksonCodec.of(Profile.class));
+        this.names = atomic.map("names", Codec.TEXT);
+        this.sessions = atomic.withTtl(sessionTtl).map("sessions", Codec.TEXT);
+    }
+
+    /** Returns false if the name is taken. */
+    public boolean register(final String name, final Profile profile) {
+        // The profile first, so that no crash can leave a name without one.
+        final String id = UUID.randomUUID().toString();
+        profiles.put(id, profile);
+        if (names.putIfAbsent(name, id)) {
+            return true;
+        }
+        profiles.delete(id);
+        return false;
+    }
+
+    public Optional<Profile> profile(final String name) {
+        return names.get(name).flatMap(profiles::get);
+    }
+
+    /** Returns the token of a new session, if there is such a user. */
+    public Optional<String> openSession(final String name) {
+        if (names.get(name).isEmpty()) {
+            return Optional.empty();
+        }
+        final String token = UUID.randomUUID().toString();
+        sessions.put(token, name);
+        return Optional.of(token);
+    }
+
+    public Optional<String> userOf(final String token) {
+        return sessions.get(token);
+    }
+
+    /** Returns the number of this visit. */
+    public long countVisit() {
+        return atomic.increment("visits", 1).value().number();
+    }
+}
