@@ -120,6 +120,29 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>quorate-jackson</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-junit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- For the examples in the docs. -->
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot</artifactId>
+          <version>${spring-boot3.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>io.micrometer</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>quorate-ring-etcd</artifactId>
           <scope>test</scope>
         </dependency>

@@ -58,6 +58,7 @@ class ModuleRulesTest {
             "metrics",
             "quorum..",
             "engine..",
+            "url..",
             "call");
 
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
@@ -449,6 +450,7 @@ class ModuleRulesTest {
                         DIRECT,
                         "io.quorate.transport.redis..",
                         "io.quorate.redis..",
+                        "io.quorate.jackson..",
                         "io.quorate.micrometer..",
                         "io.quorate.opentelemetry.."))
                 .and(not(serverCode()));

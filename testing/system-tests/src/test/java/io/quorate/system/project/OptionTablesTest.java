@@ -6,10 +6,12 @@ import io.quorate.QuorateClientBuilder;
 import io.quorate.server.NodeServerBuilder;
 import io.quorate.system.Project;
 import io.quorate.transport.direct.DirectTransportOptions;
+import io.quorate.url.internal.Parameter;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -24,6 +26,29 @@ class OptionTablesTest {
     @Test
     void shouldHaveARowWhenTheClientHasAnOption() throws IOException {
         assertEquals(options(QuorateClientBuilder.class), rows("docs/client.md"));
+    }
+
+    @Test
+    void shouldNameParameterAndPropertyInOneRowWhenAUrlCanSetAnOption() throws IOException {
+        final List<String[]> rows = Files.readAllLines(Project.file("docs/client.md")).stream()
+                .map(line -> line.split("\\|", -1))
+                .filter(cells -> cells.length == 8)
+                .toList();
+        for (final Parameter parameter : Parameter.values()) {
+            assertEquals(
+                    1,
+                    rows.stream()
+                            .filter(cells -> cells[2].contains("`" + parameter.text() + "`")
+                                    && cells[3].contains("`quorate." + parameter.text() + "`"))
+                            .count(),
+                    parameter.text());
+        }
+        assertEquals(
+                List.of("`closeTransport(close)`", "`listener(listener)`", "`env(env)`"),
+                rows.stream()
+                        .filter(cells -> cells[2].isBlank())
+                        .map(cells -> cells[1].strip())
+                        .toList());
     }
 
     @Test
