@@ -57,6 +57,7 @@ public final class RedisConnection {
     /** Whether replies are being handled; what their receivers send is written afterwards, together. */
     private boolean reading;
 
+    private boolean hasHeard;
     private boolean ended;
 
     RedisConnection(final Channel channel, final LongSupplier clock, final RedisLimits limits, final End listener) {
@@ -147,7 +148,7 @@ public final class RedisConnection {
         while (!ended && !waiting.isEmpty() && channel.isWritable()) {
             if (sent.isEmpty()) {
                 heardNs = nowNs;
-                planSweep(nowNs + limits.silenceNs());
+                planSweep(nowNs + silenceNs());
             }
             final ByteBuf batch;
             try {
@@ -224,7 +225,7 @@ public final class RedisConnection {
             return;
         }
         sweepNs = Deadlines.NONE;
-        if (!sent.isEmpty() && nowNs - heardNs >= limits.silenceNs()) {
+        if (!sent.isEmpty() && nowNs - heardNs >= silenceNs()) {
             end(
                     RedisFailure.DISCONNECTED,
                     "the server has sent nothing for " + TimeUnit.NANOSECONDS.toMillis(nowNs - heardNs) + " ms");
@@ -244,11 +245,20 @@ public final class RedisConnection {
             end(RedisFailure.DISCONNECTED, "the server owes " + sent.orphaned() + " replies whose deadline has passed");
             return;
         }
-        planSweep(sent.isEmpty() ? firstNs : Deadlines.earlier(firstNs, heardNs + limits.silenceNs()));
+        planSweep(sent.isEmpty() ? firstNs : Deadlines.earlier(firstNs, heardNs + silenceNs()));
+    }
+
+    /** The first reply is part of the dial, which may take longer. */
+    private long silenceNs() {
+        return hasHeard ? limits.silenceNs() : Math.max(limits.silenceNs(), limits.dialNs());
     }
 
     private void read(final ByteBuf received) {
         heardNs = clock.getAsLong();
+        if (!hasHeard) {
+            hasHeard = true;
+            planSweep(heardNs + silenceNs());
+        }
         reading = true;
         try {
             reader.append(received);

@@ -12,6 +12,7 @@ import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.Lingering;
+import io.quorate.engine.internal.slot.Patient;
 import io.quorate.engine.internal.slot.SlotEvents;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.Turns;
@@ -670,7 +671,11 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         final int replica = SendCells.replicaOf(cell);
         // A node that lacks data may have it before the deadline. But a send that is in doubt stays so.
         final boolean isEarly = code == ReplicaListener.CODE_NO_VOTE && fate != ReplicaListener.MAYBE_APPLIED;
-        final int end = isEarly ? QuorumMachine.NOT_YET : fate;
+        // A blocked caller waits for room at the node too. That costs no attempt, and none of the retry budget.
+        final boolean waitsForRoom = code == ReplicaListener.CODE_OVERLOADED
+                && fate == ReplicaListener.NOT_SENT
+                && attachment instanceof Patient;
+        final int end = isEarly || waitsForRoom ? QuorumMachine.NOT_YET : fate;
         if (!formerNodes.isFormer(cell)) {
             failures.note(replica, end == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : end, code, detail);
             node(replica).failedInEpoch(request.ringEpoch(), code);
