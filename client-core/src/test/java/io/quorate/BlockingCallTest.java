@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.call.BlockingCalls;
 import io.quorate.call.CallFuture;
 import io.quorate.call.Calls;
+import io.quorate.call.Pacing;
 import io.quorate.call.Values;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
@@ -233,7 +234,8 @@ class BlockingCallTest {
     @Test
     void shouldNotWaitForEverForAnEngineThatNeverDecides() throws InterruptedException {
         engine.cancelDecides = false;
-        final Calls calls = new Calls(engine, new SystemEnv("never started"), fixture.faults, 2_000_000, 1);
+        final Calls calls =
+                new Calls(engine, new SystemEnv("never started"), fixture.faults, 2_000_000, 1, new Pacing(0));
         final BlockingCalls impatient = new BlockingCalls(calls, 1_000_000);
         final IllegalStateException broken = assertThrows(
                 IllegalStateException.class,

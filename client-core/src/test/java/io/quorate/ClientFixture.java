@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.call.Calls;
 import io.quorate.call.Faults;
+import io.quorate.call.Pacing;
 import java.util.concurrent.TimeUnit;
 
 /** A client over a scripted engine and a clock that stands. */
@@ -14,7 +15,7 @@ final class ClientFixture {
     final ManualEnv env = new ManualEnv();
     final RecordingListener listener = new RecordingListener(true);
     final Faults faults = new Faults(engine.metrics(), listener);
-    final Calls calls = new Calls(engine, env, faults, TIMEOUT_NS, CONCURRENCY);
+    final Calls calls = new Calls(engine, env, faults, TIMEOUT_NS, CONCURRENCY, new Pacing(0));
     final QuorateClient client = new QuorateClient(calls);
     final AsyncQuorateClient async = client.async();
 }

@@ -76,7 +76,35 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final long timeoutNs,
             final ResultReader<T> reader) {
         check(what);
+        boolean hasTurn = calls.pacing().tryBegin();
+        try {
+            long leftNs = timeoutNs;
+            if (!hasTurn) {
+                final long startNs = calls.env().nowNs();
+                hasTurn = calls.pacing().await(timeoutNs);
+                check(what);
+                leftNs -= calls.env().nowNs() - startNs;
+            }
+            return callNow(what, kind, key, value, wantPrevious, leftNs, reader);
+        } finally {
+            if (hasTurn) {
+                calls.pacing().end();
+            }
+        }
+    }
+
+    private <T> T callNow(
+            final String what,
+            final OperationKind kind,
+            final byte[] key,
+            final byte[] value,
+            final boolean wantPrevious,
+            final long timeoutNs,
+            final ResultReader<T> reader) {
         final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
+        if (timeoutNs <= 0) {
+            call.turn(Patient.Turn.GAVE_UP);
+        }
         long token = calls.begin(kind, key, value, wantPrevious, timeoutNs, BlockingCall.HANDLER, call);
         if (call.turn() == Patient.Turn.TURNED_AWAY) {
             token = calls.entrance()

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param faults receives exceptions of executors
  * @param requestTimeoutNs default timeout of a call
  * @param batchConcurrency most concurrent operations of one batch
+ * @param pacing of blocking gets, puts and deletes
  */
-public record Calls(Engine engine, Env env, Faults faults, long requestTimeoutNs, int batchConcurrency) {
+public record Calls(Engine engine, Env env, Faults faults, long requestTimeoutNs, int batchConcurrency, Pacing pacing) {
 
     /**
      * Starts an operation.

@@ -125,8 +125,13 @@ public final class Startup<C> {
         if (gap != null && !numbers.start().adopted().contains(EngineConfig.Adopted.REPLICATION_FACTOR)) {
             faults.warn(gap);
         }
-        return newClient.apply(
-                new Calls(engine, env, faults, numbers.timing().requestTimeoutNs(), config.batchConcurrency()));
+        return newClient.apply(new Calls(
+                engine,
+                env,
+                faults,
+                numbers.timing().requestTimeoutNs(),
+                config.batchConcurrency(),
+                new Pacing(numbers.limits().maxInFlight())));
     }
 
     /** Closes on another thread, because closing waits for the client's threads, and the caller may be one of them. */
