@@ -77,6 +77,16 @@ final class PluginTarget implements Target {
     }
 
     @Override
+    public boolean hasTtls() {
+        return target.hasTtls();
+    }
+
+    @Override
+    public boolean hasMultiGets() {
+        return target.hasMultiGets();
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return target.newCall(completion);
     }

@@ -50,6 +50,16 @@ public interface Target extends AutoCloseable {
         return false;
     }
 
+    /** {@return whether {@link Call#putExpiring} works; false by default} */
+    default boolean hasTtls() {
+        return false;
+    }
+
+    /** {@return whether {@link Call#multiGet} works; false by default} */
+    default boolean hasMultiGets() {
+        return false;
+    }
+
     /**
      * Creates a call. The engine uses it for one operation after another, and creates one per operation in flight.
      *
@@ -98,6 +108,31 @@ public interface Target extends AutoCloseable {
         void delete(byte[] key);
 
         /**
+         * Begins a put of a value that expires. A later put replaces the time to live, or removes it. Called only if
+         * {@link Target#hasTtls()}.
+         *
+         * @param key all of it is the key
+         * @param value array that starts with the value
+         * @param valueLength length of the value in bytes
+         * @param ttlMs the least time that the value lives, in milliseconds, at least 1; round it up if the cluster is coarser
+         */
+        default void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
+            throw new UnsupportedOperationException("this target has no TTLs");
+        }
+
+        /**
+         * Begins to read several keys as one operation. It passes each value that it finds to
+         * {@link Completion#onValueAt}, and ends as {@link Outcome#OK} even if it finds none. If a part fails, all of it
+         * fails. {@link Target#promise} holds for each key by itself. Called only if {@link Target#hasMultiGets()}.
+         *
+         * @param keys starts with the keys, each of which fills its array; a key may occur twice
+         * @param count how many keys there are, at least 1
+         */
+        default void multiGet(final byte[][] keys, final int count) {
+            throw new UnsupportedOperationException("this target has no multi-gets");
+        }
+
+        /**
          * Begins to read a counter. Called only if {@link Target#hasCounters()}.
          *
          * @param key all of it is the key
@@ -139,6 +174,17 @@ public interface Target extends AutoCloseable {
          * @param length length of the value in bytes
          */
         void onValue(ByteBuffer source, int offset, int length);
+
+        /**
+         * Passes a value that a multi-get has found. Called at most once for each position, in any order and on any
+         * thread, but one call after the other, and all before {@link #onDone}.
+         *
+         * @param position of the key among those of the multi-get, from 0
+         * @param source buffer with the value, valid during this call
+         * @param offset start of the value
+         * @param length length of the value in bytes
+         */
+        default void onValueAt(final int position, final ByteBuffer source, final int offset, final int length) {}
 
         /**
          * Passes the version that was read or written. Called before {@link #onValue} and {@link #onDone}, on the same thread, and only by

@@ -54,6 +54,16 @@ final class CountingTarget implements Target {
     }
 
     @Override
+    public boolean hasTtls() {
+        return counted.hasTtls();
+    }
+
+    @Override
+    public boolean hasMultiGets() {
+        return counted.hasMultiGets();
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return new CountingCall(completion);
     }
@@ -108,6 +118,28 @@ final class CountingTarget implements Target {
         }
 
         @Override
+        public void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
+            underWay.incrementAndGet();
+            try {
+                call.putExpiring(key, value, valueLength, ttlMs);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
+
+        @Override
+        public void multiGet(final byte[][] keys, final int count) {
+            underWay.incrementAndGet();
+            try {
+                call.multiGet(keys, count);
+            } catch (final RuntimeException e) {
+                underWay.decrementAndGet();
+                throw e;
+            }
+        }
+
+        @Override
         public void getCounter(final byte[] key) {
             underWay.incrementAndGet();
             try {
@@ -148,6 +180,11 @@ final class CountingTarget implements Target {
         @Override
         public void onValue(final ByteBuffer source, final int offset, final int length) {
             completion.onValue(source, offset, length);
+        }
+
+        @Override
+        public void onValueAt(final int position, final ByteBuffer source, final int offset, final int length) {
+            completion.onValueAt(position, source, offset, length);
         }
 
         @Override

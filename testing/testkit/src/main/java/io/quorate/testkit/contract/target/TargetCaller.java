@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +50,7 @@ public final class TargetCaller implements Target.Completion {
     private final Target.Call call;
     private final long longestMs;
     private final BlockingQueue<End> ends = new LinkedBlockingQueue<>();
+    private final Map<Integer, String> valuesAt = new ConcurrentHashMap<>();
     private byte @Nullable [] value;
 
     /**
@@ -102,6 +107,37 @@ public final class TargetCaller implements Target.Completion {
         call.delete(ownKey);
         Arrays.fill(ownKey, (byte) 'x');
         return end();
+    }
+
+    /** Like {@link #put}, with a time to live. */
+    End putExpiring(final byte[] key, final byte[] newValue, final Duration ttl) throws InterruptedException {
+        final byte[] ownKey = key.clone();
+        final byte[] ownValue = Arrays.copyOf(newValue, newValue.length + 1);
+        call.putExpiring(ownKey, ownValue, newValue.length, ttl.toMillis());
+        Arrays.fill(ownKey, (byte) 'x');
+        Arrays.fill(ownValue, (byte) 'x');
+        return end();
+    }
+
+    /** Returns the text of the values that a multi-get finds, by position. It must succeed. */
+    Map<Integer, String> multiGet(final List<byte[]> keys) throws InterruptedException {
+        final byte[][] ownKeys = new byte[keys.size() + 1][];
+        Arrays.setAll(ownKeys, i -> keys.get(i % keys.size()).clone());
+        valuesAt.clear();
+        call.multiGet(ownKeys, keys.size());
+        for (final byte[] key : ownKeys) {
+            Arrays.fill(key, (byte) 'x');
+        }
+        end().assertOutcome(Outcome.OK);
+        return Map.copyOf(valuesAt);
+    }
+
+    @Override
+    public void onValueAt(final int position, final ByteBuffer source, final int offset, final int length) {
+        final byte[] copy = new byte[length];
+        source.get(offset, copy);
+        // A second value at one position shows in the text.
+        valuesAt.merge(position, new String(copy, StandardCharsets.UTF_8), (first, second) -> first + " and " + second);
     }
 
     private End end() throws InterruptedException {

@@ -56,6 +56,7 @@ public abstract class TargetContract {
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SHORT_CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TTL = Duration.ofMillis(300);
     private static final int MAX_IN_FLIGHT = 128;
     private static final int LARGE_KEY = 512;
     private static final int LARGE_VALUE = 1 << 20;
@@ -262,6 +263,53 @@ public abstract class TargetContract {
         caller.put(key, bytes("again")).assertOutcome(Outcome.OK);
 
         assertHolds(caller, key, bytes("again"));
+    }
+
+    // ---- TTLs and multi-gets
+
+    @Test
+    void shouldExpireAValueOnlyWhenItsOwnTtlIsOver() throws Exception {
+        final Target target = connect(TIMEOUT);
+        assumeTrue(target.hasTtls(), "this target has no TTLs");
+        final TargetCaller caller = new TargetCaller(target, TIMEOUT);
+        final byte[] overwritten = newKey();
+        final byte[] lasting = newKey();
+        final byte[] key = newKey();
+        caller.putExpiring(overwritten, bytes("old"), TTL).assertOutcome(Outcome.OK);
+        caller.put(overwritten, bytes("kept")).assertOutcome(Outcome.OK);
+        caller.putExpiring(lasting, bytes("lasting"), Duration.ofHours(1)).assertOutcome(Outcome.OK);
+
+        final long startNs = System.nanoTime();
+        caller.putExpiring(key, bytes("v"), TTL).assertOutcome(Outcome.OK);
+        while (caller.get(key).outcome() != Outcome.ABSENT) {
+            assertTrue(System.nanoTime() - startNs < TIMEOUT.toNanos(), "the value does not expire");
+            LockSupport.parkNanos(FROZEN_EVERY_NS);
+        }
+
+        // Servers count in whole milliseconds.
+        assertTrue(System.nanoTime() - startNs >= TTL.minusMillis(2).toNanos(), "the value has expired early");
+        assertHolds(caller, overwritten, bytes("kept"));
+        assertHolds(caller, lasting, bytes("lasting"));
+    }
+
+    @Test
+    void shouldPassEachValueAtItsPositionWhenSeveralKeysAreRead() throws Exception {
+        final Target target = connect(TIMEOUT);
+        assumeTrue(target.hasMultiGets(), "this target has no multi-gets");
+        final TargetCaller caller = new TargetCaller(target, TIMEOUT);
+        final byte[] first = newKey();
+        final byte[] empty = newKey();
+        final byte[] longer = bytes("contract-with-a-longer-key");
+        caller.put(first, bytes("1")).assertOutcome(Outcome.OK);
+        caller.put(empty, new byte[0]).assertOutcome(Outcome.OK);
+        caller.put(longer, bytes("two")).assertOutcome(Outcome.OK);
+
+        assertEquals(
+                Map.of(0, "two", 2, "1", 3, "", 4, "two"),
+                caller.multiGet(List.of(longer, newKey(), first, empty, longer)));
+        assertEquals(Map.of(), caller.multiGet(List.of(newKey(), newKey())));
+        assertEquals(Map.of(0, "1"), caller.multiGet(List.of(first)));
+        assertHolds(caller, first, bytes("1"));
     }
 
     // ---- counters
