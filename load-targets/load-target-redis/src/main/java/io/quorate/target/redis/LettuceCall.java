@@ -1,9 +1,11 @@
 package io.quorate.target.redis;
 
+import io.lettuce.core.KeyValue;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.SetArgs;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.quorate.target.Outcome;
@@ -39,6 +41,20 @@ final class LettuceCall implements Target.Call {
         final byte[] ownKey = key.clone();
         final byte[] ownValue = Arrays.copyOf(value, valueLength);
         send(Answer.NOTHING, server -> server.set(ownKey, ownValue));
+    }
+
+    @Override
+    public void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
+        final byte[] ownKey = key.clone();
+        final byte[] ownValue = Arrays.copyOf(value, valueLength);
+        send(Answer.NOTHING, server -> server.set(ownKey, ownValue, SetArgs.Builder.px(Math.max(1, ttlMs))));
+    }
+
+    @Override
+    public void multiGet(final byte[][] keys, final int count) {
+        final byte[][] own = new byte[count][];
+        Arrays.setAll(own, i -> keys[i].clone());
+        send(Answer.VALUES, server -> server.mget(own));
     }
 
     @Override
@@ -94,7 +110,7 @@ final class LettuceCall implements Target.Call {
             return Outcome.TIMEOUT;
         }
         if (thrown instanceof RedisCommandExecutionException) {
-            return RedisTargetCall.isBusy(String.valueOf(thrown.getMessage())) ? Outcome.OVERLOADED : Outcome.REFUSED;
+            return RedisTargetCall.outcome(String.valueOf(thrown.getMessage()));
         }
         return Outcome.IN_DOUBT;
     }
@@ -130,10 +146,23 @@ final class LettuceCall implements Target.Call {
             if (found != null) {
                 completion.onValue(ByteBuffer.wrap(found), 0, found.length);
             }
+            if (answer == Answer.VALUES && result instanceof List<?> values) {
+                passValues(values);
+            }
             if (answer == Answer.COUNTER && result instanceof Long number) {
                 CounterScripts.report(number, completion);
             }
             completion.onDone(answer == Answer.VALUE && found == null ? Outcome.ABSENT : Outcome.OK, null);
+        }
+
+        private void passValues(final List<?> values) {
+            for (int i = 0; i < values.size(); i++) {
+                if (values.get(i) instanceof KeyValue<?, ?> pair
+                        && pair.hasValue()
+                        && pair.getValue() instanceof byte[] found) {
+                    completion.onValueAt(i, ByteBuffer.wrap(found), 0, found.length);
+                }
+            }
         }
 
         void fail(final Outcome outcome, final String detail) {

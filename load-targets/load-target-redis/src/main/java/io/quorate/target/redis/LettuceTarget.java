@@ -1,29 +1,19 @@
 package io.quorate.target.redis;
 
-import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
-import io.lettuce.core.RedisCredentials;
-import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
-import io.lettuce.core.SslOptions;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
-import io.lettuce.core.resource.DefaultEventLoopGroupProvider;
-import io.lettuce.core.resource.Delay;
-import io.lettuce.core.resource.NettyCustomizer;
-import io.netty.channel.Channel;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.quorate.redis.RedisServer;
-import io.quorate.redis.RedisTls;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
@@ -31,15 +21,12 @@ import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Redis servers by Lettuce, to measure the client that an application has.
@@ -51,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * <p>It is tuned for speed as far as a target can be: each command keeps its timer, because every operation must end by its deadline.
  */
 final class LettuceTarget implements Target {
-    private static final Duration REDIAL = Duration.ofMillis(100);
-    private static final long CLOSE_S = 5;
     private static final String VERSION_FILE = "/META-INF/maven/io.lettuce/lettuce-core/pom.properties";
     private static final String UNKNOWN = "of unknown version";
 
@@ -74,7 +59,7 @@ final class LettuceTarget implements Target {
         this.config = config;
         this.servers = servers;
         this.connections = connections;
-        this.resources = resources(connections);
+        this.resources = LettuceSetup.resources(connections);
         this.client = RedisClient.create(resources);
         client.setOptions(ClientOptions.builder()
                 .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
@@ -83,33 +68,8 @@ final class LettuceTarget implements Target {
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(config.connectTimeout())
                         .build())
-                .sslOptions(sslOptions(servers.get(0).tls()))
+                .sslOptions(LettuceSetup.sslOptions(servers.get(0).tls()))
                 .build());
-    }
-
-    private static ClientResources resources(final int connections) {
-        // With one connection to each server, a second event loop would only wake the first.
-        final int eventLoops = Math.min(connections, Runtime.getRuntime().availableProcessors());
-        return ClientResources.builder()
-                .reconnectDelay(Delay.constant(REDIAL))
-                .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(eventLoops))
-                .nettyCustomizer(new NettyCustomizer() {
-                    @Override
-                    public void afterChannelInitialized(final Channel channel) {
-                        // By default Lettuce flushes each command by itself, which costs it most of its throughput.
-                        channel.pipeline()
-                                .addFirst(new FlushConsolidationHandler(DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
-                    }
-                })
-                .build();
-    }
-
-    private static SslOptions sslOptions(final @Nullable RedisTls tls) {
-        final SslOptions.Builder options = SslOptions.builder().jdkSslProvider();
-        if (tls != null) {
-            options.sslContext(tls::applyTo);
-        }
-        return options.build();
     }
 
     @Override
@@ -138,7 +98,7 @@ final class LettuceTarget implements Target {
     private StatefulRedisConnection<byte[], byte[]> connect(final RedisServer server) {
         if (greets) {
             try {
-                return client.connect(ByteArrayCodec.INSTANCE, uri(server));
+                return client.connect(ByteArrayCodec.INSTANCE, LettuceSetup.uri(server, config.connectTimeout()));
             } catch (final RedisException e) {
                 config.events()
                         .event(
@@ -154,31 +114,10 @@ final class LettuceTarget implements Target {
                         .build());
             }
         }
-        final RedisURI nameless = uri(server);
+        final RedisURI nameless = LettuceSetup.uri(server, config.connectTimeout());
         nameless.setLibraryName("");
         nameless.setLibraryVersion("");
         return client.connect(ByteArrayCodec.INSTANCE, nameless);
-    }
-
-    private RedisURI uri(final RedisServer server) {
-        final RedisURI.Builder uri = RedisURI.Builder.redis(server.host(), server.port())
-                .withSsl(server.tls() != null)
-                .withDatabase(server.database())
-                .withTimeout(config.connectTimeout());
-        if (server.password() != null || server.passwordFile() != null) {
-            uri.withAuthentication(RedisCredentialsProvider.from(() -> credentials(server)));
-        }
-        return uri.build();
-    }
-
-    /** Lettuce asks for each login. */
-    private static RedisCredentials credentials(final RedisServer server) {
-        try {
-            return RedisCredentials.just(
-                    server.user(), server.withCurrentPassword().password());
-        } catch (final IOException e) {
-            throw new RedisException(e.getMessage(), e);
-        }
     }
 
     @Override
@@ -220,6 +159,16 @@ final class LettuceTarget implements Target {
     }
 
     @Override
+    public boolean hasTtls() {
+        return true;
+    }
+
+    @Override
+    public boolean hasMultiGets() {
+        return servers.size() == 1;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         final int number = calls.getAndIncrement() % connections;
         return new LettuceCall(opened.stream().map(own -> own.get(number)).toList(), completion);
@@ -228,12 +177,6 @@ final class LettuceTarget implements Target {
     @Override
     public void close() {
         opened.forEach(own -> own.forEach(StatefulRedisConnection::close));
-        client.shutdown(0, CLOSE_S, TimeUnit.SECONDS);
-        // Resources do not stop event loops that they were given.
-        resources
-                .eventLoopGroupProvider()
-                .shutdown(0, CLOSE_S, TimeUnit.SECONDS)
-                .awaitUninterruptibly(CLOSE_S, TimeUnit.SECONDS);
-        resources.shutdown(0, CLOSE_S, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_S, TimeUnit.SECONDS);
+        LettuceSetup.shutDown(client, resources);
     }
 }

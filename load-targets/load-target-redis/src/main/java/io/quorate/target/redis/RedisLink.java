@@ -31,9 +31,23 @@ final class RedisLink implements RedisListener {
     private static final List<RedisQuestions> QUESTIONS =
             List.of(RedisQuestions.ALL_AND_PING, RedisQuestions.INFO_AND_PING, RedisQuestions.NONE);
 
+    /** What the server is to the target. */
+    enum Role {
+        PRIMARY,
+        REPLICA,
+        /** One of several, whose part may change. It may be down at first. */
+        MEMBER,
+        /** A member of a Redis Cluster that serves gets even while it is a replica. */
+        READABLE_MEMBER;
+
+        boolean isMember() {
+            return this == MEMBER || this == READABLE_MEMBER;
+        }
+    }
+
     private final RedisThreads threads;
     private final RedisServer server;
-    private final boolean writable;
+    private final Role role;
     private final RedisLimits limits;
     private final TargetEvents events;
     private final CompletableFuture<RedisInfo> first = new CompletableFuture<>();
@@ -54,12 +68,12 @@ final class RedisLink implements RedisListener {
     RedisLink(
             final RedisThreads threads,
             final RedisServer server,
-            final boolean writable,
+            final Role role,
             final RedisLimits limits,
             final TargetEvents events) {
         this.threads = threads;
         this.server = server;
-        this.writable = writable;
+        this.role = role;
         this.limits = limits;
         this.events = events;
         this.firstDeadlineNs = System.nanoTime() + limits.dialNs();
@@ -76,15 +90,31 @@ final class RedisLink implements RedisListener {
             return first.get(limits.dialNs() + SLACK_NS, TimeUnit.NANOSECONDS);
         } catch (final ExecutionException | TimeoutException e) {
             final String fix = cause.replace(
-                    "password: give one", "password: name it in the URL, or by password-file or password-env");
+                            "password: give one", "password: name it in the URL, or by password-file or password-env")
+                    .replace("set cluster-enabled no", "use redis-cluster://, or set cluster-enabled no")
+                    .replace(
+                            "give the address of the primary",
+                            "use redis-sentinel://, or give the address of the primary");
             throw new TargetException("cannot use the Redis server " + server.address() + ": " + fix, e);
         }
     }
 
-    /** Sends a command; false if there is no connection. */
-    boolean send(final RedisCall call, final long deadlineNs) {
+    boolean isDiallingFirst() {
+        return !first.isDone();
+    }
+
+    /** Runs a task when the first dial has ended, or at the deadline. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the task learns the result when it sends
+    void afterFirstDial(final long deadlineNs, final Runnable task) {
+        first.copy()
+                .orTimeout(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)
+                .whenComplete((info, thrown) -> task.run());
+    }
+
+    /** Sends commands; false if there is no connection. */
+    boolean send(final RedisCall call, final int replies, final long deadlineNs) {
         final RedisConnection current = connection;
-        return current != null && current.send(call, 1, deadlineNs);
+        return current != null && current.send(call, replies, deadlineNs);
     }
 
     String notConnected() {
@@ -98,7 +128,9 @@ final class RedisLink implements RedisListener {
 
     @Override
     public void onConnected(final RedisConnection made, final RedisInfo info) {
-        final String problem = writable || info.is("cluster_enabled", "1") ? info.problem() : null;
+        final String problem = role == Role.PRIMARY || (role == Role.REPLICA && info.is("cluster_enabled", "1"))
+                ? info.problem()
+                : null;
         if (problem != null || closed) {
             isUnfit = problem != null;
             made.abandon(problem == null ? "the target was closed" : problem);
@@ -106,6 +138,9 @@ final class RedisLink implements RedisListener {
         }
         final String before = process;
         process = info.field("run_id");
+        if (role == Role.READABLE_MEMBER) {
+            made.send(new Preamble(Preamble.READONLY), 1, System.nanoTime() + limits.dialNs());
+        }
         connection = made;
         final boolean restarted = before != null && !before.equals(process);
         events.event("connected", server.address(), restarted ? "the server was restarted" : null);
@@ -119,7 +154,7 @@ final class RedisLink implements RedisListener {
         cause = detail;
         if (closed
                 || dialWithFewerQuestions(failure)
-                || first.completeExceptionally(new IllegalStateException(cause))) {
+                || (first.completeExceptionally(new IllegalStateException(cause)) && !role.isMember())) {
             return;
         }
         if (wasConnected) {
@@ -147,6 +182,7 @@ final class RedisLink implements RedisListener {
 
     void close() {
         closed = true;
+        first.completeExceptionally(new IllegalStateException("the target was closed"));
         final RedisConnection current = connection;
         if (current != null) {
             current.close();

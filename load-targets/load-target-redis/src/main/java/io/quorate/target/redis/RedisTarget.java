@@ -9,6 +9,7 @@ import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
+import io.quorate.target.redis.RedisLink.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,32 +51,36 @@ final class RedisTarget implements Target {
         this.replicaReads = replicaReads;
         this.isVouchedFor = config.flag(RedisTargetProvider.ASSUME_LINEARIZABLE);
         this.timeoutNs = config.timeout().toNanos();
-        this.limits = new RedisLimits(
+        this.limits = limits(config);
+    }
+
+    static RedisLimits limits(final TargetConfig config) {
+        return new RedisLimits(
                 config.connectTimeout().toNanos(),
-                Math.max(LEAST_SILENCE_NS, SILENT_TIMEOUTS * timeoutNs),
+                Math.max(LEAST_SILENCE_NS, SILENT_TIMEOUTS * config.timeout().toNanos()),
                 Integer.MAX_VALUE,
                 MAX_BYTES + OVERHEAD_BYTES);
     }
 
     @Override
     public void connect() throws TargetException, InterruptedException {
-        final RedisInfo found = connect(server, true, writers);
+        final RedisInfo found = connect(server, Role.PRIMARY, writers);
         info = found;
         if (!replicaReads) {
             readers.addAll(writers);
         } else {
             for (final RedisServer replica : replicas(found)) {
-                connect(replica, false, readers);
+                connect(replica, Role.REPLICA, readers);
             }
         }
-        final String doubt = doubt(found);
+        final String doubt = doubt(found, isVouchedFor);
         if (doubt != null) {
             config.events().event("client-warning", server.address(), doubt);
         }
     }
 
     /** Why a key may be missing without a fault of the server; null if none may. */
-    private @Nullable String doubt(final RedisInfo told) {
+    static @Nullable String doubt(final RedisInfo told, final boolean isVouchedFor) {
         if (told.eviction() != null) {
             return "the server deletes keys when its memory is full (maxmemory-policy " + told.eviction() + ")";
         }
@@ -85,11 +90,11 @@ final class RedisTarget implements Target {
                         + " count as no violations: grant +info, or add assume-linearizable=true to the URL";
     }
 
-    private RedisInfo connect(final RedisServer to, final boolean writable, final List<RedisLink> links)
+    private RedisInfo connect(final RedisServer to, final Role role, final List<RedisLink> links)
             throws TargetException, InterruptedException {
         final List<RedisLink> opened = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            opened.add(new RedisLink(threads, to, writable, limits, config.events()).open());
+            opened.add(new RedisLink(threads, to, role, limits, config.events()).open());
         }
         // From now on closed with the target.
         links.addAll(opened);
@@ -118,14 +123,7 @@ final class RedisTarget implements Target {
                 ip = part.startsWith("ip=") ? part.substring(3) : ip;
                 port = part.startsWith("port=") ? part.substring(5) : port;
             }
-            found.add(new RedisServer(
-                    ip,
-                    Integer.parseInt(port),
-                    server.user(),
-                    server.password(),
-                    server.tls(),
-                    server.database(),
-                    server.passwordFile()));
+            found.add(at(ip, Integer.parseInt(port), server));
         }
         if (found.isEmpty()) {
             throw new TargetException(
@@ -133,6 +131,12 @@ final class RedisTarget implements Target {
                     null);
         }
         return found;
+    }
+
+    /** Another server with the same login. */
+    static RedisServer at(final String host, final int port, final RedisServer like) {
+        return new RedisServer(
+                host, port, like.user(), like.password(), like.tls(), like.database(), like.passwordFile());
     }
 
     @Override
@@ -143,15 +147,18 @@ final class RedisTarget implements Target {
     /** {@inheritDoc} A single server runs one command after another. One that may evict keys forgets values, which no promise allows. */
     @Override
     public Promise promise() {
-        return replicaReads || info == null || doubt(info) != null ? Promise.EVENTUAL : Promise.LINEARIZABLE;
+        return replicaReads || info == null || doubt(info, isVouchedFor) != null
+                ? Promise.EVENTUAL
+                : Promise.LINEARIZABLE;
     }
 
     @Override
     public Map<String, String> facts() {
+        return info == null ? Map.of() : facts(info, replicaReads, connections);
+    }
+
+    static Map<String, String> facts(final RedisInfo info, final boolean replicaReads, final int connections) {
         final Map<String, String> facts = new LinkedHashMap<>();
-        if (info == null) {
-            return facts;
-        }
         facts.put("version", info.version());
         facts.put("persistence", info.persistence());
         add(facts, "replicas", info.field("connected_slaves"));
@@ -174,9 +181,19 @@ final class RedisTarget implements Target {
     }
 
     @Override
+    public boolean hasTtls() {
+        return true;
+    }
+
+    @Override
+    public boolean hasMultiGets() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         final int number = calls.getAndIncrement();
-        return new RedisTargetCall(
+        return new FixedCall(
                 readers.get(number % readers.size()), writers.get(number % writers.size()), timeoutNs, completion);
     }
 

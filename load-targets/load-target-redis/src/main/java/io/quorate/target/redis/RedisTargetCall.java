@@ -5,13 +5,19 @@ import io.quorate.redis.RedisFailure;
 import io.quorate.redis.RespReply;
 import io.quorate.redis.RespReply.Kind;
 import io.quorate.redis.RespWriter;
+import io.quorate.target.NodeListener.Request;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import org.jspecify.annotations.Nullable;
 
-/** One operation at a time: {@code GET}, {@code SET}, {@code DEL}, or a command on a counter. Only failures and compare-and-sets allocate. */
-final class RedisTargetCall extends RedisCall implements Target.Call {
+/**
+ * One operation at a time: {@code GET}, {@code MGET}, {@code SET}, {@code DEL}, or a command on a counter. Subclasses know where to send it. Only
+ * failures and compare-and-sets allocate.
+ */
+abstract class RedisTargetCall extends RedisCall implements Target.Call {
     private static final byte[] GET = RespWriter.encode(2, "GET");
     private static final byte[] SET = RespWriter.encode(3, "SET");
+    private static final byte[] SET_EXPIRING = RespWriter.encode(5, "SET");
     private static final byte[] DEL = RespWriter.encode(2, "DEL");
     private static final byte[] INCR = RespWriter.encode(2, "INCR");
     private static final byte[] GET_COUNTER = RespWriter.encode(4, "EVAL", CounterScripts.GET, "1");
@@ -20,77 +26,128 @@ final class RedisTargetCall extends RedisCall implements Target.Call {
     /** Errors of a server that may take the same command later. */
     private static final String[] BUSY = {"OOM", "BUSY", "LOADING", "MISCONF", "NOREPLICAS", "MASTERDOWN"};
 
-    private final RedisLink reader;
-    private final RedisLink writer;
-    private final long timeoutNs;
-    private final Target.Completion completion;
-    private Answer answer = Answer.NOTHING;
+    /** The longest array that {@link RespReply} holds. A longer multi-get is several commands, sent together. */
+    private static final int KEYS_PER_MGET = 64;
 
-    RedisTargetCall(
-            final RedisLink reader, final RedisLink writer, final long timeoutNs, final Target.Completion completion) {
-        this.reader = reader;
-        this.writer = writer;
-        this.timeoutNs = timeoutNs;
+    private static final int MAX_DIGITS = 19;
+
+    private final Target.Completion completion;
+    private final byte[] digits = new byte[MAX_DIGITS];
+    private Answer answer = Answer.NOTHING;
+    private int repliesLeft;
+    private int position;
+    private @Nullable String error;
+
+    RedisTargetCall(final Target.Completion completion) {
         this.completion = completion;
     }
+
+    /** Sends the command that has just been written, by {@link #sendOn}. */
+    abstract void route(byte[] key, Request request);
 
     @Override
     public void get(final byte[] key) {
         answer = Answer.VALUE;
         newCommand().encoded(GET).argument(key, 0, key.length);
-        send(reader);
+        send(key, Request.GET, 1);
     }
 
     @Override
     public void put(final byte[] key, final byte[] value, final int valueLength) {
         answer = Answer.NOTHING;
         newCommand().encoded(SET).argument(key, 0, key.length).argument(value, 0, valueLength);
-        send(writer);
+        send(key, Request.PUT, 1);
+    }
+
+    @Override
+    public void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
+        answer = Answer.NOTHING;
+        int first = digits.length;
+        for (long rest = Math.max(1, ttlMs); rest > 0; rest /= 10) {
+            digits[--first] = (byte) ('0' + rest % 10);
+        }
+        newCommand()
+                .encoded(SET_EXPIRING)
+                .argument(key, 0, key.length)
+                .argument(value, 0, valueLength)
+                .text("PX")
+                .argument(digits, first, digits.length - first);
+        send(key, Request.PUT, 1);
+    }
+
+    @Override
+    public void multiGet(final byte[][] keys, final int count) {
+        answer = Answer.VALUES;
+        position = 0;
+        final RespWriter command = newCommand();
+        for (int i = 0; i < count; i++) {
+            if (i % KEYS_PER_MGET == 0) {
+                command.command(1 + Math.min(KEYS_PER_MGET, count - i)).text("MGET");
+            }
+            command.argument(keys[i], 0, keys[i].length);
+        }
+        send(keys[0], Request.GET, (count - 1) / KEYS_PER_MGET + 1);
     }
 
     @Override
     public void delete(final byte[] key) {
         answer = Answer.NOTHING;
         newCommand().encoded(DEL).argument(key, 0, key.length);
-        send(writer);
+        send(key, Request.DELETE, 1);
     }
 
     @Override
     public void getCounter(final byte[] key) {
         answer = Answer.COUNTER;
         newCommand().encoded(GET_COUNTER).argument(key, 0, key.length);
-        send(writer);
+        send(key, Request.PUT, 1);
     }
 
     @Override
     public void compareAndSet(final byte[] key, final long expected) {
         answer = Answer.COUNTER;
         newCommand().encoded(COMPARE_AND_SET).argument(key, 0, key.length).text(Long.toString(expected));
-        send(writer);
+        send(key, Request.PUT, 1);
     }
 
     @Override
     public void increment(final byte[] key) {
         answer = Answer.COUNTER;
         newCommand().encoded(INCR).argument(key, 0, key.length);
-        send(writer);
+        send(key, Request.PUT, 1);
     }
 
-    private void send(final RedisLink link) {
-        if (!link.send(this, System.nanoTime() + timeoutNs)) {
-            completion.onDone(Outcome.NOT_SENT, link.notConnected());
-        }
+    private void send(final byte[] key, final Request request, final int commands) {
+        repliesLeft = commands;
+        error = null;
+        route(key, request);
+    }
+
+    /** Returns false if the link has no connection: the operation has not ended then. */
+    final boolean sendOn(final RedisLink link, final long deadlineNs) {
+        return link.send(this, repliesLeft, deadlineNs);
+    }
+
+    final void end(final Outcome outcome, final String message) {
+        completion.onDone(outcome, message);
     }
 
     @Override
     protected void onReply(final RespReply reply) {
         if (reply.isError()) {
-            final String shown = reply.shown();
-            completion.onDone(isBusy(shown) ? Outcome.OVERLOADED : Outcome.REFUSED, shown);
+            error = reply.shown();
+        } else if (answer == Answer.VALUES) {
+            passValues(reply);
+        }
+        if (--repliesLeft > 0) {
+            return;
+        }
+        if (error != null) {
+            end(outcome(error), error);
         } else if (answer == Answer.COUNTER) {
             CounterScripts.report(reply.number(0), completion);
             completion.onDone(Outcome.OK, null);
-        } else if (answer == Answer.NOTHING) {
+        } else if (answer != Answer.VALUE) {
             completion.onDone(Outcome.OK, null);
         } else if (reply.kind(0) == Kind.NULL) {
             completion.onDone(Outcome.ABSENT, null);
@@ -100,14 +157,23 @@ final class RedisTargetCall extends RedisCall implements Target.Call {
         }
     }
 
-    /** Whether the server that answered with this error may take the same command later. */
-    static boolean isBusy(final String error) {
-        for (final String code : BUSY) {
-            if (error.startsWith(code)) {
-                return true;
+    private void passValues(final RespReply reply) {
+        for (int i = 0; i < reply.size(); i++) {
+            if (reply.kind(i) != Kind.NULL) {
+                completion.onValueAt(position + i, reply.buffer(), reply.offset(i), reply.length(i));
             }
         }
-        return false;
+        position += reply.size();
+    }
+
+    /** How an operation ends that a server has answered with this error. */
+    static Outcome outcome(final String error) {
+        for (final String code : BUSY) {
+            if (error.startsWith(code)) {
+                return Outcome.OVERLOADED;
+            }
+        }
+        return error.startsWith("CLUSTERDOWN") ? Outcome.NO_NODES : Outcome.REFUSED;
     }
 
     @Override

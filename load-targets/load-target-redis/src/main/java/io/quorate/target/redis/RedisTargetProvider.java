@@ -38,8 +38,8 @@ public final class RedisTargetProvider implements TargetProvider {
                     + " takes several servers, sends each operation to all, and waits for a majority.");
 
     private static final String LETTUCE = "lettuce";
-    private static final int MAX_DB = 1 << 20;
-    private static final int MAX_CONNECTIONS = 64;
+    static final int MAX_DB = 1 << 20;
+    static final int MAX_CONNECTIONS = 64;
 
     /** For {@link java.util.ServiceLoader}. */
     public RedisTargetProvider() {}
@@ -80,13 +80,13 @@ public final class RedisTargetProvider implements TargetProvider {
         if (isOwn && config.servers().size() != 1) {
             throw new IllegalArgumentException(config.scheme() + ":// takes one server, not "
                     + config.servers().size()
-                    + ", unless client=lettuce. Redis Cluster is not supported. Replicas are found by"
+                    + ", unless client=lettuce. For a Redis Cluster, use redis-cluster://. Replicas are found by"
                     + " replica-reads=true");
         }
         final int connections = config.number(CONNECTIONS, 1, MAX_CONNECTIONS);
         final boolean replicaReads = config.flag(REPLICA_READS);
         final List<RedisServer> servers = config.servers().stream()
-                .map(address -> server(config, address))
+                .map(address -> server(config, address, database(config)))
                 .toList();
         if (isOwn) {
             return new RedisTarget(config, servers.get(0), connections, replicaReads);
@@ -97,7 +97,7 @@ public final class RedisTargetProvider implements TargetProvider {
         return new LettuceTarget(config, servers, connections);
     }
 
-    private static RedisServer server(final TargetConfig config, final String text) {
+    static RedisServer server(final TargetConfig config, final String text, final int database) {
         final TargetConfig.Tls tls = config.tls();
         final boolean encrypted = tls != null
                 || config.scheme().equals("rediss")
@@ -111,7 +111,7 @@ public final class RedisTargetProvider implements TargetProvider {
                 tls == null
                         ? encrypted ? RedisTls.of(null, null, null) : null
                         : RedisTls.of(tls.ca(), tls.certificate(), tls.key()),
-                database(config),
+                database,
                 config.passwordFile());
     }
 

@@ -6,7 +6,9 @@ import io.quorate.system.Project;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -45,17 +47,16 @@ class ArchiveTest {
     @ValueSource(strings = {"cassandra", "etcd", "hazelcast", "redis"})
     void shouldBuildAPluginWhenAnyOfItsSchemesIsNamed(final String plugin) throws IOException {
         final Path main = ROOT.resolve("load-targets/load-target-" + plugin + "/src/main");
-        final String provider = Files.readString(
-                        main.resolve("resources/META-INF/services/io.quorate.target.TargetProvider"))
-                .strip();
-        final String known = find(
-                        "schemes\\(\\) \\{\\s*return \\w+\\.of\\((.*)\\);",
-                        main.resolve("java/" + provider.replace('.', '/') + ".java"))
-                .iterator()
-                .next();
+        final List<String> known = new ArrayList<>();
+        for (final String provider :
+                Files.readAllLines(main.resolve("resources/META-INF/services/io.quorate.target.TargetProvider"))) {
+            known.addAll(find(
+                    "schemes\\(\\) \\{\\s*return \\w+\\.of\\((.*)\\);",
+                    main.resolve("java/" + provider.replace('.', '/') + ".java")));
+        }
 
         assertEquals(
-                Set.of(known.replaceAll("\"(\\w+)\",?", "$1://")),
+                Set.of(String.join(" ", known).replaceAll("\"([\\w-]+)\",?", "$1://")),
                 find("quorate-target-" + plugin + "\\.jar +targets (.*)", OPTIONAL_JARS));
     }
 

@@ -1,0 +1,28 @@
+package io.quorate.target.redis;
+
+import io.quorate.target.NodeListener.Request;
+import io.quorate.target.Outcome;
+import io.quorate.target.Target;
+
+/** Sends all gets over one link, and everything else over another or the same. */
+final class FixedCall extends RedisTargetCall {
+    private final RedisLink reader;
+    private final RedisLink writer;
+    private final long timeoutNs;
+
+    FixedCall(
+            final RedisLink reader, final RedisLink writer, final long timeoutNs, final Target.Completion completion) {
+        super(completion);
+        this.reader = reader;
+        this.writer = writer;
+        this.timeoutNs = timeoutNs;
+    }
+
+    @Override
+    void route(final byte[] key, final Request request) {
+        final RedisLink link = request == Request.GET ? reader : writer;
+        if (!sendOn(link, System.nanoTime() + timeoutNs)) {
+            end(Outcome.NOT_SENT, link.notConnected());
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.quorate.target.redis;
+
+import io.quorate.redis.RedisInfo;
+import io.quorate.redis.RedisServer;
+import io.quorate.target.TargetEvents;
+import io.quorate.target.TargetException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of several servers, with its links.
+ *
+ * <p><b>Threads.</b> Thread-safe; only {@link #awaitFirst} blocks.
+ */
+final class Member {
+    private final RedisServer server;
+    private final String address;
+    private final Function<TargetEvents, RedisLink> dial;
+    private final List<RedisLink> links;
+    private @Nullable RedisLink askLink;
+    private volatile boolean isSilent;
+
+    Member(
+            final RedisServer server,
+            final int connections,
+            final TargetEvents events,
+            final Function<TargetEvents, RedisLink> dial) {
+        this.server = server;
+        this.address = server.address();
+        this.dial = dial;
+        // The others would only repeat the events of the first.
+        this.links = IntStream.range(0, connections)
+                .mapToObj(i -> dial.apply(i == 0 ? events : TargetEvents.NONE))
+                .toList();
+    }
+
+    RedisServer server() {
+        return server;
+    }
+
+    String address() {
+        return address;
+    }
+
+    RedisInfo awaitFirst() throws TargetException, InterruptedException {
+        for (final RedisLink link : links) {
+            link.awaitFirst();
+        }
+        return links.get(0).awaitFirst();
+    }
+
+    RedisLink link(final int number) {
+        return links.get(number % links.size());
+    }
+
+    /** {@code ASKING} counts only for the next command of a connection, so those pairs have one of their own. */
+    synchronized RedisLink askLink() {
+        if (askLink == null) {
+            askLink = dial.apply(TargetEvents.NONE);
+        }
+        return askLink;
+    }
+
+    /** Whether its last request got no reply. */
+    boolean isSilent() {
+        return isSilent;
+    }
+
+    void setSilent(final boolean silent) {
+        if (isSilent != silent) {
+            isSilent = silent;
+        }
+    }
+
+    synchronized void close() {
+        links.forEach(RedisLink::close);
+        if (askLink != null) {
+            askLink.close();
+        }
+    }
+}
