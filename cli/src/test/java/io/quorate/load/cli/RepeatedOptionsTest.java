@@ -46,6 +46,8 @@ class RepeatedOptionsTest {
             "print-config",
             "out",
             "progress",
+            "at",
+            "metrics-listen",
             "start-at",
             "meet",
             "meet-timeout");

@@ -10,6 +10,7 @@ final class Findings {
 
     private final Register register;
     private final Violations violations;
+    private final Losses losses;
     private final Ages ages = new Ages();
     private final LongAdder reads = new LongAdder();
     private volatile long loadBegan = 1;
@@ -17,6 +18,7 @@ final class Findings {
     Findings(final Register register, final ViolationSink sink) {
         this.register = register;
         this.violations = new Violations(sink);
+        this.losses = new Losses(register.settings().keyCount());
     }
 
     /** Sets the time from which violations are dated. */
@@ -52,6 +54,9 @@ final class Findings {
         if (kind == null) {
             return;
         }
+        if (kind.isAgeOnly() && register.settings().promised()) {
+            losses.add(keyIndex, against, isAbsent);
+        }
         final long newer = NewestWrites.began(against);
         if (kind.isAgeOnly() && !register.settings().promised()) {
             final long acknowledged = reading.acknowledged();
@@ -80,6 +85,10 @@ final class Findings {
 
     List<Violation> violations() {
         return violations.kept();
+    }
+
+    LostWrites lostWrites() {
+        return losses.sum();
     }
 
     CheckSummary summary() {

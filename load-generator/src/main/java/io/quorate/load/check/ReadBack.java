@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadBack {
 
-    private final RegisterFile.Saved saved;
+    private final Register register;
     private final Findings findings;
+    private final byte[] lastKey;
     private final ThreadLocal<Reading> readings = ThreadLocal.withInitial(Reading::new);
 
-    private ReadBack(final RegisterFile.Saved saved) {
-        this.saved = saved;
-        this.findings = new Findings(saved.register(), ViolationSink.NONE);
-        findings.loadBegan(saved.loadBegan());
+    ReadBack(final Register register, final Findings findings, final byte[] lastKey) {
+        this.register = register;
+        this.findings = findings;
+        this.lastKey = lastKey;
     }
 
     /**
@@ -33,17 +34,30 @@ public final class ReadBack {
      * @throws IOException if there is no such file, or it is damaged; with a message for people
      */
     public static ReadBack open(final Path file) throws IOException {
-        return new ReadBack(RegisterFile.read(file));
+        final RegisterFile.Saved saved = RegisterFile.read(file);
+        final Findings findings = new Findings(saved.register(), ViolationSink.NONE);
+        findings.loadBegan(saved.loadBegan());
+        return new ReadBack(saved.register(), findings, saved.lastKey());
     }
 
     /** {@return the settings of the check} */
     public CheckSettings settings() {
-        return saved.register().settings();
+        return register.settings();
     }
 
     /** {@return a copy of the key with the highest index} */
     public byte[] lastKey() {
-        return saved.lastKey();
+        return lastKey.clone();
+    }
+
+    /**
+     * Tells whether anything is expected of a key.
+     *
+     * @param keyIndex 0 to the number of keys, exclusive
+     * @return whether a write to it is known to be in effect
+     */
+    public boolean isWritten(final int keyIndex) {
+        return register.newest(keyIndex) != NewestWrites.NONE;
     }
 
     /**
@@ -70,8 +84,8 @@ public final class ReadBack {
             final int keyIndex, final byte[] key, final ByteBuffer source, final int offset, final int length) {
         final Reading reading = readings.get();
         reading.take(null, source, offset, length);
-        final long against = saved.register().newest(keyIndex);
-        judged(saved.register().judgeValue(reading, keyIndex, against), reading, false, keyIndex, key, against);
+        final long against = register.newest(keyIndex);
+        judged(register.judgeValue(reading, keyIndex, against), reading, false, keyIndex, key, against);
     }
 
     /**
@@ -82,8 +96,8 @@ public final class ReadBack {
      */
     public void absent(final int keyIndex, final byte[] key) {
         final Reading reading = readings.get();
-        final long against = saved.register().newest(keyIndex);
-        judged(saved.register().judgeAbsence(reading, keyIndex, against), reading, true, keyIndex, key, against);
+        final long against = register.newest(keyIndex);
+        judged(register.judgeAbsence(reading, keyIndex, against), reading, true, keyIndex, key, against);
     }
 
     private void judged(

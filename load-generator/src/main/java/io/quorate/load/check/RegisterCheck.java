@@ -193,6 +193,21 @@ public final class RegisterCheck implements OperationCheck {
         return findings.violations();
     }
 
+    /** {@return the acknowledged writes that reads have found undone; none unless the cluster promises the newest} */
+    public LostWrites lostWrites() {
+        return findings.lostWrites();
+    }
+
+    /**
+     * Judges reads after the load, without a file. They count as reads of this check.
+     *
+     * @param lastKey as for {@link #save}
+     * @return the judge
+     */
+    public ReadBack readBack(final byte[] lastKey) {
+        return new ReadBack(register, findings, lastKey);
+    }
+
     /**
      * Saves the data to check every key's value later, see {@link ReadBack}. Call it after the load.
      *

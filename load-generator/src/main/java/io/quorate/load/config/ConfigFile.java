@@ -110,6 +110,11 @@ public final class ConfigFile {
 
     /** The key is for messages. */
     private void set(final String key, final String option, final ConfigTree tree) {
+        if (option.equals(ConfigNames.AT)) {
+            throw source.bad(
+                    tree.line(),
+                    "a file may not run commands: remove \"" + key + "\", and pass --at on the command line");
+        }
         if (!known.contains(option)) {
             if (skipped.contains(option)) {
                 return;

@@ -10,6 +10,10 @@ import picocli.CommandLine.Model.OptionSpec;
 final class ConfigNames {
 
     static final String CONFIG = "--config";
+
+    /** It runs a shell command, so opening somebody's file or run folder must never set it. */
+    static final String AT = "at";
+
     private static final String PREFIX = "--";
 
     /** They say what to do with a configuration, or how to show what happens. */
@@ -27,6 +31,7 @@ final class ConfigNames {
                     && !option.hidden()
                     && !option.usageHelp()
                     && !option.versionHelp()
+                    && !name.equals(AT)
                     && !NEVER.contains(name)) {
                 all.put(name, option);
             }

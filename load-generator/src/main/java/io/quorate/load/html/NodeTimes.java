@@ -62,6 +62,7 @@ final class NodeTimes {
         json.add("rows", rows);
         json.add("quorums", quorums);
         json.add("facts", facts(run.json()));
+        json.addProperty("redirects", Members.number(Members.object(run.json(), "replicas"), "redirects"));
         json.add("course", course(run, tags, originMs));
         return json;
     }

@@ -5,6 +5,7 @@ import static java.util.Comparator.naturalOrder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.quorate.load.failover.Failover;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.JsonText;
@@ -86,6 +87,10 @@ final class MergedJson {
         final JsonObject counters = counters(shards);
         if (!counters.isEmpty()) {
             run.put(CounterText.MEMBER, counters);
+        }
+        final JsonObject failover = MergedFailover.of(shards);
+        if (!failover.isEmpty()) {
+            run.put(Failover.MEMBER, failover);
         }
         final JsonObject client = new JsonObject();
         shards.forEach(shard -> Members.addNumbers(client, Members.object(shard.json(), "client")));

@@ -1,6 +1,8 @@
 package io.quorate.load.plugin;
 
 import io.quorate.target.Capabilities;
+import io.quorate.target.NodeListener;
+import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
@@ -14,7 +16,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Allocation.</b> Operations go to the plugin directly.
  */
-final class PluginTarget implements Target {
+final class PluginTarget implements Target, NodeReporter {
 
     private final Target target;
     private final TargetConfig config;
@@ -84,6 +86,13 @@ final class PluginTarget implements Target {
     @Override
     public boolean hasMultiGets() {
         return target.hasMultiGets();
+    }
+
+    @Override
+    public void reportTo(final NodeListener listener) {
+        if (target instanceof NodeReporter reporter) {
+            reporter.reportTo(listener);
+        }
     }
 
     @Override

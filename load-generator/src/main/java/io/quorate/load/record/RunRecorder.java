@@ -2,6 +2,7 @@ package io.quorate.load.record;
 
 import io.quorate.load.workload.OperationType;
 import io.quorate.target.Outcome;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -32,6 +33,7 @@ public final class RunRecorder implements Recorded {
     private final AtomicReferenceArray<@Nullable String> examples =
             new AtomicReferenceArray<>(OperationType.COUNT * Outcome.COUNT);
     private final LongAdder failedConditions = new LongAdder();
+    private final Outages outages = new Outages();
     private Pace pace = new Pace(0, 0);
     private long busiestCount;
 
@@ -70,6 +72,30 @@ public final class RunRecorder implements Recorded {
         response.of(type, tagged).record(responseNs);
         service.of(type, tagged).record(serviceNs);
         waits[type.ordinal()].record(responseNs - serviceNs);
+        if (!outcome.isSuccess() && !outcome.isCensored()) {
+            final long nowNs = System.nanoTime();
+            final boolean isRead = type == OperationType.GET;
+            outages.failed(isRead, nowNs - serviceNs, nowNs, successes());
+        }
+    }
+
+    private long successes() {
+        long sum = 0;
+        for (final LongAdder count : inWindow) {
+            sum += count.sum();
+        }
+        return sum;
+    }
+
+    /**
+     * Tells when operations failed.
+     *
+     * @param startNs the start of the run, on the clock of {@link System#nanoTime}
+     * @param endNs the end of its load
+     * @return the outages, in order
+     */
+    public List<Outage> outages(final long startNs, final long endNs) {
+        return outages.list(startNs, endNs, successes());
     }
 
     /**

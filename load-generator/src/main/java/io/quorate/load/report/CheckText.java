@@ -94,13 +94,11 @@ public final class CheckText {
     }
 
     private static String text(final Violation violation) {
-        final StringBuilder text = new StringBuilder(String.format(
-                Locale.ROOT,
-                "%s: the read of %s from %s to %s s ",
-                violation.kind().label(),
-                violation.key(),
-                seconds(violation.beganNs()),
-                seconds(violation.endedNs())));
+        final StringBuilder text = new StringBuilder(violation.kind().label() + ": the read of " + violation.key());
+        text.append(
+                violation.operation() == Violation.NONE
+                        ? " after the load "
+                        : " from " + seconds(violation.beganNs()) + " to " + seconds(violation.endedNs()) + " s ");
         if (violation.write() == Violation.NONE) {
             text.append("returned nothing that this run wrote");
         } else {

@@ -4,7 +4,9 @@ import io.quorate.load.record.ReplicaOutage;
 import io.quorate.load.record.ReplicaSummary;
 import io.quorate.load.record.ReplicaTraffic;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -13,6 +15,9 @@ import org.HdrHistogram.Histogram;
  * <p><b>Threads.</b> Any.
  */
 public final class ReplicaJson {
+
+    private static final Set<String> OF_QUORUMS =
+            Set.of("lateReplies", "repairs", "slowestInQuorum", "shareSlowestInQuorum", "last", "shareLast");
 
     private ReplicaJson() {}
 
@@ -34,6 +39,23 @@ public final class ReplicaJson {
         summary.straggler().forEach((type, times) -> straggler.put(type.label(), RunJson.times(times)));
         members.put("straggler", straggler);
         members.put("traffic", traffic(summary.traffic()));
+        return members;
+    }
+
+    /**
+     * The same of a target that asks one server for each operation.
+     *
+     * @param summary how the servers answered
+     * @param redirects how often one named another
+     * @return members
+     */
+    public static Map<String, Object> membersWithoutQuorums(final ReplicaSummary summary, final long redirects) {
+        final List<Map<String, Object>> nodes =
+                summary.nodes().stream().map(node -> node(summary, node)).toList();
+        nodes.forEach(node -> node.keySet().removeAll(OF_QUORUMS));
+        final Map<String, Object> members = new LinkedHashMap<>();
+        members.put("nodes", nodes);
+        members.put("redirects", redirects);
         return members;
     }
 

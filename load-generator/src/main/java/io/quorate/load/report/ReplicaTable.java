@@ -48,6 +48,22 @@ public final class ReplicaTable {
         return lines;
     }
 
+    /**
+     * The summary of a target that asks one server for each operation.
+     *
+     * @param summary how the servers answered
+     * @param redirects how often one named another
+     * @return lines
+     */
+    public static List<String> linesWithoutQuorums(final ReplicaSummary summary, final long redirects) {
+        final List<String> lines = new ArrayList<>();
+        nodes(summary, lines);
+        if (redirects > 0) {
+            lines.add(count(redirects, "redirects, which count in the times of their operations"));
+        }
+        return lines;
+    }
+
     /** One line, unless that is too long: then one for each node. */
     private static void nodes(final ReplicaSummary summary, final List<String> lines) {
         final List<String> nodes =

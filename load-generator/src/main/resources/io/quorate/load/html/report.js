@@ -259,6 +259,7 @@
     const grid = {stroke: () => colour('grid'), width: 1};
     const ticks = {stroke: () => colour('grid'), width: 1, size: 4};
     const hooks = {draw: [(u) => {
+      spec.markers && drawOutages(u);
       (spec.markers || []).length > 0 && drawMarkers(u, spec.markers, spec.namesMarkers);
       spec.places && drawObjectives(u, spec.places);
       if (!u.hasBeenDrawn) {
@@ -368,6 +369,22 @@
     return Number((100 * (1 - 1 / x)).toFixed(digits)) + '%';
   };
 
+  const outages = (data.failover && data.failover.outages) || [];
+
+  /** Shades the times in which operations failed. */
+  const drawOutages = (u) => {
+    const ctx = u.ctx;
+    const place = (ns) => Math.max(u.bbox.left, Math.min(u.bbox.left + u.bbox.width, u.valToPos(ns / 1e9, 'x', true)));
+    ctx.save();
+    ctx.fillStyle = colour('red') + '1f';
+    for (const outage of outages) {
+      const ends = [outage.writes, outage.reads].filter((each) => each.failed > 0).map((each) => each.fromNs + each.forNs);
+      const left = place(outage.beganNs);
+      ctx.fillRect(left, u.bbox.top, place(Math.max(...ends)) - left, u.bbox.height);
+    }
+    ctx.restore();
+  };
+
   const MARKER_ROWS = 2;
 
   /** Draws a vertical line for each event, with its name above if there is room. */
@@ -474,6 +491,10 @@
       strip.append(badge(objectiveKind(objective), objective.text + ' ' + word + (objective.measured ? ' (' + objective.measured + ')' : '')));
     }
     strip.append(consistency());
+    const lost = data.failover && data.failover.lostWrites;
+    if (lost && lost.count > 0) {
+      strip.append(badge('bad', whole(lost.count) + (lost.count === 1 ? ' acknowledged write lost' : ' acknowledged writes lost')));
+    }
     const cold = (data.warmup && Array.isArray(data.warmup.stillWarmingUp)) ? data.warmup.stillWarmingUp : [];
     if (cold.length > 0) {
       strip.append(badge('warn', 'STILL WARMING UP'));
@@ -668,6 +689,53 @@
     }
   };
 
+  const MAX_OUTAGES = 50;
+
+  const failover = () => {
+    if (!data.failover) {
+      return;
+    }
+    const section = card('Outages and lost writes');
+    const seconds = (ns) => fixed(ns / 1e9, 2) + ' s';
+    lostWrites(section, data.failover);
+    if (outages.length === 0) {
+      section.append(sentence('There was no outage: no operation failed.'));
+    } else {
+      const cells = (each) => [each.failed === 0 ? '-' : seconds(each.forNs), whole(each.failed)];
+      section.append(el('h3', '', 'Outages'), table([
+        {name: 'began at', text: true}, {name: 'writes failed for'}, {name: 'failed writes'}, {name: 'reads failed for'}, {name: 'failed reads'},
+        {name: 'ended', text: true}],
+      outages.slice(0, MAX_OUTAGES).map((outage) => ({
+        names: 1,
+        cells: [seconds(outage.beganNs) + (outage.shard ? ', ' + outage.shard : ''), ...cells(outage.writes), ...cells(outage.reads),
+          outage.over ? 'yes' : 'not within the load'],
+      }))));
+      section.append(el('p', 'legend', 'From the send of the first failed operation to the end of the last. The charts shade these times.'
+        + (outages.length > MAX_OUTAGES ? ' run.json has all ' + whole(outages.length) + ' outages.' : '')));
+    }
+    const commands = data.failover.commands || [];
+    if (commands.length > 0) {
+      section.append(el('h3', '', 'Commands'), facts(commands.map((each) => ['at ' + seconds(each.atNs), each.name + ' ' + (each.problem || 'succeeded')])));
+    }
+  };
+
+  const lostWrites = (section, told) => {
+    const lost = told.lostWrites;
+    if (told.notCounted) {
+      section.append(sentence('Lost writes were not counted, because ' + told.notCounted + '.'));
+    }
+    if (!lost) {
+      return;
+    }
+    const figure = (name, count, isBad) => el('div', isBad && count > 0 ? 'bad' : '', el('dt', '', name), el('dd', '', whole(count)));
+    section.append(el('dl', 'figures', figure('acknowledged writes lost', lost.count, true), figure('missing', lost.missing),
+      figure('came back old', lost.old), figure('keys read back', lost.keysReadBack)));
+    section.append(el('p', 'legend', 'A lower bound: a lost write that is overwritten before anybody reads it leaves no trace.'));
+    if (told.unread) {
+      section.append(sentence('Not all keys were read back: ' + told.unread + '.'));
+    }
+  };
+
   // ---- 3 over time
 
   const course = data.course;
@@ -681,7 +749,7 @@
   const isPhase = (event) => event.event === 'phase' && detail(event) !== '';
   const markers = data.events.map((event) => ({
     x: event.t,
-    name: isPhase(event) ? detail(event) : [event.event, event.node].filter(Boolean).join(' ') || 'event',
+    name: isPhase(event) || event.event === 'command' ? detail(event) : [event.event, event.node].filter(Boolean).join(' ') || 'event',
   }));
 
   /** The end of the warm-up, if known. Operations that finish before it are not recorded. */
@@ -916,6 +984,9 @@
       + (byNode.quorums.length > 0
         ? ' Quorum: the time until the deciding reply. Straggler: the time from then until the last reply.'
         : '')));
+    if (byNode.redirects > 0) {
+      section.append(sentence('Redirects to another node: ' + whole(byNode.redirects) + '. They count in the times of operations, not in those of nodes.'));
+    }
     const names = [...new Set(byNode.course.series.map((line) => line.node))];
     if (names.length > MAX_NODE_CHARTS) {
       section.append(sentence('Charts show the first ' + MAX_NODE_CHARTS + ' of ' + names.length
@@ -964,13 +1035,14 @@
     if (byNode.facts.length > 0) {
       const count = (value) => value === undefined ? '-' : whole(value);
       const percent = (value) => value === undefined ? '-' : fixed(100 * value, 1) + '%';
+      const ofQuorums = (cells) => byNode.facts.some((node) => node.repairs !== undefined) ? cells : [];
       section.append(el('h3', '', 'Counters per node'), table([
-        {name: 'node', text: true}, {name: 'replies'}, {name: 'failures'}, {name: 'timeouts'}, {name: 'late replies'}, {name: 'repairs'},
-        {name: 'slowest in quorum'}, {name: 'last to reply'}, {name: 'not connected'}],
+        {name: 'node', text: true}, {name: 'replies'}, {name: 'failures'}, {name: 'timeouts'},
+        ...ofQuorums([{name: 'late replies'}, {name: 'repairs'}, {name: 'slowest in quorum'}, {name: 'last to reply'}]), {name: 'not connected'}],
       byNode.facts.map((node) => ({
         names: 1,
-        cells: [node.name, count(node.replies), count(node.failures), count(node.timeouts), count(node.lateReplies), count(node.repairs),
-          percent(node.shareSlowestInQuorum), percent(node.shareLast),
+        cells: [node.name, count(node.replies), count(node.failures), count(node.timeouts),
+          ...ofQuorums([count(node.lateReplies), count(node.repairs), percent(node.shareSlowestInQuorum), percent(node.shareLast)]),
           node.downNs === undefined ? '-' : node.downNs === 0 ? 'never' : fixed(node.downNs / 1e9, 1) + ' s, ' + count(node.outageCount) + '×'],
       }))));
     }
@@ -1059,6 +1131,7 @@
 
   head();
   verdict();
+  failover();
   summary();
   overTime();
   percentiles();

@@ -4,13 +4,12 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.exporter.httpserver.HTTPServer;
+import io.quorate.monitor.internal.HttpServers;
 import io.quorate.node.MetricsEndpoint;
 import io.quorate.node.NodeMeter;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.HostPort;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,20 +38,11 @@ public final class PrometheusEndpoint implements MetricsEndpoint {
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
                 .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
         final NodeMeters meters = new NodeMeters(node, more, notReady);
-        final HTTPServer server;
-        try {
-            server = HTTPServer.builder()
-                    .inetAddress(InetAddress.getByName(address.host()))
-                    .port(address.port())
-                    .registry(registry.getPrometheusRegistry())
-                    .registerHealthHandler(false)
-                    .defaultHandler(new HealthHandler(notReady))
-                    .buildAndStart();
-        } catch (final UnknownHostException e) {
-            throw new IOException("cannot listen on " + listen + ": the host is unknown", e);
-        } catch (final IOException e) {
-            throw new IOException("cannot listen on " + listen + ": " + e.getMessage(), e);
-        }
+        final HTTPServer server = HttpServers.start(
+                HTTPServer.builder()
+                        .registry(registry.getPrometheusRegistry())
+                        .defaultHandler(new HealthHandler(notReady)),
+                address);
         meters.bindTo(registry);
         return new Server(new HostPort(address.host(), server.getPort()).toString(), server, meters, registry);
     }

@@ -21,7 +21,6 @@ import io.quorate.load.workload.Workload;
 import io.quorate.target.Target;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +113,10 @@ public final class VerifyCommand implements Callable<Integer> {
         final TargetOpener opener = new TargetOpener(spec, options.client, KeyReader.CONCURRENCY, line -> {});
         try (Target connected = opener.open(servers, workload)) {
             final KeyReader reader = new KeyReader(
-                    connected, workload, judge(judge), options.client.timeout().toNanos() + LONGEST_READ_MARGIN_NS);
+                    connected,
+                    workload,
+                    KeyReader.judgedBy(judge),
+                    options.client.timeout().toNanos() + LONGEST_READ_MARGIN_NS);
             if (!reader.run(isChosen, () -> false)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -138,26 +140,6 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new UsageError(spec, FileErrors.of(e));
         }
-    }
-
-    private static KeyReader.Judge judge(final ReadBack judge) {
-        return new KeyReader.Judge() {
-            @Override
-            public void version(final long timestamp, final long writerId) {
-                judge.version(timestamp, writerId);
-            }
-
-            @Override
-            public void found(
-                    final int keyIndex, final byte[] key, final ByteBuffer source, final int offset, final int length) {
-                judge.found(keyIndex, key, source, offset, length);
-            }
-
-            @Override
-            public void absent(final int keyIndex, final byte[] key) {
-                judge.absent(keyIndex, key);
-            }
-        };
     }
 
     private Workload workload(final ReadBack judge) {

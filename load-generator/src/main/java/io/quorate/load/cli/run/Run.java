@@ -19,14 +19,20 @@ import io.quorate.load.engine.LoadProgress;
 import io.quorate.load.engine.LoadResult;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Preload;
+import io.quorate.load.failover.CommandEnd;
+import io.quorate.load.failover.Failover;
+import io.quorate.load.failover.TimedCommand;
+import io.quorate.load.failover.TimedCommands;
 import io.quorate.load.health.GeneratorHealth;
 import io.quorate.load.health.HealthSummary;
 import io.quorate.load.html.HtmlReport;
+import io.quorate.load.live.LiveMetrics;
 import io.quorate.load.meet.Meeting;
+import io.quorate.load.record.Outage;
+import io.quorate.load.record.PluginNodes;
 import io.quorate.load.record.ReplicaSummary;
 import io.quorate.load.record.RunRecorder;
 import io.quorate.load.report.CheckText;
-import io.quorate.load.report.EventLog;
 import io.quorate.load.report.HealthText;
 import io.quorate.load.report.ObjectiveText;
 import io.quorate.load.report.Progress;
@@ -49,8 +55,9 @@ import io.quorate.load.warmup.WarmthWatch;
 import io.quorate.load.workload.KeySkew;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Workload;
+import io.quorate.node.internal.metrics.LoadEndpoint;
+import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
-import io.quorate.target.TargetEvents;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -69,10 +76,15 @@ import picocli.CommandLine.Model.CommandSpec;
 /** One run, from creating its folder to the exit code. */
 final class Run {
 
+    /** How long the user's commands may outlast the load. */
+    private static final Duration COMMAND_PATIENCE = Duration.ofSeconds(10);
+
     private final CommandSpec spec;
     private final LoadTestOptions options;
     private final LoadPlan plan;
     private final CheckOptions checkOptions;
+    private final SideOptions side;
+    private final List<TimedCommand> commands;
     private final List<Objective> objectives;
     private final OutputOptions output;
     private final InitialValues firstValues;
@@ -82,7 +94,9 @@ final class Run {
     private final Map<String, Object> config;
     private final KeySkew keySkew;
     private final RunRecorder recorder = new RunRecorder();
-    private final LateEvents events = new LateEvents();
+    private final PluginNodes nodes = new PluginNodes(SystemNanoClock.INSTANCE);
+    private final RunEvents events = new RunEvents(nodes);
+    private @Nullable LiveMetrics metrics;
     private boolean isMeasuring;
     private int judgement = ExitCode.OK;
     private @Nullable Preload preload;
@@ -97,6 +111,7 @@ final class Run {
             final LoadTestOptions options,
             final LoadPlan plan,
             final CheckOptions checkOptions,
+            final SideOptions side,
             final List<Objective> objectives,
             final InitialValues firstValues,
             final @Nullable StartAt start,
@@ -106,6 +121,8 @@ final class Run {
         this.options = options;
         this.plan = plan;
         this.checkOptions = checkOptions;
+        this.side = side;
+        this.commands = side.commands(plan);
         this.objectives = objectives;
         this.output = options.output();
         this.firstValues = firstValues;
@@ -128,6 +145,17 @@ final class Run {
     }
 
     int call() throws IOException, InterruptedException {
+        final LiveMetrics live = new LiveMetrics(recorder, plan.workload().mix());
+        try (LoadEndpoint.Serving serving = side.serve(live)) {
+            if (serving != null) {
+                metrics = live;
+                output.say("metrics at http://" + serving.address() + "/metrics");
+            }
+            return runInFolder();
+        }
+    }
+
+    private int runInFolder() throws IOException, InterruptedException {
         final RunFolder folder = output.folder();
         place = folder.path();
         options.introduce(plan.workload(), " (" + KeySkewReport.text(keySkew) + ")");
@@ -139,6 +167,9 @@ final class Run {
                         plan.maxInFlight(),
                         folder.path().resolve("nodes"),
                         events)) {
+            if (session.target() instanceof NodeReporter reporter) {
+                reporter.reportTo(nodes);
+            }
             if (firstValues == InitialValues.WRITTEN
                     && session.keepsValues()
                     && plan.workload().mix().hasPlainKeys()) {
@@ -261,12 +292,11 @@ final class Run {
                 new Progress(System.err, output.style(), plan.workload().mix());
         final WarmthWatch warmth = new WarmthWatch(plan, session::compilingNs);
         try (GeneratorHealth health = GeneratorHealth.start();
-                RunReport report = RunReport.open(folder, facts, recorder, progress, Instant.now())) {
+                RunReport report = RunReport.open(folder, facts, recorder, progress, Instant.now());
+                TimedCommands timed = new TimedCommands(commands, folder.path(), events)) {
             events.connect(report.events());
             final ReplicaView replicas = session.replicas();
-            if (replicas != null) {
-                report.alsoRecords(replicas.recorded());
-            }
+            report.alsoRecords(replicas == null ? nodes.recorded() : replicas.recorded());
             final HealthRecorder feed = new HealthRecorder(health);
             report.alsoRecords(feed);
             report.generator(feed::columns);
@@ -287,8 +317,19 @@ final class Run {
             if (plan.warmupNs() == 0) {
                 startMeasuring(replicas, health, warmth, 0);
             }
-            final LoadResult result = engine.run(now -> second(report, replicas, health, warmth, now));
-            return finish(report, replicas, check, result, health.summary(), warmth.end(warmed, result.measuredNs()));
+            timed.start(engine.startNs());
+            final LoadResult result = engine.run(now -> {
+                second(report, replicas, health, warmth, now);
+                if (metrics != null) {
+                    metrics.update(now, check == null ? 0 : check.summary().violationCount());
+                }
+            });
+            final Ending ending = new Ending(
+                    result,
+                    health.summary(),
+                    warmth.end(warmed, result.measuredNs()),
+                    recorder.outages(engine.startNs(), engine.startNs() + plan.warmupNs() + result.measuredNs()));
+            return finish(report, session, check, timed, ending);
         }
     }
 
@@ -360,17 +401,23 @@ final class Run {
         if (replicas != null) {
             replicas.startMeasuring(lateNs);
         }
+        nodes.startMeasuring(lateNs);
         warmth.startMeasuring();
     }
 
+    /** What is known when the load has ended. */
+    private record Ending(LoadResult result, HealthSummary health, Warmth warmth, List<Outage> outages) {}
+
     private int finish(
             final RunReport report,
-            final @Nullable ReplicaView replicas,
+            final LoadSession session,
             final @Nullable RegisterCheck check,
-            final LoadResult result,
-            final HealthSummary health,
-            final Warmth warmth)
+            final TimedCommands timed,
+            final Ending ending)
             throws InterruptedException {
+        final LoadResult result = ending.result();
+        final HealthSummary health = ending.health();
+        final Warmth warmth = ending.warmth();
         final RunSummary summary = RunSummary.of(plan, result, recorder, health);
         report.section("keySkew", KeySkewReport.members(keySkew));
         report.section("generator", HealthText.members(health));
@@ -383,11 +430,14 @@ final class Run {
             more.add("--duration=" + config.get("duration") + " ended the load before --ops=" + plan.operations()
                     + " were reached: raise it, or leave it out");
         }
-        if (replicas != null) {
-            final ReplicaSummary replicaSummary = replicas.summary();
-            report.section("replicas", ReplicaJson.members(replicaSummary));
-            more.addAll(ReplicaTable.lines(replicaSummary));
-            more.addAll(NodeStatuses.notConnected(replicas.nodes()));
+        final ReplicaView replicas = session.replicas();
+        more.addAll(describeNodes(report, replicas));
+        // Before the keys are read back, which is no part of the load.
+        final Map<String, Object> client = replicas == null ? Map.of() : replicas.counters();
+        final Failover failover = failover(session, check, timed, ending.outages());
+        if (failover != null) {
+            report.section(Failover.MEMBER, failover.members());
+            more.addAll(failover.lines());
         }
         long violations = 0;
         if (check != null) {
@@ -395,7 +445,7 @@ final class Run {
             violations = found.violationCount();
             report.section("check", CheckText.members(found));
             more.addAll(CheckText.lines(found, check.violations()));
-            report.file(RegisterCheck.FILE, file -> save(file, check));
+            report.file(RegisterCheck.FILE, file -> check.save(file, lastKey()));
         }
         if (counters != null) {
             violations += counters.finish(report, summary, recorder.failedConditions(), more);
@@ -404,11 +454,13 @@ final class Run {
             report.section("objectives", ObjectiveText.members(judged));
             more.addAll(ObjectiveText.lines(judged));
         }
-        final int exitCode = exitCode(summary, judged, violations);
+        final int ofLoad = exitCode(summary, judged, violations);
+        // Without its fault, the run has not tested what it should.
+        final int exitCode =
+                ofLoad == ExitCode.OK && failover != null && failover.hasFailedCommand() ? ExitCode.FAILED : ofLoad;
         judgement = exitCode;
         final PrintWriter stdout = spec.commandLine().getOut();
-        report.finish(summary, exitCode, replicas == null ? Map.of() : replicas.counters())
-                .forEach(stdout::println);
+        report.finish(summary, exitCode, client).forEach(stdout::println);
         more.forEach(stdout::println);
         options.transportLines().forEach(stdout::println);
         stdout.println("seed: " + config.get("seed"));
@@ -416,11 +468,40 @@ final class Run {
         return exitCode;
     }
 
-    /** Saves the data that {@code verify} needs. */
-    private void save(final Path file, final RegisterCheck check) throws IOException {
+    /** Adds the behaviour of single nodes to the report, if the target tells it, and returns its lines. */
+    private List<String> describeNodes(final RunReport report, final @Nullable ReplicaView replicas) {
+        final List<String> lines = new ArrayList<>();
+        final ReplicaSummary summary = replicas == null ? nodes.summary() : replicas.summary();
+        if (replicas != null) {
+            report.section("replicas", ReplicaJson.members(summary));
+            lines.addAll(ReplicaTable.lines(summary));
+            lines.addAll(NodeStatuses.notConnected(replicas.nodes()));
+        } else if (!summary.nodes().isEmpty()) {
+            report.section("replicas", ReplicaJson.membersWithoutQuorums(summary, nodes.redirects()));
+            lines.addAll(ReplicaTable.linesWithoutQuorums(summary, nodes.redirects()));
+        }
+        return lines;
+    }
+
+    /** Returns null if there is no sign of a failover, and no command that may have caused one. */
+    private @Nullable Failover failover(
+            final LoadSession session,
+            final @Nullable RegisterCheck check,
+            final TimedCommands timed,
+            final List<Outage> outages)
+            throws InterruptedException {
+        final List<CommandEnd> ends =
+                timed.end(session.interruption().isRequested() ? Duration.ZERO : COMMAND_PATIENCE);
+        final boolean hasLoss = check != null && check.lostWrites().count() > 0;
+        return ends.isEmpty() && outages.isEmpty() && !hasLoss && !events.hasNewPrimary()
+                ? null
+                : new Failover(ends, outages, LossCount.of(session, plan, check, this::lastKey));
+    }
+
+    private byte[] lastKey() {
         final PlannedOperation last = plan.workload().newOperation();
         plan.workload().planPreload(plan.workload().maxKeys(mostOperations(plan)) - 1, last);
-        check.save(file, last.key());
+        return last.key();
     }
 
     private void writeHtml(final RunFolder folder) {
@@ -450,23 +531,5 @@ final class Run {
         return summary.result().aborted() || summary.failed() + summary.unfinished() + summary.unsent() > 0
                 ? ExitCode.FAILED
                 : ExitCode.OK;
-    }
-
-    /** Forwards events once there is a log for them. */
-    private static final class LateEvents implements TargetEvents {
-
-        private volatile @Nullable EventLog log;
-
-        void connect(final EventLog newLog) {
-            log = newLog;
-        }
-
-        @Override
-        public void event(final String kind, final @Nullable String node, final @Nullable String detail) {
-            final EventLog connected = log;
-            if (connected != null) {
-                connected.event(kind, node, detail);
-            }
-        }
     }
 }

@@ -129,6 +129,9 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private CheckOptions check;
 
+    @Mixin
+    private SideOptions side;
+
     @Option(
             names = "--slo",
             paramLabel = "OBJECTIVE,...",
@@ -193,7 +196,8 @@ public final class RunCommand implements Callable<Integer> {
         if (loop.shard().isShard()) {
             resolved.put(ConfigOptions.RUN_ID, ConfigOptions.runId(resolved));
         }
-        final Run run = new Run(spec, options, plan, check, parsed, firstValues(), start, describeLoop(), resolved);
+        final Run run =
+                new Run(spec, options, plan, check, side, parsed, firstValues(), start, describeLoop(), resolved);
         if (meeting == null) {
             return run.call();
         }

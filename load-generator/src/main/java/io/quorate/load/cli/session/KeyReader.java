@@ -1,5 +1,6 @@
 package io.quorate.load.cli.session;
 
+import io.quorate.load.check.ReadBack;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Outcome;
@@ -63,8 +64,35 @@ public final class KeyReader {
         this.longestNs = longestNs;
     }
 
+    /** {@return a judge that knows the writes of a load} */
+    public static Judge judgedBy(final ReadBack judge) {
+        return new Judge() {
+            @Override
+            public void version(final long timestamp, final long writerId) {
+                judge.version(timestamp, writerId);
+            }
+
+            @Override
+            public void found(
+                    final int keyIndex, final byte[] key, final ByteBuffer source, final int offset, final int length) {
+                judge.found(keyIndex, key, source, offset, length);
+            }
+
+            @Override
+            public void absent(final int keyIndex, final byte[] key) {
+                judge.absent(keyIndex, key);
+            }
+        };
+    }
+
     /** Reads the chosen keys until asked to stop; returns whether all reads finished in time. */
     public boolean run(final IntPredicate isChosen, final BooleanSupplier stop) throws InterruptedException {
+        return run(workload.keyCount(), isChosen, stop);
+    }
+
+    /** The same for so many keys, which may include those that a load has inserted. */
+    public boolean run(final int keys, final IntPredicate isChosen, final BooleanSupplier stop)
+            throws InterruptedException {
         for (int i = 0; i < CONCURRENCY; i++) {
             idle.add(new Lane());
         }
@@ -78,7 +106,7 @@ public final class KeyReader {
             if (stop.getAsBoolean()) {
                 return true;
             }
-            while (key < workload.keyCount() && !isChosen.test(key)) {
+            while (key < keys && !isChosen.test(key)) {
                 key++;
             }
             if (lane.problem != null && lane.tries < MOST_TRIES && unread < MOST_UNREAD) {
@@ -87,7 +115,7 @@ public final class KeyReader {
                 lane.read();
             } else {
                 count(lane);
-                if (key < workload.keyCount() && unread < MOST_UNREAD) {
+                if (key < keys && unread < MOST_UNREAD) {
                     lane.read(key++);
                 } else {
                     resting++;

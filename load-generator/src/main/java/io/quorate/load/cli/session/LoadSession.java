@@ -172,6 +172,11 @@ public final class LoadSession implements AutoCloseable {
                 .read(isChosen, interruption::isRequested);
     }
 
+    /** {@return a reader of the workload's keys on this target} */
+    public KeyReader keyReader(final Workload workload, final KeyReader.Judge judge) {
+        return new KeyReader(target, workload, judge, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS);
+    }
+
     /** {@return how long the JIT compilers of this program and of the nodes that it started have worked} */
     public long compilingNs() {
         return compilers.busyNs();

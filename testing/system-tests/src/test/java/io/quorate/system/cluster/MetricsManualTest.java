@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.QuorateClient;
+import io.quorate.load.live.LiveMetrics;
+import io.quorate.load.record.RunRecorder;
+import io.quorate.load.workload.Mix;
 import io.quorate.metrics.Counter;
 import io.quorate.micrometer.QuorateMetrics;
+import io.quorate.monitor.internal.PrometheusLoadEndpoint;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.MetricsEndpoint;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
+import io.quorate.node.internal.metrics.LoadEndpoint;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.system.Project;
 import io.quorate.time.SystemEnv;
@@ -47,7 +52,7 @@ class MetricsManualTest {
         final String manual = """
                 # Metrics
 
-                Every metric that nodes and clients publish, by its Prometheus name. This page is generated from the program.
+                Every metric that nodes, clients and loads publish, by its Prometheus name. This page is generated from the program.
                 [Observability](observability.md) explains how to get them.
 
                 A summary or histogram has a `_count` and a `_sum`, a histogram `_bucket` as well. Every node also publishes
@@ -55,7 +60,9 @@ class MetricsManualTest {
 
                 ## Nodes
 
-                """ + table(nodeMetrics()) + "\n## Clients\n\n" + table(clientMetrics());
+                """ + table(nodeMetrics()) + "\n## Clients\n\n" + table(clientMetrics())
+                + "\n## Loads\n\nOf [`quorate run --metrics-listen`](load-testing.md#live-metrics).\n\n"
+                + table(loadMetrics());
         if (Boolean.getBoolean("quorate.writeManual")) {
             Files.writeString(MANUAL, manual);
         }
@@ -73,11 +80,22 @@ class MetricsManualTest {
                         node, GrpcNodeServerOptions.builder().build());
                 MetricsEndpoint.Running running =
                         MetricsEndpoint.find().start("127.0.0.1:0", node, server.meters(), () -> null)) {
-            final URI metrics = URI.create("http://" + running.address() + "/metrics");
-            return HttpClient.newHttpClient()
-                    .send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString())
-                    .body();
+            return scrape(running.address());
         }
+    }
+
+    private static String loadMetrics() throws Exception {
+        final LiveMetrics metrics = new LiveMetrics(new RunRecorder(), Mix.parse("get=1"));
+        try (LoadEndpoint.Serving serving = new PrometheusLoadEndpoint().start("127.0.0.1:0", metrics::families)) {
+            return scrape(serving.address());
+        }
+    }
+
+    private static String scrape(final String address) throws Exception {
+        final URI metrics = URI.create("http://" + address + "/metrics");
+        return HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     private static String clientMetrics() {

@@ -41,7 +41,7 @@ public final class PluginRun implements AutoCloseable {
         final List<String> args = new ArrayList<>(List.of(
                 "run",
                 "--target=" + url,
-                "--plugin-path=" + plugin(url.substring(0, url.indexOf(':'))),
+                "--plugin-path=" + plugin(url.split("[-:]", 2)[0]),
                 "--mix=get=50,put=50",
                 "--keys=100",
                 "--rate=100",
@@ -75,6 +75,10 @@ public final class PluginRun implements AutoCloseable {
                 .mapToObj(Integer::toString)
                 .collect(Collectors.joining("|"));
         program.awaitErr("(?m)^ +(" + seconds + ") s  (load|drain) ");
+    }
+
+    Cli.Result end() throws IOException, InterruptedException {
+        return program.end();
     }
 
     /** Waits for the end of a run that must have seen a cluster break its promise; returns the evidence. */

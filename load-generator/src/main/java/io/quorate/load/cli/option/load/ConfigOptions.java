@@ -25,7 +25,8 @@ public final class ConfigOptions {
     private static final Set<String> FACTS = Set.of(RUN_ID, LaterOptions.TRACE_DIGEST);
 
     /** Options that do not change the load. A start time would keep the run from being repeated. */
-    private static final Set<String> OMITTED = Set.of("out", "progress", "start-at", "meet", "meet-timeout");
+    private static final Set<String> OMITTED =
+            Set.of("out", "progress", "start-at", "meet", "meet-timeout", "metrics-listen");
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;

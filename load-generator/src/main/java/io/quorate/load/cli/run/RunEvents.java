@@ -1,0 +1,41 @@
+package io.quorate.load.cli.run;
+
+import io.quorate.load.record.PluginNodes;
+import io.quorate.load.report.EventLog;
+import io.quorate.target.TargetEvents;
+import org.jspecify.annotations.Nullable;
+
+/** Forwards the events of a run's target once there is a log for them. */
+final class RunEvents implements TargetEvents {
+
+    private final PluginNodes nodes;
+    private volatile @Nullable EventLog log;
+    private volatile boolean hasNewPrimary;
+
+    RunEvents(final PluginNodes nodes) {
+        this.nodes = nodes;
+    }
+
+    void connect(final EventLog newLog) {
+        log = newLog;
+    }
+
+    /** Whether the target has seen a failover. A planned one may lose writes although no operation fails. */
+    boolean hasNewPrimary() {
+        return hasNewPrimary;
+    }
+
+    @Override
+    public void event(final String kind, final @Nullable String node, final @Nullable String detail) {
+        if (kind.equals("new-primary")) {
+            hasNewPrimary = true;
+        }
+        if (node != null) {
+            nodes.onEvent(kind, node, detail);
+        }
+        final EventLog connected = log;
+        if (connected != null) {
+            connected.event(kind, node, detail);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.quorate.load.failover;
+
+import io.quorate.load.check.LostWrites;
+import io.quorate.load.record.Outage;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a run tells of its outages, as text and as JSON.
+ *
+ * @param commands what came of the user's commands
+ * @param outages when operations failed
+ * @param loss what that has cost
+ */
+public record Failover(List<CommandEnd> commands, List<Outage> outages, Loss loss) {
+
+    /** Its member in {@code run.json}. */
+    public static final String MEMBER = "failover";
+
+    /** The member below it that has the counts of {@link Counted}. */
+    public static final String LOST_WRITES = "lostWrites";
+
+    private static final int MOST_OUTAGES_SHOWN = 5;
+    private static final double NS_PER_S = 1e9;
+
+    /** What is known of lost writes. */
+    public sealed interface Loss {}
+
+    /**
+     * The run could tell.
+     *
+     * @param writes what its reads have found, during the load and after it
+     * @param keysReadBack keys that were read after the load
+     * @param unread why not all were; null if they were
+     */
+    public record Counted(
+            LostWrites writes, int keysReadBack, @Nullable String unread) implements Loss {}
+
+    /**
+     * The run could not tell.
+     *
+     * @param reason why, for people
+     */
+    public record NotCounted(String reason) implements Loss {}
+
+    /** {@return whether a command did not do what the user wanted} */
+    public boolean hasFailedCommand() {
+        return commands.stream().anyMatch(command -> command.problem() != null);
+    }
+
+    /** {@return the lines of the summary} */
+    public List<String> lines() {
+        final List<String> lines = new ArrayList<>();
+        for (final CommandEnd command : commands) {
+            lines.add("at " + seconds(command.atNs()) + ": " + command.name() + " "
+                    + (command.problem() == null ? "succeeded" : command.problem()));
+        }
+        if (outages.isEmpty()) {
+            lines.add("no outage: no operation failed");
+        }
+        outages.stream().limit(MOST_OUTAGES_SHOWN).map(Failover::line).forEach(lines::add);
+        if (outages.size() > MOST_OUTAGES_SHOWN) {
+            lines.add(String.format(
+                    Locale.ROOT, "  and %,d more outages in run.json", outages.size() - MOST_OUTAGES_SHOWN));
+        }
+        if (loss instanceof Counted counted) {
+            lines.add(line(counted));
+        } else if (loss instanceof NotCounted unknown) {
+            lines.add("acknowledged writes lost: not counted, because " + unknown.reason());
+        }
+        return lines;
+    }
+
+    private static String line(final Outage outage) {
+        return "outage at " + seconds(outage.beganNs()) + ": " + text("writes", outage.writes()) + ", "
+                + text("reads", outage.reads()) + (outage.isOver() ? "" : "; the load did not see it end");
+    }
+
+    private static String text(final String what, final Outage.Failures failures) {
+        return failures.count() == 0
+                ? "no " + what + " failed"
+                : String.format(
+                        Locale.ROOT, "%s failed for %s (%,d)", what, seconds(failures.forNs()), failures.count());
+    }
+
+    private static String line(final Counted counted) {
+        return String.format(
+                Locale.ROOT,
+                "%s; %,d keys read back after the load%s",
+                line(counted.writes()),
+                counted.keysReadBack(),
+                counted.unread() == null ? "" : ", but not all: " + counted.unread());
+    }
+
+    /**
+     * Formats a count.
+     *
+     * @param lost of one run, or of all its shards
+     * @return one line
+     */
+    public static String line(final LostWrites lost) {
+        return "acknowledged writes lost: "
+                + (lost.count() == 0
+                        ? "none found"
+                        : String.format(
+                                Locale.ROOT,
+                                "at least %,d (%,d missing, %,d came back old)",
+                                lost.count(),
+                                lost.missing(),
+                                lost.old()));
+    }
+
+    private static String seconds(final long ns) {
+        return String.format(Locale.ROOT, "%.2f s", ns / NS_PER_S);
+    }
+
+    /** {@return the members for {@code run.json}} */
+    public Map<String, Object> members() {
+        final Map<String, Object> members = new LinkedHashMap<>();
+        members.put("commands", commands.stream().map(Failover::members).toList());
+        members.put("outages", outages.stream().map(Failover::members).toList());
+        if (loss instanceof Counted counted) {
+            final Map<String, Object> lost = new LinkedHashMap<>();
+            lost.put("count", counted.writes().count());
+            lost.put("missing", counted.writes().missing());
+            lost.put("old", counted.writes().old());
+            lost.put("keysReadBack", counted.keysReadBack());
+            members.put(LOST_WRITES, lost);
+            if (counted.unread() != null) {
+                members.put("unread", counted.unread());
+            }
+        } else if (loss instanceof NotCounted unknown) {
+            members.put("notCounted", unknown.reason());
+        }
+        return members;
+    }
+
+    private static Map<String, Object> members(final CommandEnd command) {
+        final Map<String, Object> members = new LinkedHashMap<>();
+        members.put("name", command.name());
+        members.put("atNs", command.atNs());
+        if (command.problem() != null) {
+            members.put("problem", command.problem());
+        }
+        return members;
+    }
+
+    private static Map<String, Object> members(final Outage outage) {
+        final Map<String, Object> members = new LinkedHashMap<>();
+        members.put("beganNs", outage.beganNs());
+        members.put("over", outage.isOver());
+        members.put("writes", members(outage.writes()));
+        members.put("reads", members(outage.reads()));
+        return members;
+    }
+
+    private static Map<String, Object> members(final Outage.Failures failures) {
+        final Map<String, Object> members = new LinkedHashMap<>();
+        members.put("failed", failures.count());
+        if (failures.count() > 0) {
+            members.put("fromNs", failures.fromNs());
+            members.put("forNs", failures.forNs());
+        }
+        return members;
+    }
+}

@@ -1,0 +1,56 @@
+package io.quorate.load.merge;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.quorate.load.check.LostWrites;
+import io.quorate.load.failover.Failover;
+import java.util.Collection;
+import java.util.List;
+
+/** The outages and commands of all shards, and the sum of their lost writes: each shard has keys of its own. */
+final class MergedFailover {
+
+    private MergedFailover() {}
+
+    /** The line about lost writes, if any shard has counted them. */
+    static List<String> lines(final Collection<Shard> shards) {
+        final JsonObject lost = Members.object(of(shards), Failover.LOST_WRITES);
+        return lost.isEmpty()
+                ? List.of()
+                : List.of(Failover.line(new LostWrites(
+                        (long) Members.number(lost, "missing", 0), (long) Members.number(lost, "old", 0))));
+    }
+
+    /** Empty if no shard tells of any. */
+    static JsonObject of(final Collection<Shard> shards) {
+        final JsonObject merged = new JsonObject();
+        final JsonObject lost = new JsonObject();
+        for (final Shard shard : shards) {
+            final JsonObject own = Members.object(shard.json(), Failover.MEMBER);
+            if (own.isEmpty()) {
+                continue;
+            }
+            Members.addNumbers(lost, Members.object(own, Failover.LOST_WRITES));
+            for (final String list : List.of("commands", "outages")) {
+                final JsonArray all = Members.array(merged, list);
+                for (final JsonElement item : Members.array(own, list)) {
+                    if (item.deepCopy() instanceof JsonObject named) {
+                        named.addProperty(Shard.MEMBER, shard.name());
+                        all.add(named);
+                    }
+                }
+                merged.add(list, all);
+            }
+            for (final String remark : List.of("unread", "notCounted")) {
+                if (own.has(remark)) {
+                    merged.add(remark, own.get(remark));
+                }
+            }
+        }
+        if (!lost.isEmpty()) {
+            merged.add(Failover.LOST_WRITES, lost);
+        }
+        return merged;
+    }
+}

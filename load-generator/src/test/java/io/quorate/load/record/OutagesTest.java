@@ -1,0 +1,59 @@
+package io.quorate.load.record;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.quorate.load.record.Outage.Failures;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class OutagesTest {
+    private static final long S = 1_000_000_000;
+
+    /** The clock passes 0 during these tests. */
+    private static final long START = -3 * S;
+
+    private final Outages outages = new Outages();
+
+    @Test
+    void shouldTellReadsFromWritesWhenFailuresEndOutOfOrder() {
+        outages.failed(false, START + 3 * S, START + 3 * S, 100);
+        outages.failed(false, START + 2 * S, START + 4 * S, 200);
+        outages.failed(true, START + 4 * S, START + 5 * S, 300);
+
+        final List<Outage> found = outages.list(START, START + 9 * S, 400);
+
+        assertEquals(List.of(new Outage(new Failures(1, 4 * S, 5 * S), new Failures(2, 2 * S, 4 * S), true)), found);
+        assertEquals(2 * S, found.get(0).beganNs());
+    }
+
+    @Test
+    void shouldBeginAnotherOnlyWhenTimeHasPassedAndOperationsHaveSucceeded() {
+        outages.failed(true, START + S, START + S, 0);
+        outages.failed(true, START + 5 * S, START + 5 * S, 19);
+        outages.failed(true, START + 6 * S - 1, START + 6 * S, 1_000);
+        outages.failed(true, START + 7 * S, START + 7 * S, 1_020);
+
+        final List<Outage> found = outages.list(START, START + 9 * S, 1_020);
+
+        assertEquals(
+                List.of(new Failures(3, S, 6 * S), new Failures(1, 7 * S, 7 * S)),
+                found.stream().map(Outage::reads).toList());
+        assertEquals(List.of(true, false), found.stream().map(Outage::isOver).toList());
+    }
+
+    @Test
+    void shouldCountEveryFailureWhenThereAreTooManyOutagesToKeep() {
+        for (int i = 0; i < 2 * Outages.MOST; i++) {
+            outages.failed(false, START + 2L * i * S, START + 2L * i * S, 100L * i);
+        }
+
+        final List<Outage> found = outages.list(START, START, 0);
+
+        assertEquals(Outages.MOST, found.size());
+        assertEquals(
+                2 * Outages.MOST,
+                found.stream().mapToLong(each -> each.writes().count()).sum());
+        assertFalse(found.get(Outages.MOST - 1).isOver());
+    }
+}
