@@ -119,7 +119,7 @@ class RedisFailoverIT {
                 present += Long.parseLong(RedisServers.call(cluster.node(i), "DBSIZE"));
             }
             final long lost = Json.number(json, "failover/lostWrites/count");
-            assertEquals("insert", Json.at(json, "operations/1/type"));
+            assertEquals("put", Json.at(json, "operations/1/type"));
             assertEquals(Json.number(json, "operations/1/succeeded") - present, lost, result::toString);
             assertTrue(result.out().contains("acknowledged writes lost: at least " + lost + " "), result::toString);
             assertSameKeys(heir, lost);
