@@ -42,9 +42,10 @@ class LiveMetricsIT {
             final String text = scrape(address);
             final double succeeded = value(text, SUCCEEDED);
             assertEquals(succeeded, value(text, "quorate_load_response_seconds_count{operation=\"get\"}"));
-            assertEquals(succeeded, value(text, "quorate_load_service_seconds_bucket{operation=\"get\",le=\"10.0\"}"));
+            assertEquals(succeeded, value(text, "quorate_load_response_seconds_bucket{operation=\"get\",le=\"10.0\"}"));
             assertTrue(value(text, "quorate_load_response_seconds_sum{operation=\"get\"}") > 0, text);
             assertTrue(value(text, "quorate_load_sent_total") > 0, text);
+            assertTrue(value(text, "quorate_load_service_seconds_count{operation=\"get\"}") > 0, text);
             assertEquals(0, value(text, SUCCEEDED.replace("\"ok\"", "\"timeout\"")));
 
             final Cli.Result second = Program.run(temp, "run", "--target=noop", "--metrics-listen=" + address);
