@@ -16,7 +16,7 @@ final class Deletes {
     /** Above the instant of the last acknowledgement: how many are pending; at its highest it stays. */
     private static final int PENDING_SHIFT = Instants.BITS;
 
-    private static final long ONE_PENDING = 1L << PENDING_SHIFT;
+    static final long ONE_PENDING = 1L << PENDING_SHIFT;
     private static final long MOST_PENDING = (1L << (Long.SIZE - 1 - PENDING_SHIFT)) - 1;
 
     private final int keys;

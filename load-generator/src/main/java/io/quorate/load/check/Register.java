@@ -28,6 +28,7 @@ final class Register {
     private final LongAdder overruns = new LongAdder();
     private final LongAdder hidden = new LongAdder();
     private final LongAdder overtaken = new LongAdder();
+    private volatile @Nullable Expiries expiries;
     private volatile int preloadedRun;
     private volatile int preloadedKeys;
     private volatile long preloadedBy;
@@ -139,14 +140,41 @@ final class Register {
         preloadedKeys = keys;
     }
 
-    void beginPut(final long number, final long time) {
+    /** Some puts will have a TTL; before the first put. */
+    void valuesExpire() {
+        if (settings.mode().knowsOrder()) {
+            expiries = new Expiries(settings.keyCount());
+        }
+    }
+
+    /** Whether expiry explains that a read has found nothing. */
+    boolean mayHaveExpired(final int key, final long against, final long ended) {
+        final Expiries known = expiries;
+        return known != null && known.explains(key, NewestWrites.began(against), ended);
+    }
+
+    /** The deletes of a key, to be saved. Nobody knows when they are read, so an expiry is a delete that may come at any time. */
+    long savedDeletes(final int key) {
+        final Expiries known = expiries;
+        return known != null && known.mayExpire(key) ? Deletes.ONE_PENDING : deletes.raw(key);
+    }
+
+    void beginPut(final long number, final int key, final long ttlMs, final long time) {
         ring.begin(number, OperationRing.PENDING, time);
+        final Expiries known = expiries;
+        if (known != null) {
+            known.begin(key, ttlMs, time);
+        }
     }
 
     void acknowledgePut(final long number, final int key, final long began, final long time) {
         // In this order, so that whoever finds it acknowledged finds it in effect.
         raise(key, began, NewestWrites.ACKNOWLEDGED);
         ring.acknowledge(number, time);
+        final Expiries known = expiries;
+        if (known != null) {
+            known.acknowledge(key);
+        }
     }
 
     void beginDelete(final long number, final int key, final long time) {
@@ -206,7 +234,7 @@ final class Register {
         return number < 0 || run != settings.run() ? ViolationKind.PHANTOM : judgeWrite(reading, number, key, against);
     }
 
-    /** Judges a read that has found nothing; null if there is nothing wrong. */
+    /** Judges a read that has found nothing, by the deletes alone; null if there is nothing wrong. */
     @Nullable
     ViolationKind judgeAbsence(final Reading reading, final int key, final long against) {
         if (!settings.mode().knowsOrder()) {

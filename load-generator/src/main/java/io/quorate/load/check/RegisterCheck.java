@@ -37,6 +37,9 @@ public final class RegisterCheck implements OperationCheck {
     /** File name in a run folder for {@link #save}. */
     public static final String FILE = "register.bin";
 
+    /** What {@link #valuesExpire} needs of the heap for each key. */
+    public static final int EXPIRY_BYTES_PER_KEY = Expiries.BYTES_PER_KEY;
+
     private final Instants instants;
     private final Register register;
     private final Findings findings;
@@ -96,6 +99,11 @@ public final class RegisterCheck implements OperationCheck {
         register.preloaded(run, keys, instants.of(nowNs));
     }
 
+    /** Some puts will have a TTL. A read may then find nothing once a value can have expired. Before the load. */
+    public void valuesExpire() {
+        register.valuesExpire();
+    }
+
     /**
      * Sets the time from which violations are dated; the default is the creation of this check.
      *
@@ -109,16 +117,16 @@ public final class RegisterCheck implements OperationCheck {
     public long begin(final PlannedOperation operation, final long nowNs) {
         final long number = operation.index();
         final long time = instants.of(nowNs);
-        if (number < 0) {
+        if (number < 0 || !operation.isChecked()) {
             return 0;
         }
         switch (operation.action()) {
             case GET -> {
                 return register.beginGet(number, operation.keyIndex(), time);
             }
-            case PUT -> register.beginPut(number, time);
+            case PUT -> register.beginPut(number, operation.keyIndex(), operation.ttlMs(), time);
             case DELETE -> register.beginDelete(number, operation.keyIndex(), time);
-            case RMW, CAS, INCREMENT -> throw new IllegalStateException("a step is a get, a put or a delete");
+            case RMW, MGET, CAS, INCREMENT -> throw new IllegalStateException("a step is a get, a put or a delete");
         }
         return time;
     }
@@ -131,7 +139,9 @@ public final class RegisterCheck implements OperationCheck {
             final int offset,
             final int length) {
         // The end comes next on this thread, and brings the time of it.
-        readings.get().take(operation, source, offset, length);
+        if (operation.isChecked()) {
+            readings.get().take(operation, source, offset, length);
+        }
     }
 
     @Override
@@ -147,6 +157,10 @@ public final class RegisterCheck implements OperationCheck {
             return;
         }
         final Reading reading = readings.get();
+        if (!operation.isChecked()) {
+            reading.version(0, 0, false);
+            return;
+        }
         if (operation.action() == OperationType.GET) {
             endGet(operation, token, outcome == Outcome.ABSENT, nowNs);
         } else if (reading.isHidden()) {
@@ -169,8 +183,14 @@ public final class RegisterCheck implements OperationCheck {
             return;
         }
         final int key = operation.keyIndex();
-        final ViolationKind kind =
-                isAbsent ? register.judgeAbsence(reading, key, against) : register.judgeValue(reading, key, against);
+        final ViolationKind kind;
+        if (!isAbsent) {
+            kind = register.judgeValue(reading, key, against);
+        } else if (register.mayHaveExpired(key, against, instants.of(nowNs))) {
+            kind = null;
+        } else {
+            kind = register.judgeAbsence(reading, key, against);
+        }
         findings.judged(
                 kind,
                 reading,

@@ -88,7 +88,7 @@ final class RegisterFile {
                     ? register.settings().keyCount()
                     : 0;
             list(out, keys, register.newest()::get, false);
-            list(out, keys, register.deletes()::raw, false);
+            list(out, keys, register::savedDeletes, false);
             list(out, keys, key -> register.versions().own(key, false), true);
             list(out, register.ring().size(), register.ring()::rawWrite, true);
             out.writeInt((int) checked.getChecksum().getValue());

@@ -32,6 +32,7 @@ final class OperationSlot implements Target.Completion {
     private final int number;
     private final PlannedOperation plan;
     private final Target.Call call;
+    private final MultiGet multiGet;
     private long intendedNs;
     private long sentNs;
     private boolean measured;
@@ -49,6 +50,7 @@ final class OperationSlot implements Target.Completion {
         this.pool = pool;
         this.number = number;
         this.plan = plan;
+        this.multiGet = new MultiGet(pool.check(), plan);
         this.call = target.newCall(this);
     }
 
@@ -88,11 +90,12 @@ final class OperationSlot implements Target.Completion {
     }
 
     private void request(final long nowNs) {
-        token = pool.check().begin(plan, nowNs);
+        token = plan.parts() == 0 ? pool.check().begin(plan, nowNs) : 0;
         try {
             switch (plan.action()) {
                 case GET -> call.get(plan.key());
-                case PUT -> call.put(plan.key(), plan.value(), plan.valueLength());
+                case MGET -> call.multiGet(multiGet.begin(nowNs), plan.parts());
+ case PUT -> put();
                 case DELETE -> call.delete(plan.key());
                 case CAS -> call.compareAndSet(plan.key(), token);
                 case INCREMENT -> call.increment(plan.key());
@@ -107,6 +110,14 @@ final class OperationSlot implements Target.Completion {
         }
     }
 
+    private void put() {
+        if (plan.ttlMs() == 0) {
+            call.put(plan.key(), plan.value(), plan.valueLength());
+        } else {
+            call.putExpiring(plan.key(), plan.value(), plan.valueLength(), plan.ttlMs());
+        }
+    }
+
     /** Returns whether the slot is free for another operation. */
     private boolean leave() {
         return (int) USERS.getAndAdd(this, -1) == 1;
@@ -116,6 +127,13 @@ final class OperationSlot implements Target.Completion {
     public void onValue(final ByteBuffer source, final int offset, final int length) {
         if (state == UNDER_WAY) {
             pool.check().onValue(plan, token, source, offset, length);
+        }
+    }
+
+    @Override
+    public void onValueAt(final int position, final ByteBuffer source, final int offset, final int length) {
+        if (state == UNDER_WAY) {
+            multiGet.onValue(position, source, offset, length, pool.nanoTime());
         }
     }
 
@@ -142,7 +160,11 @@ final class OperationSlot implements Target.Completion {
             return;
         }
         final long nowNs = pool.nanoTime();
-        pool.check().onEnd(plan, token, outcome, nowNs);
+        if (plan.parts() == 0) {
+            pool.check().onEnd(plan, token, outcome, nowNs);
+        } else {
+            multiGet.onEnd(outcome, nowNs);
+        }
         if (outcome.isSuccess() && plan.nextStep()) {
             final int unused = (int) USERS.getAndAdd(this, 1);
             STATE.setRelease(this, UNDER_WAY);

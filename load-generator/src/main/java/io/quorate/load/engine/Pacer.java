@@ -20,7 +20,6 @@ final class Pacer extends Sender {
     private final RunRecorder recorder;
     private final NanoClock clock;
     private final TraceCursor cursor;
-    private final PlannedOperation scratch;
     private final long windowEndNs;
     private final Histogram lateness = Histograms.empty();
     private final long startNs;
@@ -46,7 +45,6 @@ final class Pacer extends Sender {
         this.startNs = startNs;
         this.unblockedNs = startNs;
         this.cursor = new TraceCursor(plan, number, plan.pacers());
-        this.scratch = plan.workload().newOutline();
         this.windowEndNs = startNs + plan.totalNs();
         pool.window(startNs + plan.warmupNs(), windowEndNs);
     }
@@ -99,7 +97,7 @@ final class Pacer extends Sender {
 
     private void send(final OperationSlot slot, final long dueNs) {
         final boolean measured = cursor.isMeasured();
-        plan.workload().plan(cursor.index(), slot.plan());
+        cursor.plan(slot.plan());
         final long sendNs = clock.nanoTime();
         if (measured) {
             offered++;
@@ -136,8 +134,7 @@ final class Pacer extends Sender {
     }
 
     private void recordNotSent(final Outcome outcome, final long soFarNs) {
-        plan.workload().outline(cursor.index(), scratch);
-        recorder.recordNotSent(scratch.type(), outcome, soFarNs);
+        recorder.recordNotSent(cursor.type(), outcome, soFarNs);
     }
 
     /** What was due while the cap was full is late because of the target, not of this program. */

@@ -1,5 +1,7 @@
 package io.quorate.load.engine;
 
+import io.quorate.load.workload.OperationType;
+import io.quorate.load.workload.Operations;
 import io.quorate.load.workload.Arrivals;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Workload;
@@ -10,12 +12,10 @@ import io.quorate.load.workload.Workload;
  *
  * <p><b>Threads.</b> One. <b>Allocation.</b> None per operation.
  */
-final class TraceCursor {
+final class TraceCursor implements AutoCloseable {
 
     private final LoadPlan plan;
-    private final Workload workload;
-    private final Arrivals arrivals;
-    private final PlannedOperation scratch;
+    private final Operations operations;
     private final int pacer;
     private final int pacers;
     private long walked = -1;
@@ -27,9 +27,7 @@ final class TraceCursor {
     /** Stands at the first operation that is due for the given pacer. */
     TraceCursor(final LoadPlan plan, final int pacer, final int pacers) {
         this.plan = plan;
-        this.workload = plan.workload();
-        this.arrivals = plan.schedule().arrivals();
-        this.scratch = workload.newOutline();
+        this.operations = plan.workload().operations(plan.schedule(), plan.shard(), plan.shards());
         this.pacer = pacer;
         this.pacers = pacers;
         next();
@@ -46,7 +44,7 @@ final class TraceCursor {
         if (ended) {
             return;
         }
-        final long nextNs = arrivals.nextNs();
+        final long nextNs = operations.nextNs();
         if (nextNs >= plan.totalNs() || walkedMeasured == plan.operations()) {
             ended = true;
             return;
@@ -59,14 +57,25 @@ final class TraceCursor {
     }
 
     private boolean isOwn() {
-        if (plan.shards() > 1) {
-            workload.outline(walked, scratch);
-            if (Workload.owner(scratch.keyIndex(), plan.shards()) != plan.shard()) {
-                return false;
-            }
+        if (!operations.isOwn()) {
+            return false;
         }
         ownNumber++;
         return ownNumber % pacers == pacer;
+    }
+
+    OperationType type() {
+        return operations.type();
+    }
+
+    /** Fills in the operation; its value is valid until the next call. */
+    void plan(final PlannedOperation into) {
+        operations.plan(into);
+    }
+
+    @Override
+    public void close() {
+        operations.close();
     }
 
     boolean isEnded() {

@@ -15,6 +15,16 @@ public final class NoOpTarget extends LocalTarget {
     public NoOpTarget() {}
 
     @Override
+    public boolean hasTtls() {
+        return true;
+    }
+
+    @Override
+    public boolean hasMultiGets() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return new NoOpCall(completion);
     }
@@ -28,6 +38,16 @@ public final class NoOpTarget extends LocalTarget {
 
         @Override
         public void put(final byte[] key, final byte[] value, final int valueLength) {
+            completion.onDone(Outcome.OK, null);
+        }
+
+        @Override
+        public void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
+            completion.onDone(Outcome.OK, null);
+        }
+
+        @Override
+        public void multiGet(final byte[][] keys, final int count) {
             completion.onDone(Outcome.OK, null);
         }
 

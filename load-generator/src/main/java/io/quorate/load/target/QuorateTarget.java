@@ -134,6 +134,11 @@ public final class QuorateTarget implements Target, ReplicaView {
     }
 
     @Override
+    public boolean hasMultiGets() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return new QuorateCall(
                 client().callbacks(), new AtomicCounterCall(client().atomic().async(), completion), completion);
@@ -192,12 +197,14 @@ public final class QuorateTarget implements Target, ReplicaView {
         private final CallbackQuorateClient client;
         private final AtomicCounterCall counter;
         private final Completion completion;
+        private final MultiGetCall multiGet;
         private boolean isGet;
 
         QuorateCall(final CallbackQuorateClient client, final AtomicCounterCall counter, final Completion completion) {
             this.counter = counter;
             this.client = client;
             this.completion = completion;
+            this.multiGet = new MultiGetCall(client, OPTIONS, completion);
         }
 
         @Override
@@ -216,6 +223,11 @@ public final class QuorateTarget implements Target, ReplicaView {
         public void delete(final byte[] key) {
             isGet = false;
             client.delete(key, 0, key.length, OPTIONS, this);
+        }
+
+        @Override
+        public void multiGet(final byte[][] keys, final int count) {
+            multiGet.begin(keys, count);
         }
 
         @Override

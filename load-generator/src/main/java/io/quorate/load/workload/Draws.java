@@ -25,6 +25,9 @@ final class Draws {
     /** How long its value is. */
     static final int SIZE = 3;
 
+    /** The further keys of a multi-get. */
+    static final int MORE_KEYS = 4;
+
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
     private static final double UNIT = 0x1.0p-53;
     private static final int UNIT_SHIFT = 11;

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The proportions of the operation types. An insert is a put to a new key.
+ * The proportions of the operation types. An insert is a put to a new key. {@code mget} reads 10 keys, and
+ * {@code mget:25} reads 25.
  *
  * <p><b>Threads.</b> Immutable. <b>Allocation.</b> None in {@link #choose} and {@link #insertsBefore}.
  */
@@ -15,14 +16,20 @@ public final class Mix {
 
     private static final int MAX_WEIGHT = 1_000_000;
     private static final String INSERT = "insert";
+    private static final String MGET_OF = "mget:";
+    private static final int USUAL_MGET_KEYS = 10;
+    /** As many as etcd takes in one transaction. */
+    private static final int MOST_MGET_KEYS = 128;
 
     private final OperationType[] types;
     private final int[] upTo;
     private final int insertWeight;
     private final int allWeights;
+    private final int mgetKeys;
     private final String text;
 
-    private Mix(final Map<OperationType, Integer> weights, final int insertWeight) {
+    private Mix(final Map<OperationType, Integer> weights, final int insertWeight, final int mgetKeys) {
+        this.mgetKeys = mgetKeys;
         types = new OperationType[weights.size()];
         upTo = new int[weights.size()];
         final List<String> parts = new ArrayList<>();
@@ -32,7 +39,8 @@ public final class Mix {
             sum += entry.getValue();
             types[i] = entry.getKey();
             upTo[i++] = sum;
-            parts.add(entry.getKey().label() + "=" + entry.getValue());
+            final OperationType type = entry.getKey();
+            parts.add((type == OperationType.MGET ? MGET_OF + mgetKeys : type.label()) + "=" + entry.getValue());
         }
         if (insertWeight > 0) {
             parts.add(INSERT + "=" + insertWeight);
@@ -52,6 +60,7 @@ public final class Mix {
     public static Mix parse(final String text) {
         final Map<OperationType, Integer> weights = new EnumMap<>(OperationType.class);
         int insertWeight = -1;
+        int mgetKeys = USUAL_MGET_KEYS;
         for (final String part : text.split(",", -1)) {
             final int equals = part.indexOf('=');
             if (equals < 0) {
@@ -61,6 +70,10 @@ public final class Mix {
             final OperationType type = label.equals(INSERT) ? null : type(text, label);
             if (type == null ? insertWeight >= 0 : weights.containsKey(type)) {
                 throw malformed(text, label + " is given twice");
+            }
+            if (label.startsWith(MGET_OF)) {
+                mgetKeys = new SpecText("mix", text, "write for example mget:25=10")
+                        .whole("the number of keys of mget", label.substring(MGET_OF.length()), 1, MOST_MGET_KEYS);
             }
             final int weight = weight(text, label, part.substring(equals + 1).strip());
             if (type == null) {
@@ -73,16 +86,16 @@ public final class Mix {
         if (weights.isEmpty() && insertWeight <= 0) {
             throw malformed(text, "no operation has a weight above 0");
         }
-        return new Mix(weights, Math.max(0, insertWeight));
+        return new Mix(weights, Math.max(0, insertWeight), mgetKeys);
     }
 
     private static OperationType type(final String text, final String label) {
-        final OperationType type = OperationType.of(label);
+        final OperationType type = label.startsWith(MGET_OF) ? OperationType.MGET : OperationType.of(label);
         if (type != null) {
             return type;
         }
         throw malformed(
-                text, "there is no operation \"" + label + "\": use get, put, insert, delete, rmw, cas or increment");
+                text, "there is no operation \"" + label + "\": use get, put, insert, delete, rmw, mget, cas or increment");
     }
 
     private static int weight(final String text, final String label, final String digits) {
@@ -124,6 +137,11 @@ public final class Mix {
      */
     long insertsBefore(final long operations, final long phase) {
         return insertWeight == 0 ? 0 : (operations * insertWeight + phase) / allWeights;
+    }
+
+    /** {@return the most keys that one operation has} */
+    public int mostKeysAtOnce() {
+        return includes(OperationType.MGET) ? mgetKeys : 1;
     }
 
     /** {@return whether some operations insert keys} */

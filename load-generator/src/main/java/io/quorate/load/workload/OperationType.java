@@ -19,10 +19,12 @@ public enum OperationType {
     /** Adds 1 to a counter if it has the number that the generator saw last: one conditional write. */
     CAS,
     /** Adds 1 to a counter. */
-    INCREMENT;
+    INCREMENT,
+    /** Reads several keys as one operation. */
+    MGET;
 
     /** How many types there are. */
-    public static final int COUNT = 6;
+    public static final int COUNT = 7;
 
     private final String label = name().toLowerCase(Locale.ROOT);
 

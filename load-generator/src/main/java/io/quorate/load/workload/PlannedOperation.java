@@ -1,5 +1,7 @@
 package io.quorate.load.workload;
 
+import java.util.ArrayList;
+import java.util.List;
 /**
  * One planned operation of a load: a mutable object that a {@link Workload} refills.
  *
@@ -8,8 +10,12 @@ package io.quorate.load.workload;
  */
 public final class PlannedOperation {
 
-    private final byte[] key;
-    private final byte[] value;
+    /** The index of a key that the check does not follow. */
+    static final int UNCHECKED = -1;
+
+    private final List<PlannedOperation> parts = new ArrayList<>();
+    private byte[] key;
+    private byte[] value;
     private final ValueStamp stamp = new ValueStamp();
     private long index;
     private long draw;
@@ -17,6 +23,8 @@ public final class PlannedOperation {
     private OperationType action = OperationType.GET;
     private int keyIndex;
     private int valueLength;
+    private long ttlMs;
+    private int partCount;
 
     PlannedOperation(final int keyBytes, final int valueBytes) {
         this.key = new byte[keyBytes];
@@ -35,6 +43,26 @@ public final class PlannedOperation {
         action = newType == OperationType.RMW ? OperationType.GET : newType;
         keyIndex = newKeyIndex;
         valueLength = newValueLength;
+        ttlMs = 0;
+        partCount = 0;
+    }
+
+    void expireAfter(final long newTtlMs) {
+        ttlMs = newTtlMs;
+    }
+
+    /** Adds the get of a key to a multi-get, and returns it for its key to be written. */
+    PlannedOperation addPart(final int partKeyIndex) {
+        if (partCount == parts.size()) {
+            parts.add(new PlannedOperation(key.length, 0));
+        }
+        final PlannedOperation part = parts.get(partCount++);
+        part.set(index, draw, OperationType.GET, partKeyIndex, 0);
+        return part;
+    }
+
+    void leaveUnchecked() {
+        keyIndex = UNCHECKED;
     }
 
     /** Which of the seed's random numbers are its own. */
@@ -78,6 +106,30 @@ public final class PlannedOperation {
     /** {@return the index of its key; an insert takes the next free one} */
     public int keyIndex() {
         return keyIndex;
+    }
+
+    /** {@return whether the check follows its key; if not, {@link #keyIndex} is negative} */
+    public boolean isChecked() {
+        return keyIndex != UNCHECKED;
+    }
+
+    /** {@return how long its value lives, in milliseconds; 0 if it does not expire} */
+    public long ttlMs() {
+        return ttlMs;
+    }
+
+    /** {@return how many keys a multi-get reads; 0 for any other operation} */
+    public int parts() {
+        return partCount;
+    }
+
+    /**
+     * {@return the get of one key of a multi-get}
+     *
+     * @param position 0 to {@link #parts}, exclusive
+     */
+    public PlannedOperation part(final int position) {
+        return parts.get(position);
     }
 
     /** {@return the key, which fills the array} */

@@ -46,6 +46,8 @@ public final class Workload {
     private final ValueSizes valueSizes;
     private final ValueText valueText;
     private final int keySize;
+    private final int mgetKeys;
+    private final long ttlMs;
     private final long firstWriteId;
     private final long firstDraw;
     private final boolean isWarming;
@@ -75,6 +77,8 @@ public final class Workload {
                 builder.valueSizes == null ? ValueSizes.fixed(Builder.DEFAULT_VALUE_BYTES) : builder.valueSizes;
         this.valueText = new ValueText(builder.seed, builder.compressible);
         this.keySize = builder.keySize;
+        this.mgetKeys = mix.mostKeysAtOnce();
+        this.ttlMs = builder.ttlMs;
         this.firstWriteId = 0;
         this.firstDraw = 0;
         this.isWarming = false;
@@ -91,6 +95,8 @@ public final class Workload {
         this.valueSizes = other.valueSizes;
         this.valueText = other.valueText;
         this.keySize = other.keySize;
+        this.mgetKeys = other.mgetKeys;
+        this.ttlMs = other.ttlMs;
         this.firstWriteId = firstWriteId;
         this.firstDraw = isWarming ? WARMING_DRAWS : 0;
         this.isWarming = isWarming;
@@ -161,6 +167,30 @@ public final class Workload {
         final int key =
                 isInsert && !isWarming ? existing : picker.pick(draw, Draws.bits(mixedSeed, draw, Draws.KEY), choices);
         into.set(firstWriteId + index, draw, type, key, valueLength(draw, type));
+        into.expireAfter(ttlMs);
+        if (type == OperationType.MGET) {
+            addParts(draw, key, choices, into);
+        }
+    }
+
+    private void addParts(final long draw, final int firstKey, final int choices, final PlannedOperation into) {
+        into.addPart(firstKey);
+        long bits = Draws.bits(mixedSeed, draw, Draws.MORE_KEYS);
+        for (int i = 1; i < mgetKeys; i++) {
+            bits = Draws.mix(bits + i);
+            into.addPart(picker.pick(draw + i, bits, choices));
+        }
+    }
+
+    /**
+     * {@return a new cursor over the operations of an open loop, which the caller closes}
+     *
+     * @param schedule when they are due
+     * @param shard this generator's number, from 0
+     * @param shards how many generators there are
+     */
+    public Operations operations(final Schedule schedule, final int shard, final int shards) {
+        return new DrawnOperations(this, schedule.arrivals(), shard, shards);
     }
 
     private int valueLength(final long draw, final OperationType type) {
@@ -175,6 +205,9 @@ public final class Workload {
      */
     public void fill(final PlannedOperation into) {
         writeKey(into.type().isOnCounter() ? COUNTER_PREFIX : KEY_PREFIX, into.keyIndex(), into.key());
+        for (int i = 0; i < into.parts(); i++) {
+            writeKey(KEY_PREFIX, into.part(i).keyIndex(), into.part(i).key());
+        }
         final int length = into.valueLength();
         if (length >= ValueStamp.BYTES) {
             valueText.write(into.draw(), into.value(), ValueStamp.BYTES, length);
@@ -290,6 +323,16 @@ public final class Workload {
         return keySize;
     }
 
+    /** {@return how long the values live that the load writes, in milliseconds; 0 if they do not expire} */
+    public long ttlMs() {
+        return ttlMs;
+    }
+
+    /** {@return whether some values of the load expire} */
+    public boolean hasTtls() {
+        return ttlMs > 0;
+    }
+
     /** {@return the run's number in the values, from {@link Builder#runNumber}} */
     public int runNumber() {
         return runNumber;
@@ -308,6 +351,7 @@ public final class Workload {
         private int keyCount = DEFAULT_KEYS;
         private @Nullable ValueSizes valueSizes;
         private double compressible;
+        private long ttlMs;
         private int keySize = KEY_PREFIX.length + MOST_KEY_DIGITS;
 
         private Builder() {}
@@ -416,6 +460,17 @@ public final class Workload {
          */
         public Builder keySize(final int newKeySize) {
             keySize = newKeySize;
+            return this;
+        }
+
+        /**
+         * Lets the values expire that the load writes. Those of a preload never do.
+         *
+         * @param newTtlMs how long they live, in milliseconds; 0 for ever (default)
+         * @return this
+         */
+        public Builder ttlMs(final long newTtlMs) {
+            ttlMs = newTtlMs;
             return this;
         }
 

@@ -187,7 +187,7 @@ public interface Target extends AutoCloseable {
         default void onValueAt(final int position, final ByteBuffer source, final int offset, final int length) {}
 
         /**
-         * Passes the version that was read or written. Called before {@link #onValue} and {@link #onDone}, on the same thread, and only by
+         * Passes the version that was read or written. Called before {@link #onValue}, {@link #onValueAt} and {@link #onDone}, on the same thread, and only by
          * targets whose versions order the writes of all clients.
          *
          * @param timestamp first half of the version, compared unsigned; 0 if nothing was ever written

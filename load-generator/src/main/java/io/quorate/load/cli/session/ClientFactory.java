@@ -19,6 +19,9 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 final class ClientFactory {
 
+    /** The most that a client takes. */
+    private static final int MOST_IN_FLIGHT = 500_000;
+
     private final CommandSpec spec;
     private final ClientOptions options;
     private final int maxInFlight;
@@ -27,6 +30,11 @@ final class ClientFactory {
         this.spec = spec;
         this.options = options;
         this.maxInFlight = maxInFlight;
+    }
+
+    /** Clients with room for multi-gets, in which each key is an operation of the client. */
+    ClientFactory forGetsOf(final int keys) {
+        return new ClientFactory(spec, options, (int) Math.min(MOST_IN_FLIGHT, (long) maxInFlight * keys));
     }
 
     ClientOptions options() {

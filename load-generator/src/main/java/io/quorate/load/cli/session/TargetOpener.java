@@ -1,5 +1,7 @@
 package io.quorate.load.cli.session;
 
+import picocli.CommandLine.ParameterException;
+import io.quorate.load.check.RegisterCheck;
 import io.quorate.error.QuorateException;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.load.TargetName;
@@ -53,12 +55,14 @@ public final class TargetOpener {
     public Target open(final TargetName name, final Workload workload, final TargetEvents events, final Path logs)
             throws InterruptedException {
         final AtomicBoolean isOpening = new AtomicBoolean(name.kind() == TargetName.Kind.PLUGIN);
-        final Target target = create(name, showingWarnings(events, isOpening), logs);
+        final Target target = create(name, clients.forGetsOf(workload.mix().mostKeysAtOnce()), showingWarnings(events, isOpening), logs);
         boolean isConnected = false;
         try {
             target.connect();
             requireAble(name, target.capabilities(), workload);
             requireCounters(name, target, workload);
+            requireMultiGets(name, target, workload);
+            requireTtls(name, target, workload);
             requireHeap(name, workload);
             isConnected = true;
             return target;
@@ -108,9 +112,7 @@ public final class TargetOpener {
 
     private void requireAble(final TargetName name, final Capabilities can, final Workload workload) {
         if (workload.mix().includes(OperationType.DELETE) && !can.deletes()) {
-            throw new UsageError(
-                    spec,
-                    "--mix=" + workload.mix() + " has deletes, which " + name.text() + " cannot do: leave them out");
+            throw cannotDo(name, workload, "deletes");
         }
         requireAtMost("--key-size", workload.keySize(), can.maxKeyBytes(), name);
         requireAtMost("--value-size", workload.valueSizes().max(), can.maxValueBytes(), name);
@@ -121,21 +123,46 @@ public final class TargetOpener {
             return;
         }
         if (!target.hasCounters()) {
-            throw new UsageError(
-                    spec,
-                    "--mix=" + workload.mix() + " has cas or increment, which " + name.text()
-                            + " cannot do: leave them out");
+            throw cannotDo(name, workload, "cas or increment");
         }
-        final long mostKeys = Runtime.getRuntime().maxMemory() / 2 / Counters.BYTES_PER_KEY;
+        requireRoomForKeys(workload, Counters.BYTES_PER_KEY, "cas or increment", "counters");
+    }
+
+    private void requireMultiGets(final TargetName name, final Target target, final Workload workload) {
+        if (workload.mix().includes(OperationType.MGET) && !target.hasMultiGets()) {
+            throw cannotDo(name, workload, "multi-gets");
+        }
+    }
+
+    private void requireTtls(final TargetName name, final Target target, final Workload workload) {
+        if (workload.ttlMs() == 0) {
+            return;
+        }
+        if (!target.hasTtls()) {
+            throw new UsageError(spec, "--ttl needs TTLs, which " + name.text() + " does not have: leave it out");
+        }
+        requireRoomForKeys(workload, RegisterCheck.EXPIRY_BYTES_PER_KEY, "--ttl", "keys");
+    }
+
+    private ParameterException cannotDo(final TargetName name, final Workload workload, final String operations) {
+        return new UsageError(
+                spec,
+                "--mix=" + workload.mix() + " has " + operations + ", which " + name.text()
+                        + " cannot do: leave them out");
+    }
+
+    private void requireRoomForKeys(
+            final Workload workload, final long bytesPerKey, final String feature, final String what) {
+        final long mostKeys = Runtime.getRuntime().maxMemory() / 2 / bytesPerKey;
         if (workload.keyCount() > mostKeys) {
             throw new UsageError(
                     spec,
                     String.format(
                             Locale.ROOT,
-                            "--keys=%d with cas or increment: the Java heap has room for %,d counters; lower it, or raise"
+                            "--keys=%d with %s: the Java heap has room for %,d %s; lower it, or raise"
                                     + " -Xmx in QUORATE_JAVA_OPTS",
-                            workload.keyCount(),
-                            mostKeys));
+                            workload.keyCount(), feature,
+                            mostKeys, what));
         }
     }
 
@@ -146,7 +173,7 @@ public final class TargetOpener {
         }
     }
 
-    private Target create(final TargetName name, final TargetEvents events, final Path logs) {
+    private Target create(final TargetName name, final ClientFactory clients, final TargetEvents events, final Path logs) {
         return switch (name.kind()) {
             case NO_OP -> new NoOpTarget();
             case SIMULATED -> name.simulatedServer();

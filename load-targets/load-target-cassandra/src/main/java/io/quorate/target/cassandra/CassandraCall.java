@@ -1,5 +1,6 @@
 package io.quorate.target.cassandra;
 
+import java.util.concurrent.TimeUnit;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
@@ -47,6 +48,14 @@ final class CassandraCall implements Target.Call, BiConsumer<@Nullable AsyncResu
                         ? statements.put().bind(content, name)
                         : statements.put().bind(name, content),
                 false);
+    }
+
+    /** Cassandra counts from the start of the second in which it gets a write, so the TTL is a second longer. */
+    @Override
+    public void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
+        final int seconds = (int) Math.min(Integer.MAX_VALUE, TimeUnit.MILLISECONDS.toSeconds(ttlMs - 1) + 2);
+        final ByteBuffer content = ByteBuffer.wrap(Arrays.copyOf(value, valueLength));
+        send(statements.putExpiring().bind(seconds, content, ByteBuffer.wrap(key.clone())), false);
     }
 
     @Override

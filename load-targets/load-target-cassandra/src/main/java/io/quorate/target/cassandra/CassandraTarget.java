@@ -96,6 +96,11 @@ final class CassandraTarget implements Target {
     }
 
     @Override
+    public boolean hasTtls() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         final CqlSession opened = session;
         final Statements prepared = statements;

@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 
 /** The statements of a load, prepared, each with its consistency level. */
-record Statements(PreparedStatement get, PreparedStatement put, PreparedStatement delete) {
+record Statements(PreparedStatement get, PreparedStatement put, PreparedStatement putExpiring, PreparedStatement delete) {
 
     /**
      * A value that no load writes. A transaction needs a condition, and that the value is not this one always holds, also where there is none.
@@ -21,11 +21,14 @@ record Statements(PreparedStatement get, PreparedStatement put, PreparedStatemen
                 lwt
                         ? "UPDATE " + table + " SET v = :v WHERE k = :k IF v != " + NEVER_A_VALUE
                         : "INSERT INTO " + table + " (k, v) VALUES (:k, :v)");
+        final SimpleStatement putExpiring = SimpleStatement.newInstance("UPDATE " + table
+                + " USING TTL :seconds SET v = :v WHERE k = :k" + (lwt ? " IF v != " + NEVER_A_VALUE : ""));
         final SimpleStatement delete =
                 SimpleStatement.newInstance("DELETE FROM " + table + " WHERE k = ?" + (lwt ? " IF EXISTS" : ""));
         return new Statements(
                 session.prepare(get),
                 session.prepare(put.setConsistencyLevel(writes.driverLevel())),
+                session.prepare(putExpiring.setConsistencyLevel(writes.driverLevel())),
                 session.prepare(delete.setConsistencyLevel(writes.driverLevel())));
     }
 }

@@ -35,6 +35,19 @@ final class EtcdCall implements Target.Call {
             completion.onDone(Outcome.OK, null);
         }
     };
+    private final EtcdReply<TxnResponse> whenAllRead = new Reply<>() {
+        @Override
+        public void onReply(final TxnResponse response) {
+            for (int i = 0; i < response.getResponsesCount(); i++) {
+                final RangeResponse read = response.getResponses(i).getResponseRange();
+                if (read.getKvsCount() > 0) {
+                    final ByteString value = read.getKvs(0).getValue();
+                    completion.onValueAt(i, value.asReadOnlyByteBuffer(), 0, value.size());
+                }
+            }
+            completion.onDone(Outcome.OK, null);
+        }
+    };
     private final EtcdReply<PutResponse> whenWritten = new Reply<>();
     private final EtcdReply<DeleteRangeResponse> whenDeleted = new Reply<>();
     private final EtcdReply<RangeResponse> whenCounterRead = new Reply<>() {
@@ -73,6 +86,17 @@ final class EtcdCall implements Target.Call {
                 .setValue(UnsafeByteOperations.unsafeWrap(value, 0, valueLength))
                 .build();
         target.client().send(KVGrpc.getPutMethod(), request, target.timeoutNs(), whenWritten);
+    }
+
+    /** A transaction of reads. By default, etcd refuses one with more than 128. */
+    @Override
+    public void multiGet(final byte[][] keys, final int count) {
+        final TxnRequest.Builder request = TxnRequest.newBuilder();
+        for (int i = 0; i < count; i++) {
+            final ByteString name = ByteString.copyFrom(target.prefix()).concat(ByteString.copyFrom(keys[i]));
+            request.addSuccess(RequestOp.newBuilder().setRequestRange(target.range(name)));
+        }
+        target.client().send(KVGrpc.getTxnMethod(), request.build(), target.timeoutNs(), whenAllRead);
     }
 
     @Override
@@ -124,12 +148,12 @@ final class EtcdCall implements Target.Call {
 
     private ByteString prefixed(final byte[] key) {
         final int prefixLength = target.prefix().length;
-        if (prefixed.length != prefixLength + key.length) {
+        if (prefixed.length < prefixLength + key.length) {
             prefixed = new byte[prefixLength + key.length];
             System.arraycopy(target.prefix(), 0, prefixed, 0, prefixLength);
         }
         System.arraycopy(key, 0, prefixed, prefixLength, key.length);
-        return UnsafeByteOperations.unsafeWrap(prefixed);
+        return UnsafeByteOperations.unsafeWrap(prefixed, 0, prefixLength + key.length);
     }
 
     private static Outcome outcome(final EtcdFailure failure) {

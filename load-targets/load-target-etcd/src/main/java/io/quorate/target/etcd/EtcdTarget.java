@@ -129,6 +129,11 @@ final class EtcdTarget implements Target {
     }
 
     @Override
+    public boolean hasMultiGets() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         return new EtcdCall(this, completion);
     }

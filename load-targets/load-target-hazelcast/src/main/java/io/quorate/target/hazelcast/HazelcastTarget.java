@@ -244,6 +244,11 @@ final class HazelcastTarget implements Target {
     }
 
     @Override
+    public boolean hasTtls() {
+        return true;
+    }
+
+    @Override
     public Call newCall(final Completion completion) {
         final HazelcastClientInstanceImpl connected = client;
         if (connected == null) {

@@ -21,6 +21,7 @@ final class MapCall implements Target.Call {
     static final long THREAD_ID = 1;
 
     static final long NO_EXPIRY = -1;
+    private static final long SECOND_MS = 1_000;
     private static final int GET = 0;
     private static final int PUT = 1;
     private static final int DELETE = 2;
@@ -46,17 +47,27 @@ final class MapCall implements Target.Call {
 
     @Override
     public void get(final byte[] key) {
-        begin(key, null, GET);
+        begin(key, null, NO_EXPIRY, GET);
     }
 
     @Override
     public void put(final byte[] key, final byte[] value, final int valueLength) {
-        begin(key, valueLength == value.length ? value : Arrays.copyOf(value, valueLength), PUT);
+        begin(key, exactly(value, valueLength), NO_EXPIRY, PUT);
+    }
+
+    /** Members keep times in whole seconds, and round down. */
+    @Override
+    public void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
+        begin(key, exactly(value, valueLength), (ttlMs + 2 * SECOND_MS - 1) / SECOND_MS * SECOND_MS, PUT);
+    }
+
+    private static byte[] exactly(final byte[] value, final int valueLength) {
+        return valueLength == value.length ? value : Arrays.copyOf(value, valueLength);
     }
 
     @Override
     public void delete(final byte[] key) {
-        begin(key, null, DELETE);
+        begin(key, null, NO_EXPIRY, DELETE);
     }
 
     @Override
@@ -82,7 +93,7 @@ final class MapCall implements Target.Call {
         }
     }
 
-    private void begin(final byte[] key, final byte @Nullable [] value, final int kind) {
+    private void begin(final byte[] key, final byte @Nullable [] value, final long ttlMs, final int kind) {
         final Data name;
         final ClientMessage message;
         try {
@@ -90,7 +101,7 @@ final class MapCall implements Target.Call {
             message = switch (kind) {
                 case PUT ->
                     MapSetCodec.encodeRequest(
-                            map, name, client.getSerializationService().toData(value), THREAD_ID, NO_EXPIRY);
+                            map, name, client.getSerializationService().toData(value), THREAD_ID, ttlMs);
                 case DELETE -> MapDeleteCodec.encodeRequest(map, name, THREAD_ID);
                 default -> MapGetCodec.encodeRequest(map, name, THREAD_ID);
             };

@@ -1,5 +1,10 @@
 package io.quorate.load.cli.option.load;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.cli.option.Durations;
+import java.time.Duration;
 import io.quorate.load.workload.KeyChoice;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.Workload;
@@ -12,6 +17,11 @@ import picocli.CommandLine.Option;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class WorkloadOptions {
 
+    private static final Duration LONGEST_TTL = Duration.ofDays(365);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
     @Mixin
     private KeySpaceOptions keySpace;
 
@@ -20,6 +30,7 @@ public final class WorkloadOptions {
             paramLabel = "OP=WEIGHT,...",
             description =
                     "Operation mix: weights of get, put, insert, delete, rmw (a read, then a write to the same key),"
+                            + " mget (a read of 10 keys; mget:25 reads 25),"
                             + " and cas and increment on counters (default: get=95,put=5).")
     private @Nullable String mix;
 
@@ -31,6 +42,14 @@ public final class WorkloadOptions {
                     + " 95%% of operations on 14%% of keys; seq, in order; trace:FILE, one key number per line"
                     + " (default: uniform).")
     private @Nullable String keyDistribution;
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "TIME",
+            converter = Durations.class,
+            description = "Let the values that the load writes expire after this time, for example 30s. The keys that"
+                    + " are written before the load do not expire.")
+    private @Nullable Duration ttl;
 
     @Option(
             names = "--no-preload",
@@ -55,6 +74,17 @@ public final class WorkloadOptions {
         return !noPreload;
     }
 
+    private long ttlMs() {
+        if (ttl == null) {
+            return 0;
+        }
+        if (ttl.compareTo(LONGEST_TTL) > 0 || ttl.toMillis() < 1) {
+            throw new UsageError(
+                    spec, "--ttl=" + Durations.text(ttl) + " must be 1ms to 8760h: leave it out for values that stay");
+        }
+        return ttl.toMillis();
+    }
+
     /** Returns options that this program chose, by name: the seed, and what a preset stands for. */
     public Map<String, @Nullable Object> decided(final Workload planned) {
         final Map<String, @Nullable Object> decided = keySpace.decided();
@@ -69,6 +99,7 @@ public final class WorkloadOptions {
      */
     public Workload workload(final int maxKeyBytes, final int maxValueBytes) {
         return keySpace.workload(maxKeyBytes, maxValueBytes, KeySpaceOptions.newRunNumber(), builder -> {
+            builder.ttlMs(ttlMs());
             if (mix != null) {
                 builder.mix(Mix.parse(mix));
             }
