@@ -1,5 +1,8 @@
 package io.quorate.load.config;
 
+import java.util.function.Predicate;
+import java.util.Objects;
+import io.quorate.load.ycsb.YcsbWorkload;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,18 +24,20 @@ import picocli.CommandLine.ParameterException;
  */
 public final class ConfigDefaults implements IDefaultValueProvider {
 
+    private static final String WORKLOAD = "workload";
     private static final String END_OF_OPTIONS = "--";
 
     private final CommandLine command;
-    private final String file;
+    private final @Nullable String file;
     private final List<String> args;
     private final Set<String> skipped;
     private final Map<String, List<String>> replaced;
     private @Nullable ConfigFile config;
+    private @Nullable WorkloadDefaults workload;
 
     private ConfigDefaults(
             final CommandLine command,
-            final String file,
+            final @Nullable String file,
             final List<String> args,
             final Set<String> skipped,
             final Map<String, List<String>> replaced) {
@@ -58,8 +63,10 @@ public final class ConfigDefaults implements IDefaultValueProvider {
             final Map<String, List<String>> replaced,
             final String... args) {
         final CommandLine command = command(root, args);
-        final String file = file(args);
-        if (command == null || file == null || !ConfigNames.takesConfig(command.getCommandSpec())) {
+        final String file = value(ConfigNames.CONFIG, args);
+        final String workload = value("--" + WORKLOAD, args);
+        final boolean hasFile = file != null || (workload != null && YcsbWorkload.isFile(workload));
+        if (command == null || !hasFile || !ConfigNames.takesConfig(command.getCommandSpec())) {
             return;
         }
         final Set<String> skipped = new TreeSet<>(facts);
@@ -106,6 +113,49 @@ public final class ConfigDefaults implements IDefaultValueProvider {
     /** Returns the file's values of an option, or null if it has none that count. */
     @Nullable
     List<String> values(final OptionSpec option) {
+        final WorkloadDefaults ycsb = workload();
+        final String ofWorkload = ycsb == null || option.hidden() ? null : ycsb.value(ConfigNames.name(option));
+        return ofWorkload == null ? configValues(option) : List.of(ofWorkload);
+    }
+
+    /**
+     * {@return what a YCSB file has that is without effect, for people; null unless {@code --workload} names a file}
+     *
+     * @param command after its arguments were parsed
+     */
+    public static @Nullable List<String> workloadRemarks(final CommandSpec command) {
+        final WorkloadDefaults ycsb =
+                command.defaultValueProvider() instanceof ConfigDefaults defaults ? defaults.workload() : null;
+        return ycsb == null ? null : ycsb.remarks();
+    }
+
+    /** A workload file on the command line comes before the configuration file, and one that this names comes after it. */
+    private @Nullable WorkloadDefaults workload() {
+        if (workload != null) {
+            return workload;
+        }
+        final Map<String, OptionSpec> known = ConfigNames.of(command.getCommandSpec());
+        final OptionSpec option = known.get(WORKLOAD);
+        if (option == null) {
+            return null;
+        }
+        final String typed = value("--" + WORKLOAD, args.toArray(String[]::new));
+        final String name = typed != null
+                ? typed
+                : String.join(",", Objects.requireNonNullElse(configValues(option), List.of()));
+        if (YcsbWorkload.isFile(name)) {
+            final Predicate<String> isTyped = other -> known.get(other) != null && isGiven(known.get(other));
+            final Predicate<String> isChosen =
+                    isTyped.or(other -> known.get(other) != null && configValues(known.get(other)) != null);
+            workload = new WorkloadDefaults(command, name, typed == null ? isChosen : isTyped, isChosen);
+        }
+        return workload;
+    }
+
+    private @Nullable List<String> configValues(final OptionSpec option) {
+        if (file == null) {
+            return null;
+        }
         final Map<String, OptionSpec> known = ConfigNames.of(command.getCommandSpec());
         final String name = ConfigNames.name(option);
         for (final Map.Entry<String, List<String>> entry : replaced.entrySet()) {
@@ -114,10 +164,10 @@ public final class ConfigDefaults implements IDefaultValueProvider {
                 return null;
             }
         }
-        return option.equals(known.get(name)) ? config(known.keySet()).values().get(name) : null;
+        return option.equals(known.get(name)) ? config(file, known.keySet()).values().get(name) : null;
     }
 
-    private ConfigFile config(final Set<String> known) {
+    private ConfigFile config(final String file, final Set<String> known) {
         ConfigFile read = config;
         if (read == null) {
             try {
@@ -169,12 +219,12 @@ public final class ConfigDefaults implements IDefaultValueProvider {
         return null;
     }
 
-    private static @Nullable String file(final String... args) {
+    private static @Nullable String value(final String option, final String... args) {
         for (int i = 0; i < args.length && !args[i].equals(END_OF_OPTIONS); i++) {
-            if (args[i].startsWith(ConfigNames.CONFIG + "=")) {
-                return args[i].substring(ConfigNames.CONFIG.length() + 1);
+            if (args[i].startsWith(option + "=")) {
+                return args[i].substring(option.length() + 1);
             }
-            if (args[i].equals(ConfigNames.CONFIG) && i + 1 < args.length) {
+            if (args[i].equals(option) && i + 1 < args.length) {
                 return args[i + 1];
             }
         }

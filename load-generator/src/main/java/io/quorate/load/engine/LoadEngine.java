@@ -1,5 +1,6 @@
 package io.quorate.load.engine;
 
+import io.quorate.load.trace.TraceException;
 import io.quorate.load.record.Histograms;
 import io.quorate.load.record.RunRecorder;
 import io.quorate.target.Target;
@@ -28,12 +29,14 @@ import org.jspecify.annotations.Nullable;
 public final class LoadEngine {
 
     private static final long TICK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TRACE_STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LONGEST_PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long BLOCKED_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final LoadPlan plan;
     private final NanoClock clock;
     private final List<Lane> lanes = new ArrayList<>();
+    private final List<TraceCursor> cursors = new ArrayList<>();
     private final TraceCursor walked;
     private final long startNs;
     private final CountDownLatch ended;
@@ -67,13 +70,15 @@ public final class LoadEngine {
         final List<SlotPool> pools = new ArrayList<>();
         for (int i = 0; i < plan.pacers(); i++) {
             pools.add(new SlotPool(plan, i, target, check, recorder, clock));
+            // Before the start, since it may have to open a file.
+            cursors.add(new TraceCursor(plan, i, plan.pacers()));
         }
         this.walked = new TraceCursor(plan, 0, 1);
         this.startNs = clock.nanoTime();
         for (int i = 0; i < pools.size(); i++) {
             final Sender sender = plan.closed()
                     ? new ClosedPacer(plan, i, pools.get(i), clock, startNs)
-                    : new Pacer(plan, i, pools.get(i), recorder, clock, startNs);
+                    : new Pacer(plan, cursors.get(i), pools.get(i), recorder, clock, startNs);
             lanes.add(new Lane(sender, pools.get(i), i));
         }
     }
@@ -95,6 +100,14 @@ public final class LoadEngine {
      * @return what came of it
      */
     public LoadResult run(final Consumer<LoadProgress> onSecond) {
+        try (walked) {
+            return runLanes(onSecond);
+        } finally {
+            cursors.forEach(TraceCursor::close);
+        }
+    }
+
+    private LoadResult runLanes(final Consumer<LoadProgress> onSecond) {
         lanes.forEach(Lane::start);
         try {
             observe(onSecond);
@@ -107,6 +120,9 @@ public final class LoadEngine {
         }
         onSecond.accept(progress());
         final Throwable failure = fault;
+        if (failure instanceof TraceException changed) {
+            throw changed;
+        }
         if (failure != null) {
             throw new IllegalStateException("the pacer failed: " + failure, failure);
         }
@@ -145,17 +161,21 @@ public final class LoadEngine {
     private void observe(final Consumer<LoadProgress> onSecond) {
         final long firstNs = plan.warmupNs() % TICK_NS;
         long tickNs = startNs + (firstNs == 0 ? TICK_NS : firstNs);
-        while (!awaitEnd(tickNs)) {
+        // Reading a whole second of a trace at its end would delay the report of that second.
+        final long stepNs = plan.workload().replay() == null ? TICK_NS : TRACE_STEP_NS;
+        while (!awaitEnd(tickNs, stepNs)) {
             if (clock.nanoTime() - tickNs >= 0) {
                 onSecond.accept(progress());
                 tickNs += TICK_NS;
+            } else if (!plan.closed()) {
+                countDue(clock.nanoTime() - startNs);
             }
         }
     }
 
-    private boolean awaitEnd(final long untilNs) {
+    private boolean awaitEnd(final long untilNs, final long longestNs) {
         try {
-            return ended.await(Math.max(0, untilNs - clock.nanoTime()), TimeUnit.NANOSECONDS);
+            return ended.await(Math.max(0, Math.min(longestNs, untilNs - clock.nanoTime())), TimeUnit.NANOSECONDS);
         } catch (final InterruptedException e) {
             // The wait for the pacers goes on, which ends soon.
             threadInterrupted = true;
@@ -178,15 +198,19 @@ public final class LoadEngine {
         if (plan.closed()) {
             walkedDue = sent;
         } else {
-            while (!walked.isEnded() && walked.offsetNs() <= elapsedNs) {
-                walkedDue++;
-                walked.next();
-            }
+            countDue(elapsedNs);
         }
         // What is shown happened between the last look and this one.
         final LoadProgress.Phase phase = phase(lastElapsedNs + (elapsedNs - lastElapsedNs) / 2);
         lastElapsedNs = elapsedNs;
         return new LoadProgress(phase, elapsedNs, walkedDue, sent, inFlight, atCap && !plan.closed());
+    }
+
+    private void countDue(final long elapsedNs) {
+        while (!walked.isEnded() && walked.offsetNs() <= elapsedNs) {
+            walkedDue++;
+            walked.next();
+        }
     }
 
     private LoadProgress.Phase phase(final long elapsedNs) {

@@ -1,6 +1,7 @@
 package io.quorate.load.engine;
 
-import io.quorate.load.workload.Arrivals;
+import io.quorate.load.workload.Operations;
+import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
 
@@ -30,12 +31,13 @@ public final class LoadPlan {
     private LoadPlan(final Builder builder) {
         builder.check();
         workload = builder.workload;
-        schedule = builder.schedule;
+        final Replay replay = workload.replay();
+        schedule = replay == null ? builder.schedule : replay.schedule(builder.schedule);
         warmupNs = builder.warmupNs;
         final boolean isCounted = !builder.closed && builder.operations != Long.MAX_VALUE;
         final long neededNs = isCounted ? neededNs(builder) : builder.durationNs;
         isCutShort = neededNs == Long.MAX_VALUE;
-        durationNs = Math.min(builder.durationNs, neededNs);
+        durationNs = Math.min(Math.min(builder.durationNs, neededNs), replay == null ? Long.MAX_VALUE : leftNs(replay, builder));
         drainNs = builder.drainNs;
         maxInFlight = builder.maxInFlight;
         closed = builder.closed;
@@ -73,13 +75,31 @@ public final class LoadPlan {
         return new LoadPlan(this, workload.after(writeIds));
     }
 
+    /** How long a trace goes on after the warm-up. */
+    private static long leftNs(final Replay replay, final Builder builder) {
+        final long leftNs = replay.endNs(builder.schedule) - builder.warmupNs;
+        if (leftNs <= 0) {
+            throw new IllegalArgumentException("warmup takes all of the trace: shorten it, or leave it out");
+        }
+        return leftNs;
+    }
+
     /** The time from the warm-up to the first arrival beyond the limit; {@link Long#MAX_VALUE} if the duration ends before the limit is reached. */
     private static long neededNs(final Builder builder) {
-        final Arrivals arrivals = builder.schedule.arrivals();
+        try (Operations arrivals = builder.workload.operations(builder.schedule, 0, 1)) {
+            return neededNs(builder, arrivals);
+        }
+    }
+
+    private static long neededNs(final Builder builder, final Operations arrivals) {
         long lastNs = 0;
         long measured = 0;
         while (measured < builder.operations) {
-            lastNs = arrivals.nextNs() - builder.warmupNs;
+            final long nextNs = arrivals.nextNs();
+            if (nextNs == Operations.END && builder.workload.replay() != null) {
+                return builder.durationNs;
+            }
+            lastNs = nextNs - builder.warmupNs;
             if (lastNs >= builder.durationNs) {
                 return Long.MAX_VALUE;
             }
@@ -324,6 +344,9 @@ public final class LoadPlan {
             if (pacers < 1 || maxInFlight < pacers) {
                 throw new IllegalArgumentException("maxInFlight=" + maxInFlight
                         + " must be at least 1 for each of the pacers=" + pacers + ", which must be at least 1");
+            }
+            if (closed && workload.replay() != null) {
+                throw new IllegalArgumentException("a trace needs an open loop");
             }
             if (operations < 1) {
                 throw new IllegalArgumentException("operations=" + operations + " must be at least 1");

@@ -33,6 +33,9 @@ final class OperationSlot implements Target.Completion {
     private final PlannedOperation plan;
     private final Target.Call call;
     private final MultiGet multiGet;
+    /** A trace is also replayed on a target without TTLs. The summary says so. */
+    private final boolean hasTtls;
+
     private long intendedNs;
     private long sentNs;
     private boolean measured;
@@ -51,6 +54,7 @@ final class OperationSlot implements Target.Completion {
         this.number = number;
         this.plan = plan;
         this.multiGet = new MultiGet(pool.check(), plan);
+        this.hasTtls = target.hasTtls();
         this.call = target.newCall(this);
     }
 
@@ -111,7 +115,7 @@ final class OperationSlot implements Target.Completion {
     }
 
     private void put() {
-        if (plan.ttlMs() == 0) {
+        if (plan.ttlMs() == 0 || !hasTtls) {
             call.put(plan.key(), plan.value(), plan.valueLength());
         } else {
             call.putExpiring(plan.key(), plan.value(), plan.valueLength(), plan.ttlMs());

@@ -38,13 +38,23 @@ final class Pacer extends Sender {
             final RunRecorder recorder,
             final NanoClock clock,
             final long startNs) {
+        this(plan, new TraceCursor(plan, number, plan.pacers()), pool, recorder, clock, startNs);
+    }
+
+    Pacer(
+            final LoadPlan plan,
+            final TraceCursor cursor,
+            final SlotPool pool,
+            final RunRecorder recorder,
+            final NanoClock clock,
+            final long startNs) {
         this.plan = plan;
         this.pool = pool;
         this.recorder = recorder;
         this.clock = clock;
         this.startNs = startNs;
         this.unblockedNs = startNs;
-        this.cursor = new TraceCursor(plan, number, plan.pacers());
+        this.cursor = cursor;
         this.windowEndNs = startNs + plan.totalNs();
         pool.window(startNs + plan.warmupNs(), windowEndNs);
     }

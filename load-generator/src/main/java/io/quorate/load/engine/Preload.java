@@ -1,5 +1,6 @@
 package io.quorate.load.engine;
 
+import io.quorate.load.workload.FirstValues;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Outcome;
@@ -139,7 +140,10 @@ public final class Preload {
      * @throws InterruptedException if the thread is interrupted
      */
     public @Nullable String run(final IntConsumer onBegun, final BooleanSupplier stop) throws InterruptedException {
-        final String problem = write(onBegun, stop);
+        final String problem;
+        try (FirstValues values = workload.firstValues(firstKey, shard, shards)) {
+            problem = write(values, onBegun, stop);
+        }
         // Whatever ended the writing, others may have ended meanwhile.
         for (Lane lane = idle.poll(); lane != null; lane = idle.poll()) {
             count(lane);
@@ -147,11 +151,11 @@ public final class Preload {
         return problem;
     }
 
-    private @Nullable String write(final IntConsumer onBegun, final BooleanSupplier stop) throws InterruptedException {
+    private @Nullable String write(final FirstValues values, final IntConsumer onBegun, final BooleanSupplier stop) throws InterruptedException {
         while (lanes.size() < Math.min(FIRST_LANES, mostLanes)) {
             addLane();
         }
-        nextKey = next(firstKey);
+        nextKey = values.position();
         int resting = 0;
         // A lane that rests has nothing more to do; when all of them rest everything is written.
         while (resting < lanes.size()) {
@@ -170,14 +174,14 @@ public final class Preload {
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
                 lane.tryAgain();
-            } else if (nextKey < workload.keyCount()) {
+            } else if (values.next(lane.operation)) {
                 if (lanes.size() < mostLanes
                         && nextKey - firstKey >= (lanes.size() - FIRST_LANES + 1) * KEYS_PER_LANE) {
                     addLane();
                 }
                 final int key = nextKey;
-                lane.write(key);
-                nextKey = next(key + 1);
+                lane.write();
+                nextKey = values.position();
                 onBegun.accept(key);
             } else {
                 resting++;
@@ -196,15 +200,6 @@ public final class Preload {
         }
     }
 
-    /** The first own key from a given one on. */
-    private int next(final int from) {
-        int key = from;
-        while (key < workload.keyCount() && shards > 1 && Workload.owner(key, shards) != shard) {
-            key++;
-        }
-        return key;
-    }
-
     private void addLane() {
         final Lane lane = new Lane();
         lanes.add(lane);
@@ -220,8 +215,7 @@ public final class Preload {
         private boolean isOpen;
         private volatile @Nullable String problem;
 
-        void write(final int key) {
-            workload.planPreload(key, operation);
+        void write() {
             tries = 1;
             isOpen = true;
             send();

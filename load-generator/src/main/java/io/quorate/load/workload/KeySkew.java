@@ -1,5 +1,8 @@
 package io.quorate.load.workload;
 
+import io.quorate.load.trace.TraceReader;
+import io.quorate.load.trace.TraceKeys;
+import io.quorate.load.trace.Trace;
 import java.util.Arrays;
 import org.agrona.collections.Int2IntCounterMap;
 
@@ -25,17 +28,37 @@ public record KeySkew(long operations, int distinct, double hottestKeyShare, dou
      * @return the shares
      */
     public static KeySkew of(final Workload workload, final long operations) {
+        final Replay replay = workload.replay();
+        if (replay != null) {
+            return of(replay.trace(), Math.min(operations, replay.trace().operations()));
+        }
         final Int2IntCounterMap uses = new Int2IntCounterMap(0);
         final PlannedOperation operation = workload.newOutline();
         for (long i = 0; i < operations; i++) {
             workload.outline(i, operation);
             uses.incrementAndGet(operation.keyIndex());
         }
+        return of(uses, operations, workload.maxKeys(operations));
+    }
+
+    private static KeySkew of(final Trace trace, final long operations) {
+        final Int2IntCounterMap uses = new Int2IntCounterMap(0);
+        try (TraceReader reader = trace.read()) {
+            for (long i = 0; i < operations && reader.next(); i++) {
+                final long hash = reader.keyHash(0);
+                final int index = trace.keys().indexOf(hash);
+                uses.incrementAndGet(index == TraceKeys.NOT_SAMPLED ? (int) hash | Integer.MIN_VALUE : index);
+            }
+        }
+        return of(uses, operations, uses.size());
+    }
+
+    private static KeySkew of(final Int2IntCounterMap uses, final long operations, final int keys) {
         final int[] sorted = new int[uses.size()];
         final int[] filled = new int[1];
         uses.forEach((key, count) -> sorted[filled[0]++] = count);
         Arrays.sort(sorted);
-        final int hundredth = (int) Math.ceil(HUNDREDTH * workload.maxKeys(operations));
+        final int hundredth = (int) Math.ceil(HUNDREDTH * keys);
         return new KeySkew(
                 operations, sorted.length, share(sorted, 1, operations), share(sorted, hundredth, operations));
     }

@@ -1,5 +1,6 @@
 package io.quorate.load.workload;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -87,6 +88,14 @@ public final class Mix {
             throw malformed(text, "no operation has a weight above 0");
         }
         return new Mix(weights, Math.max(0, insertWeight), mgetKeys);
+    }
+
+    /** The proportions of counted operations. Each keeps a weight, however rare it is. */
+    static Mix ofCounts(final Map<OperationType, Long> counts, final int mgetKeys) {
+        final long divisor = (Collections.max(counts.values()) - 1) / MAX_WEIGHT + 1;
+        final Map<OperationType, Integer> weights = new EnumMap<>(OperationType.class);
+        counts.forEach((type, count) -> weights.put(type, (int) Math.max(1, count / divisor)));
+        return new Mix(weights, 0, mgetKeys);
     }
 
     private static OperationType type(final String text, final String label) {

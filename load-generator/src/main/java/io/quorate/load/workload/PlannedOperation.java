@@ -1,5 +1,7 @@
 package io.quorate.load.workload;
 
+import io.quorate.load.trace.TraceKeys;
+import java.util.Arrays;
 import java.util.ArrayList;
 import java.util.List;
 /**
@@ -11,10 +13,14 @@ import java.util.List;
 public final class PlannedOperation {
 
     /** The index of a key that the check does not follow. */
-    static final int UNCHECKED = -1;
+    static final int UNCHECKED = TraceKeys.NOT_SAMPLED;
+
+    /** Arrays for longer keys are not kept: all their lengths together would fill the heap. */
+    private static final int LONGEST_KEPT_KEY = 512;
 
     private final List<PlannedOperation> parts = new ArrayList<>();
     private byte[] key;
+    private byte[][] keysByLength = new byte[0][];
     private byte[] value;
     private final ValueStamp stamp = new ValueStamp();
     private long index;
@@ -59,6 +65,26 @@ public final class PlannedOperation {
         final PlannedOperation part = parts.get(partCount++);
         part.set(index, draw, OperationType.GET, partKeyIndex, 0);
         return part;
+    }
+
+    /** Makes the key so long, and returns it to be filled. A target takes all of an array as the key. */
+    byte[] keyOfLength(final int length) {
+        if (length > LONGEST_KEPT_KEY) {
+            key = key.length == length ? key : new byte[length];
+            return key;
+        }
+        if (length >= keysByLength.length) {
+            keysByLength = Arrays.copyOf(keysByLength, length + 1);
+        }
+        if (keysByLength[length] == null) {
+            keysByLength[length] = new byte[length];
+        }
+        key = keysByLength[length];
+        return key;
+    }
+
+    void useValue(final byte[] newValue) {
+        value = newValue;
     }
 
     void leaveUnchecked() {

@@ -67,7 +67,16 @@ public record Preset(
         throw spec.wrong(
                 text.equals("ycsb-e")
                         ? "it needs range scans, which this store does not support"
-                        : "there is no workload of that name");
+                        : "there is no workload of that name, and no such file");
+    }
+
+    /**
+     * {@return whether a text is meant for {@link #parse}, whatever files there are}
+     *
+     * @param text the value of an option
+     */
+    public static boolean isName(final String text) {
+        return text.startsWith(MIX) || ALL.stream().anyMatch(preset -> preset.name.equals(text));
     }
 
     private static String names() {

@@ -101,6 +101,10 @@ public final class ValueSizes {
         if (from > to) {
             throw spec.wrong("the least length, " + from + ", must not be above the greatest, " + to);
         }
+        return between(from, to);
+    }
+
+    static ValueSizes between(final int from, final int to) {
         final int count = Math.addExact(to - from, 1);
         return new ValueSizes("uniform:" + from + "-" + to, from, to, bits -> from + Draws.below(bits, count));
     }

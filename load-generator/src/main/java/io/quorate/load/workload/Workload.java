@@ -1,5 +1,6 @@
 package io.quorate.load.workload;
 
+import java.util.Objects;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantee.</b> A pure function of the seed and the operation's index: two runs with one seed do the same to the same keys. A value of
  * {@link ValueStamp#BYTES} or more carries a {@link ValueStamp} whose write id is the index of the operation, or {@link #preloadWriteId}; a
  * shorter one does not tell who wrote it. All text is letters, digits, hyphens and underscores, which every server takes.
+ *
+ * <p><b>Traces.</b> With a {@link #replay}, types, keys and lengths come from a file. They can then be read only in order, by
+ * {@link #operations} and {@link #firstValues}, and not by index.
  *
  * <p><b>Inserts.</b> Operations that insert take the keys from {@link #keyCount} on, one after the other. They are spread evenly (of any
  * number of consecutive operations, their share does so, give or take one), so that their number before any operation has a closed form.
@@ -48,6 +52,7 @@ public final class Workload {
     private final int keySize;
     private final int mgetKeys;
     private final long ttlMs;
+    private final @Nullable Replay replay;
     private final long firstWriteId;
     private final long firstDraw;
     private final boolean isWarming;
@@ -79,6 +84,7 @@ public final class Workload {
         this.keySize = builder.keySize;
         this.mgetKeys = mix.mostKeysAtOnce();
         this.ttlMs = builder.ttlMs;
+        this.replay = builder.replay;
         this.firstWriteId = 0;
         this.firstDraw = 0;
         this.isWarming = false;
@@ -97,6 +103,7 @@ public final class Workload {
         this.keySize = other.keySize;
         this.mgetKeys = other.mgetKeys;
         this.ttlMs = other.ttlMs;
+        this.replay = other.replay;
         this.firstWriteId = firstWriteId;
         this.firstDraw = isWarming ? WARMING_DRAWS : 0;
         this.isWarming = isWarming;
@@ -127,7 +134,7 @@ public final class Workload {
 
     /** {@return a new object for {@link #plan} to fill, with room for the longest key and value} */
     public PlannedOperation newOperation() {
-        return new PlannedOperation(keySize, valueSizes.max());
+        return replay == null ? new PlannedOperation(keySize, valueSizes.max()) : newOutline();
     }
 
     /** {@return a new object that only {@link #outline} can fill, without room for key and value} */
@@ -190,7 +197,29 @@ public final class Workload {
      * @param shards how many generators there are
      */
     public Operations operations(final Schedule schedule, final int shard, final int shards) {
-        return new DrawnOperations(this, schedule.arrivals(), shard, shards);
+        return replay == null
+                ? new DrawnOperations(this, schedule.arrivals(), shard, shards)
+                : new ReplayedOperations(this, replay, schedule.arrivals(), shard, shards);
+    }
+
+    /**
+     * {@return a new cursor over the puts that give one generator's keys their first values, which the caller closes}
+     *
+     * @param from index of the first key to write; 0 for a trace
+     * @param shard this generator's number, from 0
+     * @param shards how many generators there are
+     */
+    public FirstValues firstValues(final int from, final int shard, final int shards) {
+        return replay == null
+                ? new DrawnFirstValues(this, from, shard, shards)
+                : new ReplayedFirstValues(this, replay.trace(), shard, shards);
+    }
+
+    /** The length of a value of a trace, which may not tell it. */
+    int recordedLength(final long draw, final int size) {
+        return size >= 0
+                ? size
+                : Objects.requireNonNull(replay).otherSizes().of(Draws.bits(mixedSeed, draw, Draws.SIZE));
     }
 
     private int valueLength(final long draw, final OperationType type) {
@@ -208,6 +237,10 @@ public final class Workload {
         for (int i = 0; i < into.parts(); i++) {
             writeKey(KEY_PREFIX, into.part(i).keyIndex(), into.part(i).key());
         }
+        fillValue(into);
+    }
+
+    void fillValue(final PlannedOperation into) {
         final int length = into.valueLength();
         if (length >= ValueStamp.BYTES) {
             valueText.write(into.draw(), into.value(), ValueStamp.BYTES, length);
@@ -281,9 +314,26 @@ public final class Workload {
         return Draws.below(Draws.mix(OWNER_SALT + key), shards);
     }
 
-    /** {@return the number of keys at the start, which a preload writes} */
+    /** {@return the number of keys at the start; of a trace, those that have an index} */
     public int keyCount() {
         return keyCount;
+    }
+
+    /** {@return how many keys a preload writes, all generators together; of a trace it may be an estimate} */
+    public int preloadedKeys() {
+        return replay == null
+                ? keyCount
+                : (int) Math.min(Integer.MAX_VALUE, replay.trace().keys().allReadFirst());
+    }
+
+    /** {@return the index below which all keys have a value after a preload} */
+    public int preloadedBelow() {
+        return replay == null ? keyCount : replay.trace().keys().sampledReadFirst();
+    }
+
+    /** {@return the trace that it replays; null if its operations are drawn} */
+    public @Nullable Replay replay() {
+        return replay;
     }
 
     /**
@@ -330,7 +380,7 @@ public final class Workload {
 
     /** {@return whether some values of the load expire} */
     public boolean hasTtls() {
-        return ttlMs > 0;
+        return ttlMs > 0 || (replay != null && replay.trace().expiringPuts() > 0);
     }
 
     /** {@return the run's number in the values, from {@link Builder#runNumber}} */
@@ -352,6 +402,7 @@ public final class Workload {
         private @Nullable ValueSizes valueSizes;
         private double compressible;
         private long ttlMs;
+        private @Nullable Replay replay;
         private int keySize = KEY_PREFIX.length + MOST_KEY_DIGITS;
 
         private Builder() {}
@@ -475,6 +526,21 @@ public final class Workload {
         }
 
         /**
+         * Takes the operations from a trace, in place of mix, keys and value sizes. Call it after those.
+         *
+         * @param newReplay the trace
+         * @return this
+         */
+        public Builder replay(final Replay newReplay) {
+            replay = newReplay;
+            mix = newReplay.mix();
+            keyCount = Math.max(1, newReplay.trace().keys().sampled());
+            keySize = newReplay.trace().keyLengths().max();
+            valueSizes = newReplay.valueSizes();
+            return this;
+        }
+
+        /**
          * Makes the workload.
          *
          * @return a new one
@@ -499,7 +565,7 @@ public final class Workload {
                     ? MOST_KEY_DIGITS
                     : Integer.toString(keyCount - 1).length();
             final int least = KEY_PREFIX.length + digits;
-            if (keySize < least || keySize > MAX_KEY_SIZE) {
+            if (replay == null && (keySize < least || keySize > MAX_KEY_SIZE)) {
                 throw new IllegalArgumentException("key-size=" + keySize + " must be " + least + " to " + MAX_KEY_SIZE
                         + ": \"load-\" and " + digits + " digits are the least for keys=" + keyCount
                         + (mix.hasInserts() ? " and the inserted keys" : ""));

@@ -119,7 +119,7 @@ public final class LoadSession implements AutoCloseable {
         final Preload preload = new Preload(
                         workload, target, PRELOAD_CONCURRENCY, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS)
                 .shard(shard, shards);
-        final PreloadProgress shown = new PreloadProgress(System.err, output.style(), workload.keyCount());
+        final PreloadProgress shown = new PreloadProgress(System.err, output.style(), workload.preloadedKeys());
         final String problem = preload.run(shown::begun, interruption::isRequested);
         shown.end();
         if (problem != null) {

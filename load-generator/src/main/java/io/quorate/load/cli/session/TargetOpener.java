@@ -1,5 +1,7 @@
 package io.quorate.load.cli.session;
 
+import org.jspecify.annotations.Nullable;
+import io.quorate.load.workload.Replay;
 import picocli.CommandLine.ParameterException;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.error.QuorateException;
@@ -59,6 +61,7 @@ public final class TargetOpener {
         boolean isConnected = false;
         try {
             target.connect();
+            requireFit(name, target, workload.replay());
             requireAble(name, target.capabilities(), workload);
             requireCounters(name, target, workload);
             requireMultiGets(name, target, workload);
@@ -92,6 +95,10 @@ public final class TargetOpener {
 
     /** Every operation in flight has room for the longest value, and a plugin's client copies what it sends. */
     private void requireHeap(final TargetName name, final Workload workload) {
+        if (workload.replay() != null) {
+            // Its operations share one array for their values.
+            return;
+        }
         final long copyBytes =
                 name.kind() == TargetName.Kind.PLUGIN ? workload.valueSizes().min() : 0;
         final long neededBytes = maxInFlight * (workload.valueSizes().max() + copyBytes);
@@ -126,6 +133,16 @@ public final class TargetOpener {
             throw cannotDo(name, workload, "cas or increment");
         }
         requireRoomForKeys(workload, Counters.BYTES_PER_KEY, "cas or increment", "counters");
+    }
+
+    private void requireFit(final TargetName name, final Target target, final @Nullable Replay replay) {
+        if (replay == null) {
+            return;
+        }
+        final String problem = TraceFit.problem(replay, target, name.text(), target instanceof QuorateTarget);
+        if (problem != null) {
+            throw new UsageError(spec, "--trace=" + replay.trace().file() + ": " + problem);
+        }
     }
 
     private void requireMultiGets(final TargetName name, final Target target, final Workload workload) {

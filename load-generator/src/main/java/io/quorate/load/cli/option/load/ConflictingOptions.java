@@ -1,5 +1,7 @@
 package io.quorate.load.cli.option.load;
 
+import java.util.Collection;
+import java.util.HashMap;
 import io.quorate.load.config.ResolvedConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,10 +20,12 @@ final class ConflictingOptions {
     static {
         VOID.put("closed", List.of("rate", "steps", "arrival", "ramp", "max-in-flight", "overload"));
         VOID.put("steps", List.of("rate"));
+        VOID.put("trace", List.of("workload", "mix", "keys", "key-size", "key-dist", "closed", "loaded"));
+        VOID.put("speed", List.of("rate", "steps", "arrival", "ramp"));
         VOID.put("loaded", List.of("no-preload"));
         final Map<String, List<String>> replaced = new LinkedHashMap<>(VOID);
-        replaced.put("steps", List.of("rate", "closed"));
-        replaced.put("rate", List.of("steps", "closed"));
+        replaced.put("steps", List.of("rate", "closed", "speed"));
+        replaced.put("rate", List.of("steps", "closed", "speed"));
         replaced.put("no-preload", List.of("loaded"));
         replaced.put("workload", List.of("mix", "key-dist"));
         REPLACED = replaced;
@@ -31,9 +35,18 @@ final class ConflictingOptions {
 
     /** Refuses an option that another one makes ineffective; if it has only its default, removes it from the options in effect. */
     static void settle(final CommandSpec command, final Map<String, Object> resolved) {
-        VOID.forEach((name, voided) -> {
+        settle(command, VOID.keySet(), resolved);
+    }
+
+    /** Refuses what these options make ineffective, ahead of work that takes long. */
+    static void refuse(final CommandSpec spec, final List<String> names) {
+        settle(spec.commandLine().getCommandSpec(), names, new HashMap<>());
+    }
+
+    private static void settle(final CommandSpec command, final Collection<String> names, final Map<String, Object> resolved) {
+        names.forEach(name -> {
             if (ResolvedConfig.isSet(command, name)) {
-                for (final String other : voided) {
+                for (final String other : VOID.getOrDefault(name, List.of())) {
                     // Some releases wrote every default into their files, also those without effect.
                     if (ResolvedConfig.isSet(command, other) && !ResolvedConfig.isDefaultInFile(command, other)) {
                         throw new ParameterException(

@@ -1,5 +1,10 @@
 package io.quorate.load.cli.option.load;
 
+import io.quorate.load.workload.Replay;
+import io.quorate.load.config.ConfigDefaults;
+import java.util.function.Function;
+import java.util.Objects;
+import java.util.List;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.ResolvedConfig;
@@ -30,10 +35,11 @@ public final class KeySpaceOptions {
 
     @Option(
             names = "--workload",
-            paramLabel = "NAME",
+            paramLabel = "NAME|FILE",
             description = "Preset workload: ycsb-a, ycsb-b, ycsb-c, ycsb-d or ycsb-f, with the operation mix, key"
-                    + " distribution and 1,000-byte records of YCSB; read; or write. --mix, --key-dist and --value-size"
-                    + " take precedence. quorate load uses only its value size.")
+                    + " distribution and 1,000-byte records of YCSB; read; or write. Or a workload file of YCSB, which"
+                    + " also sets keys, operations and rate. Other options take precedence. quorate load uses only the"
+                    + " value size and a file's number of keys.")
     private @Nullable String preset;
 
     @Option(
@@ -103,12 +109,24 @@ public final class KeySpaceOptions {
         final Map<String, @Nullable Object> decided = new HashMap<>();
         decided.put("seed", String.valueOf(seed()));
         decided.put("value-size", valueSize());
+        // The other options say all that a file has set, so the run can be repeated without it.
+        decided.put("workload", preset());
         return decided;
+    }
+
+    /** Null also for a file, which has become the defaults of the options. */
+    private @Nullable String preset() {
+        return fileRemarks() == null ? preset : null;
+    }
+
+    private @Nullable List<String> fileRemarks() {
+        return ConfigDefaults.workloadRemarks(spec.commandLine().getCommandSpec());
     }
 
     /** A preset's size replaces the default. A preset on the command line also replaces the size in a file. */
     private String valueSize() {
-        final ValueSizes ofPreset = preset == null ? null : Preset.parse(preset).valueSizes();
+        final String name = preset();
+        final ValueSizes ofPreset = name == null ? null : Preset.parse(name).valueSizes();
         if (ofPreset == null) {
             return valueSize;
         }
@@ -121,12 +139,30 @@ public final class KeySpaceOptions {
         return isChosen ? valueSize : Integer.toString(ofPreset.max());
     }
 
+    /** Returns the workload of a trace, which is given the sizes for values of unknown length. */
+    Workload replay(final int maxValueBytes, final long ttlMs, final Function<ValueSizes, Replay> replay) {
+        try {
+            return Workload.builder()
+                    .seed(seed())
+                    .runNumber(newRunNumber())
+                    .ttlMs(ttlMs)
+                    .compressible(ValueSizes.parseCompressible(compressible))
+                    .replay(replay.apply(ValueSizes.parse(valueSize, maxValueBytes)))
+                    .build();
+        } catch (final IllegalArgumentException e) {
+            throw invalid(e, maxValueBytes);
+        }
+    }
+
     /** Returns a workload on these keys; an invalid option is a usage error. */
     public Workload workload(
             final int maxKeyBytes,
             final int maxValueBytes,
             final int runNumber,
             final Consumer<Workload.Builder> more) {
+        for (final String remark : Objects.requireNonNullElse(fileRemarks(), List.<String>of())) {
+            spec.commandLine().getErr().println("quorate: " + remark);
+        }
         if (keys < 1 || keys > MAX_KEYS) {
             throw new UsageError(spec, "--keys=" + keys + " must be 1 to " + MAX_KEYS);
         }
@@ -135,8 +171,9 @@ public final class KeySpaceOptions {
         }
         try {
             final Workload.Builder builder = Workload.builder();
-            if (preset != null) {
-                builder.preset(Preset.parse(preset));
+            final String name = preset();
+            if (name != null) {
+                builder.preset(Preset.parse(name));
             }
             more.accept(builder);
             return builder.seed(seed())
@@ -147,10 +184,14 @@ public final class KeySpaceOptions {
                     .compressible(ValueSizes.parseCompressible(compressible))
                     .build();
         } catch (final IllegalArgumentException e) {
+            throw invalid(e, maxValueBytes);
+        }
+    }
+
+    private UsageError invalid(final IllegalArgumentException e, final int maxValueBytes) {
             final boolean isTooLong = String.valueOf(e.getMessage()).contains("must be 0 to " + maxValueBytes);
             final boolean isText = maxValueBytes == KeyValuePolicy.original().maxValueBytes();
-            throw new UsageError(
+            return new UsageError(
                     spec, "--" + e.getMessage() + (isTooLong && isText ? ". Longer values need --binary" : ""));
-        }
     }
 }

@@ -1,5 +1,8 @@
 package io.quorate.load.cli.option.load;
 
+import io.quorate.load.workload.ValueSizes;
+import io.quorate.load.workload.Replay;
+import java.util.function.Function;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.program.UsageError;
@@ -100,6 +103,11 @@ public final class LoadTestOptions {
         return workload.workload(limits.maxKeyBytes(), limits.maxValueBytes());
     }
 
+    /** Returns the workload of a trace, which is given the sizes for values of unknown length. */
+    Workload newWorkload(final Function<ValueSizes, Replay> replay) {
+        return workload.replay(TargetRules.limits(client, target()).maxValueBytes(), replay);
+    }
+
     /** What the options leave to this program or to the target, by option name. */
     public Map<String, @Nullable Object> decided(final Workload planned) {
         final Map<String, @Nullable Object> decided = new HashMap<>(TargetRules.transport(client.reach()));
@@ -120,16 +128,23 @@ public final class LoadTestOptions {
 
     /** Prints a summary of the load before it starts; {@code keyUse} follows the key distribution. */
     public void introduce(final Workload planned, final String keyUse) {
+        final Replay replay = planned.replay();
+        final String load = replay != null
+                ? String.format(Locale.ROOT, "trace of %,d operations%s", replay.trace().operations(), keyUse)
+                : String.format(
+                        Locale.ROOT,
+                        "%s  %,d keys %s%s, values of %s bytes",
+                        planned.mix(),
+                        planned.keyCount(),
+                        planned.keyChoice(),
+                        keyUse,
+                        planned.valueSizes());
         output.say(String.format(
                 Locale.ROOT,
-                "quorate %s  seed %d  %s  %,d keys %s%s, values of %s bytes  %s",
+                "quorate %s  seed %d  %s  %s",
                 Version.number(),
                 workload.seed(),
-                planned.mix(),
-                planned.keyCount(),
-                planned.keyChoice(),
-                keyUse,
-                planned.valueSizes(),
+                load,
                 target().kind() == TargetName.Kind.PLUGIN ? target().text() : client.quorums()));
     }
 

@@ -85,6 +85,25 @@ public final class PacingOptions {
                     + " doctor).")
     private WaitStrategy waiting;
 
+    /** A warm-up uses up the start of a trace, and each pacer reads all of it. So there is none, and one, unless the user says so. */
+    void forTrace(final boolean isWarmupChosen) {
+        if (isWarmupChosen && warmupLength.isAuto()) {
+            throw new UsageError(
+                    spec, "--warmup=auto needs a load without end, and a trace has one: give a time, or leave it out");
+        }
+        if (!isWarmupChosen) {
+            warmupLength = new WarmupLength(Duration.ZERO, false);
+        }
+        if (pacers.equals("auto")) {
+            pacers = "1";
+        }
+    }
+
+    /** {@return the unrecorded start of the planned load} */
+    Duration warmup() {
+        return warmupLength.planned();
+    }
+
     /** {@return the in-flight cap} */
     public int maxInFlight() {
         return maxInFlight;

@@ -1,5 +1,8 @@
 package io.quorate.load.cli.option.load;
 
+import io.quorate.load.workload.ValueSizes;
+import io.quorate.load.workload.Replay;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 import io.quorate.load.cli.program.UsageError;
@@ -47,7 +50,7 @@ public final class WorkloadOptions {
             names = "--ttl",
             paramLabel = "TIME",
             converter = Durations.class,
-            description = "Let the values that the load writes expire after this time, for example 30s. The keys that"
+            description = "Let the values that the load writes expire after this time, for example 30s. It replaces the TTLs of a trace. The keys that"
                     + " are written before the load do not expire.")
     private @Nullable Duration ttl;
 
@@ -72,6 +75,11 @@ public final class WorkloadOptions {
     /** {@return whether to write the keys before the load} */
     public boolean isPreloaded() {
         return !noPreload;
+    }
+
+    /** Returns the workload of a trace. */
+    Workload replay(final int maxValueBytes, final Function<ValueSizes, Replay> replay) {
+        return keySpace.replay(maxValueBytes, ttlMs(), replay);
     }
 
     private long ttlMs() {
