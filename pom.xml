@@ -108,6 +108,7 @@
     <gson.version>2.14.0</gson.version>
     <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <zstd-jni.version>1.5.7-9</zstd-jni.version>
     <uplot.version>1.6.30</uplot.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
@@ -430,6 +431,11 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>uplot</artifactId>
         <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd-jni.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
