@@ -1,12 +1,12 @@
 package io.quorate.load.config;
 
-import java.util.function.Predicate;
-import java.util.Objects;
 import io.quorate.load.ycsb.YcsbWorkload;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -140,9 +140,8 @@ public final class ConfigDefaults implements IDefaultValueProvider {
             return null;
         }
         final String typed = value("--" + WORKLOAD, args.toArray(String[]::new));
-        final String name = typed != null
-                ? typed
-                : String.join(",", Objects.requireNonNullElse(configValues(option), List.of()));
+        final String name =
+                typed != null ? typed : String.join(",", Objects.requireNonNullElse(configValues(option), List.of()));
         if (YcsbWorkload.isFile(name)) {
             final Predicate<String> isTyped = other -> known.get(other) != null && isGiven(known.get(other));
             final Predicate<String> isChosen =
@@ -164,7 +163,9 @@ public final class ConfigDefaults implements IDefaultValueProvider {
                 return null;
             }
         }
-        return option.equals(known.get(name)) ? config(file, known.keySet()).values().get(name) : null;
+        return option.equals(known.get(name))
+                ? config(file, known.keySet()).values().get(name)
+                : null;
     }
 
     private ConfigFile config(final String file, final Set<String> known) {

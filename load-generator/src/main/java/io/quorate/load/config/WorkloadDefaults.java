@@ -34,7 +34,10 @@ final class WorkloadDefaults {
      * @param isChosen whether the user has set an option anywhere
      */
     WorkloadDefaults(
-            final CommandLine command, final String file, final Predicate<String> overrides, final Predicate<String> isChosen) {
+            final CommandLine command,
+            final String file,
+            final Predicate<String> overrides,
+            final Predicate<String> isChosen) {
         this.command = command;
         this.file = file;
         try {
@@ -46,7 +49,8 @@ final class WorkloadDefaults {
         this.taken = options.stream()
                 .filter(name -> options.containsAll(OF_RUN) || !OF_RUN.contains(name))
                 .filter(name -> !overrides.test(name))
-                .filter(name -> DECIDED_BY.getOrDefault(name, List.of()).stream().noneMatch(isChosen))
+                .filter(name ->
+                        DECIDED_BY.getOrDefault(name, List.of()).stream().noneMatch(isChosen))
                 .collect(Collectors.toSet());
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.load.engine;
 
-import io.quorate.load.trace.TraceException;
 import io.quorate.load.record.Histograms;
 import io.quorate.load.record.RunRecorder;
+import io.quorate.load.trace.TraceException;
 import io.quorate.target.Target;
 import java.util.ArrayList;
 import java.util.List;

@@ -37,7 +37,8 @@ public final class LoadPlan {
         final boolean isCounted = !builder.closed && builder.operations != Long.MAX_VALUE;
         final long neededNs = isCounted ? neededNs(builder) : builder.durationNs;
         isCutShort = neededNs == Long.MAX_VALUE;
-        durationNs = Math.min(Math.min(builder.durationNs, neededNs), replay == null ? Long.MAX_VALUE : leftNs(replay, builder));
+        durationNs = Math.min(
+                Math.min(builder.durationNs, neededNs), replay == null ? Long.MAX_VALUE : leftNs(replay, builder));
         drainNs = builder.drainNs;
         maxInFlight = builder.maxInFlight;
         closed = builder.closed;

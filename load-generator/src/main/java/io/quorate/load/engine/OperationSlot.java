@@ -99,7 +99,7 @@ final class OperationSlot implements Target.Completion {
             switch (plan.action()) {
                 case GET -> call.get(plan.key());
                 case MGET -> call.multiGet(multiGet.begin(nowNs), plan.parts());
- case PUT -> put();
+                case PUT -> put();
                 case DELETE -> call.delete(plan.key());
                 case CAS -> call.compareAndSet(plan.key(), token);
                 case INCREMENT -> call.increment(plan.key());

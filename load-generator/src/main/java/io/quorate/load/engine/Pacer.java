@@ -2,7 +2,6 @@ package io.quorate.load.engine;
 
 import io.quorate.load.record.Histograms;
 import io.quorate.load.record.RunRecorder;
-import io.quorate.load.workload.PlannedOperation;
 import io.quorate.target.Outcome;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.NanoClock;

@@ -151,7 +151,8 @@ public final class Preload {
         return problem;
     }
 
-    private @Nullable String write(final FirstValues values, final IntConsumer onBegun, final BooleanSupplier stop) throws InterruptedException {
+    private @Nullable String write(final FirstValues values, final IntConsumer onBegun, final BooleanSupplier stop)
+            throws InterruptedException {
         while (lanes.size() < Math.min(FIRST_LANES, mostLanes)) {
             addLane();
         }

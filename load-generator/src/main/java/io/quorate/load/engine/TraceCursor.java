@@ -2,9 +2,7 @@ package io.quorate.load.engine;
 
 import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Operations;
-import io.quorate.load.workload.Arrivals;
 import io.quorate.load.workload.PlannedOperation;
-import io.quorate.load.workload.Workload;
 
 /**
  * Iterates over the operations that one pacer of one generator sends in an open loop. All pacers iterate over all arrivals and skip those

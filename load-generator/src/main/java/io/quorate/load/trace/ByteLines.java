@@ -48,7 +48,9 @@ final class ByteLines {
         isAfterReturn = isEnded && bytes[end] == '\r';
         next = isEnded ? end + 1 : end;
         // Files that were joined have marks within them.
-        if (length >= MARK.length && bytes[start] == MARK[0] && Arrays.equals(bytes, start, start + MARK.length, MARK, 0, MARK.length)) {
+        if (length >= MARK.length
+                && bytes[start] == MARK[0]
+                && Arrays.equals(bytes, start, start + MARK.length, MARK, 0, MARK.length)) {
             start += MARK.length;
         }
         number++;

@@ -14,7 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param unitNs of the times, or {@link TimeText#ANY_UNIT}
  */
 record Columns(
-        String format, int count, int time, int operation, int key, int size, int keySize, int repeats, int ttl, long unitNs) {
+        String format,
+        int count,
+        int time,
+        int operation,
+        int key,
+        int size,
+        int keySize,
+        int repeats,
+        int ttl,
+        long unitNs) {
 
     static final int NONE = -1;
     static final String PLAIN = "csv";
@@ -44,7 +53,10 @@ record Columns(
     static @Nullable Columns ofHeader(final Cells cells) {
         final List<String> names = new ArrayList<>();
         for (int i = 0; i < cells.count(); i++) {
-            names.add(cells.text(i).toLowerCase(Locale.ROOT).replaceAll("[µμ]", "u").replaceAll("[^a-z0-9]", ""));
+            names.add(cells.text(i)
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("[µμ]", "u")
+                    .replaceAll("[^a-z0-9]", ""));
         }
         final Columns columns = named(names);
         return columns.operation == NONE || columns.key == NONE ? null : columns;
@@ -55,7 +67,10 @@ record Columns(
         final int count = cells.count();
         final boolean isTimed = cells.isNumeric(0)
                 && new TimeText(TimeText.ANY_UNIT).parse(cells.bytes(), cells.start(0), cells.end(0)) != TimeText.WRONG;
-        if (isTimed && count >= OF_TWITTER.size() && cells.isWord(count - 2) && areNumeric(cells, count - 5, count - 4, count - 1)) {
+        if (isTimed
+                && count >= OF_TWITTER.size()
+                && cells.isWord(count - 2)
+                && areNumeric(cells, count - 5, count - 4, count - 1)) {
             return named(OF_TWITTER);
         }
         if (isTimed && count >= 8 && count <= OF_CACHELIB.size() && cells.isWord(3) && areNumeric(cells, 2, 4, 5)) {

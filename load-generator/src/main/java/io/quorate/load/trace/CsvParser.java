@@ -77,7 +77,8 @@ final class CsvParser implements LineParser {
     private void read(final boolean isEnded, final Entry into) {
         // Twitter's keys may have commas, without quotes.
         final int extra = isTwitter && cells.separator() == ',' ? Math.max(0, cells.count() - columns.count()) : 0;
-        if (cells.count() - extra > columns.count() || (!isPlain && cells.count() < columns.count() && cells.isEmpty(columns.size()))) {
+        if (cells.count() - extra > columns.count()
+                || (!isPlain && cells.count() < columns.count() && cells.isEmpty(columns.size()))) {
             throw wrongCount();
         }
         final int operation = cell(columns.operation(), extra);
@@ -89,7 +90,9 @@ final class CsvParser implements LineParser {
         }
         into.begin(cells.bytes(), cells.start(operation), cells.end(operation));
         final Action action = ACTIONS.get(into.nameCode());
-        if (!isEnded && cells.count() < usualCount && (!isPlain || action != Action.GET || cells.isEmpty(columns.key()))) {
+        if (!isEnded
+                && cells.count() < usualCount
+                && (!isPlain || action != Action.GET || cells.isEmpty(columns.key()))) {
             throw wrongCount();
         }
         usualCount = cells.count() - extra;

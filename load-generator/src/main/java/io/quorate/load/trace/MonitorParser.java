@@ -103,7 +103,8 @@ final class MonitorParser implements LineParser {
         if (command != null && count > command.leastArguments) {
             read(command, into);
         } else if (command != null) {
-            throw new TraceException(command + " has " + (count - 1) + " arguments, and needs " + command.leastArguments);
+            throw new TraceException(
+                    command + " has " + (count - 1) + " arguments, and needs " + command.leastArguments);
         }
         return true;
     }

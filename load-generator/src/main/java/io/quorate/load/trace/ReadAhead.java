@@ -38,6 +38,7 @@ final class ReadAhead implements AutoCloseable {
         thread.start();
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // the blocks are allocated here
     private void fill(final InputStream in) {
         try (in) {
             int count;

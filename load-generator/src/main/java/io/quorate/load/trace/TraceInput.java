@@ -19,8 +19,13 @@ final class TraceInput {
 
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAGIC_BYTES = 4;
-    private static final Map<String, String> OTHER_ARCHIVES =
-            Map.of("504b0304", "a zip archive or a spreadsheet", "fd377a58", "compressed with xz", "425a6839", "compressed with bzip2");
+    private static final Map<String, String> OTHER_ARCHIVES = Map.of(
+            "504b0304",
+            "a zip archive or a spreadsheet",
+            "fd377a58",
+            "compressed with xz",
+            "425a6839",
+            "compressed with bzip2");
 
     private TraceInput() {}
 

@@ -1,8 +1,8 @@
 package io.quorate.load.workload;
 
-import io.quorate.load.trace.TraceReader;
-import io.quorate.load.trace.TraceKeys;
 import io.quorate.load.trace.Trace;
+import io.quorate.load.trace.TraceKeys;
+import io.quorate.load.trace.TraceReader;
 import java.util.Arrays;
 import org.agrona.collections.Int2IntCounterMap;
 

@@ -1,8 +1,8 @@
 package io.quorate.load.workload;
 
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +104,8 @@ public final class Mix {
             return type;
         }
         throw malformed(
-                text, "there is no operation \"" + label + "\": use get, put, insert, delete, rmw, mget, cas or increment");
+                text,
+                "there is no operation \"" + label + "\": use get, put, insert, delete, rmw, mget, cas or increment");
     }
 
     private static int weight(final String text, final String label, final String digits) {

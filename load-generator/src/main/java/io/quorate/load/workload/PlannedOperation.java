@@ -1,9 +1,10 @@
 package io.quorate.load.workload;
 
 import io.quorate.load.trace.TraceKeys;
-import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+
 /**
  * One planned operation of a load: a mutable object that a {@link Workload} refills.
  *

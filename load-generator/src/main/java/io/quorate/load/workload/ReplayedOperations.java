@@ -84,7 +84,9 @@ final class ReplayedOperations implements Operations {
     /** Only the owner of a key knows what was written to it. */
     private int keyIndex(final int key) {
         final long hash = reader.keyHash(key);
-        return key == 0 || Replay.owner(hash, shards) == shard ? trace.keys().indexOf(hash) : PlannedOperation.UNCHECKED;
+        return key == 0 || Replay.owner(hash, shards) == shard
+                ? trace.keys().indexOf(hash)
+                : PlannedOperation.UNCHECKED;
     }
 
     /** Values age as fast as the trace is replayed. */

@@ -8,7 +8,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -19,7 +19,8 @@ final class YcsbProperties {
     private static final int LONGEST_LINE = 1 << 16;
     private static final int MOST_MEBIBYTES = 1;
     private static final int LONGEST_SHOWN = 60;
-    private static final Pattern NUMBER = Pattern.compile("\\+?([0-9]{1,18}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})([eE]-?[0-9]{1,2})?");
+    private static final Pattern NUMBER =
+            Pattern.compile("\\+?([0-9]{1,18}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})([eE]-?[0-9]{1,2})?");
     private static final Pattern WHOLE = Pattern.compile("\\+?[0-9]{1,18}");
     private static final Pattern CONTINUED = Pattern.compile("(?s)(?!\\s*[#!]).*(?<!\\\\)(\\\\\\\\)*\\\\");
 
@@ -53,7 +54,8 @@ final class YcsbProperties {
         try {
             one.load(new StringReader(text));
         } catch (final IllegalArgumentException e) {
-            throw new IllegalArgumentException("line " + line + " has \\u without four digits: write \\\\ for a backslash", e);
+            throw new IllegalArgumentException(
+                    "line " + line + " has \\u without four digits: write \\\\ for a backslash", e);
         }
         for (final String name : one.stringPropertyNames()) {
             values.put(name, new Value(one.getProperty(name).strip(), line));
@@ -61,8 +63,8 @@ final class YcsbProperties {
     }
 
     /** The names, as a message may show them. */
-    SortedSet<String> names() {
-        final SortedSet<String> names = new TreeSet<>();
+    NavigableSet<String> names() {
+        final NavigableSet<String> names = new TreeSet<>();
         values.keySet().forEach(name -> names.add(Excerpt.of(name, LONGEST_SHOWN)));
         return names;
     }
@@ -97,6 +99,7 @@ final class YcsbProperties {
         return new IllegalArgumentException(
                 value == null
                         ? name + " " + problem
-                        : "line " + value.line() + ": " + name + "=" + Excerpt.of(value.text(), LONGEST_SHOWN) + " " + problem);
+                        : "line " + value.line() + ": " + name + "=" + Excerpt.of(value.text(), LONGEST_SHOWN) + " "
+                                + problem);
     }
 }

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,13 @@ public final class YcsbWorkload {
     /** The properties that each option comes from. */
     private static final Map<String, List<String>> SOURCES = Map.of(
             "mix", List.of("readproportion", "updateproportion", INSERTS, "readmodifywriteproportion", SCANS),
-            "key-dist", List.of(DISTRIBUTION, "hotspotdatafraction", "hotspotopnfraction", "exponential.percentile", "exponential.frac"),
+            "key-dist",
+                    List.of(
+                            DISTRIBUTION,
+                            "hotspotdatafraction",
+                            "hotspotopnfraction",
+                            "exponential.percentile",
+                            "exponential.frac"),
             "keys", List.of("recordcount", "insertstart", "insertcount"),
             "value-size", List.of("fieldcount", "fieldlength", "minfieldlength", FIELD_LENGTHS),
             "ops", List.of("operationcount"),
@@ -81,7 +87,8 @@ public final class YcsbWorkload {
         if (!properties.text("workload", ".CoreWorkload").endsWith(".CoreWorkload")) {
             throw properties.wrong("workload", "is not supported: only site.ycsb.workloads.CoreWorkload is");
         }
-        if (!properties.has("workload") && SOURCES.values().stream().flatMap(List::stream).noneMatch(properties::has)) {
+        if (!properties.has("workload")
+                && SOURCES.values().stream().flatMap(List::stream).noneMatch(properties::has)) {
             throw new IllegalArgumentException("the file has no property of YCSB's CoreWorkload, such as"
                     + " readproportion=0.95: for options use --config, and for a trace --trace");
         }
@@ -113,7 +120,7 @@ public final class YcsbWorkload {
      * @return lines for people
      */
     public List<String> remarks(final Set<String> taken) {
-        final SortedSet<String> ignored = properties.names();
+        final NavigableSet<String> ignored = properties.names();
         ignored.remove("workload");
         taken.forEach(option -> SOURCES.getOrDefault(option, List.of()).forEach(ignored::remove));
         final List<String> remarks = new ArrayList<>();
@@ -140,9 +147,11 @@ public final class YcsbWorkload {
 
     private @Nullable String keys() {
         if (properties.whole("insertstart", 0, Long.MAX_VALUE) != 0) {
-            throw properties.wrong("insertstart", "is not supported: keys begin at 0; share them out with --shard, and set --keys");
+            throw properties.wrong(
+                    "insertstart", "is not supported: keys begin at 0; share them out with --shard, and set --keys");
         }
-        return unlessZero(properties.whole(properties.has("insertcount") ? "insertcount" : "recordcount", 0, MOST_KEYS), "");
+        return unlessZero(
+                properties.whole(properties.has("insertcount") ? "insertcount" : "recordcount", 0, MOST_KEYS), "");
     }
 
     private String mix() {
@@ -162,9 +171,15 @@ public final class YcsbWorkload {
         final Map<String, Integer> weights = new LinkedHashMap<>();
         shares.forEach((name, share) -> weights.put(
                 name,
-                Math.max(1, share.movePointRight(WEIGHT_DIGITS).divide(sum, 0, RoundingMode.HALF_UP).intValueExact())));
+                Math.max(
+                        1,
+                        share.movePointRight(WEIGHT_DIGITS)
+                                .divide(sum, 0, RoundingMode.HALF_UP)
+                                .intValueExact())));
         // Down to percentages, if nothing is lost.
-        for (int digits = WEIGHT_DIGITS; digits > 2 && weights.values().stream().allMatch(weight -> weight % DECIMAL == 0); digits--) {
+        for (int digits = WEIGHT_DIGITS;
+                digits > 2 && weights.values().stream().allMatch(weight -> weight % DECIMAL == 0);
+                digits--) {
             weights.replaceAll((name, weight) -> weight / DECIMAL);
         }
         return weights.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
@@ -177,17 +192,20 @@ public final class YcsbWorkload {
             case "latest" -> "latest:" + THETA;
             case "sequential" -> "seq";
             case "hotspot" ->
-                "hotspot:" + percent(share("hotspotdatafraction", "0.2", 1)) + "/" + percent(share("hotspotopnfraction", "0.8", 1));
+                "hotspot:" + percent(share("hotspotdatafraction", "0.2", 1)) + "/"
+                        + percent(share("hotspotopnfraction", "0.8", 1));
             case "exponential" -> exponential();
             default ->
-                throw properties.wrong(DISTRIBUTION, "must be uniform, zipfian, latest, sequential, hotspot or exponential");
+                throw properties.wrong(
+                        DISTRIBUTION, "must be uniform, zipfian, latest, sequential, hotspot or exponential");
         };
     }
 
     /** YCSB's percentile is of a curve without end, and it draws again beyond the last key. Ours is of the keys alone. */
     private String exponential() {
         final double percentile = share("exponential.percentile", "95", PERCENT);
-        final double fraction = properties.number("exponential.frac", "0.8571428571").doubleValue();
+        final double fraction =
+                properties.number("exponential.frac", "0.8571428571").doubleValue();
         if (percentile == 0 || percentile == 1) {
             throw properties.wrong("exponential.percentile", "must be more than 0 and less than 100");
         }
@@ -236,7 +254,8 @@ public final class YcsbWorkload {
             return Long.toString(fields() * longest);
         }
         if (!lengths.equals("uniform") && !lengths.equals("zipfian")) {
-            throw properties.wrong(FIELD_LENGTHS, "is not supported: use constant, uniform or zipfian, or give --value-size");
+            throw properties.wrong(
+                    FIELD_LENGTHS, "is not supported: use constant, uniform or zipfian, or give --value-size");
         }
         final long shortest = properties.whole("minfieldlength", Math.min(1, longest), longest);
         if (!isAveraged()) {

@@ -29,26 +29,38 @@ class TraceReaderTest {
             final Random random = new Random(seed);
             final int format = seed % 4;
             final List<String> expected = new ArrayList<>();
-            final String header = List.of("time,op,key,size", "time,key,key size,size,client,op,ttl", "op_time,key,key_size,op,op_count,size,cache_hits,ttl", "OK").get(format);
+            final String header = List.of(
+                            "time,op,key,size",
+                            "time,key,key size,size,client,op,ttl",
+                            "op_time,key,key_size,op,op_count,size,cache_hits,ttl",
+                            "OK")
+                    .get(format);
             final StringBuilder text = new StringBuilder(random.nextBoolean() ? header + "\n" : "");
             for (int second = 0; second < 20; second++) {
                 final String key = "k" + random.nextInt(1000);
                 final int size = 1 + random.nextInt(99);
                 expected.add(second + " PUT " + key + " " + size);
-                text.append(switch (format) {
-                    case 0 -> second + ",set," + key + "," + size;
-                    case 1 -> second + "," + key + ",2," + size + ",7,add,0";
-                    case 2 -> second + "," + key + ",2,SET,1," + size + ",0,0";
-                    default -> second + ".0 [0 a:1] \"SET\" \"" + key + "\" \"" + "\\x00".repeat(size) + "\"";
-                }).append('\n');
+                text.append(
+                                switch (format) {
+                                    case 0 -> second + ",set," + key + "," + size;
+                                    case 1 -> second + "," + key + ",2," + size + ",7,add,0";
+                                    case 2 -> second + "," + key + ",2,SET,1," + size + ",0,0";
+                                    default ->
+                                        second + ".0 [0 a:1] \"SET\" \"" + key + "\" \"" + "\\x00".repeat(size) + "\"";
+                                })
+                        .append('\n');
             }
-            final String saved = (random.nextBoolean() ? "\ufeff" : "") + text.toString().replace(",", random.nextBoolean() ? ";" : ",").replace("\n", random.nextBoolean() ? "\r\n" : "\n");
+            final String saved = (random.nextBoolean() ? "\ufeff" : "")
+                    + text.toString()
+                            .replace(",", random.nextBoolean() ? ";" : ",")
+                            .replace("\n", random.nextBoolean() ? "\r\n" : "\n");
             final List<String> found = new ArrayList<>();
             try (TraceReader reader = new TraceReader(file(saved), entry -> {}, note -> {})) {
                 while (reader.next()) {
                     final byte[] key = new byte[reader.keyLength(0)];
                     reader.copyKey(0, key);
-                    found.add(reader.timeNs() / TimeText.SECOND_NS + " " + reader.action() + " " + new String(key, UTF_8) + " " + reader.size());
+                    found.add(reader.timeNs() / TimeText.SECOND_NS + " " + reader.action() + " "
+                            + new String(key, UTF_8) + " " + reader.size());
                 }
             }
             assertEquals(expected, found, "seed " + seed);
@@ -58,7 +70,8 @@ class TraceReaderTest {
     @Test
     void shouldNameTheLineWhenItIsWrongOrCutOff() throws IOException {
         final Path wrong = file("0,set,a,1\n1,set,b,1.000\n");
-        final TraceException error = assertThrows(TraceException.class, () -> Trace.scan(wrong, Trace.Limit.NONE, 1 << 20));
+        final TraceException error =
+                assertThrows(TraceException.class, () -> Trace.scan(wrong, Trace.Limit.NONE, 1 << 20));
         assertTrue(error.getMessage().startsWith("line 2: the size"), error.getMessage());
 
         final Trace cut = Trace.scan(file("0,set,a,1\n1,se"), Trace.Limit.NONE, 1 << 20);
@@ -72,7 +85,8 @@ class TraceReaderTest {
         for (int key = 0; key < 50_000; key++) {
             text.append("0,get,k").append(key).append(",40\n");
         }
-        final TraceKeys keys = Trace.scan(file(text.toString()), Trace.Limit.NONE, 1 << 20).keys();
+        final TraceKeys keys =
+                Trace.scan(file(text.toString()), Trace.Limit.NONE, 1 << 20).keys();
         assertEquals(16, keys.oneIn());
         assertEquals(50_000, (double) keys.all(), 2_500);
     }

@@ -19,7 +19,8 @@ class YcsbWorkloadTest {
     private Path temp;
 
     private YcsbWorkload read(final String text) throws IOException {
-        return YcsbWorkload.read(Files.writeString(temp.resolve("workload"), text).toString());
+        return YcsbWorkload.read(
+                Files.writeString(temp.resolve("workload"), text).toString());
     }
 
     @Test
@@ -29,7 +30,8 @@ class YcsbWorkloadTest {
             final String keys = Integer.toString(1 + random.nextInt(1_000_000));
             final String is = List.of("=", " = ", ": ").get(random.nextInt(3));
             final String end = List.of("\n", " \r\n", "\r").get(random.nextInt(3));
-            final YcsbWorkload workload = read((random.nextBoolean() ? "\ufeff" : "") + "recordcount" + is + keys + end + "table" + is + "t");
+            final YcsbWorkload workload =
+                    read((random.nextBoolean() ? "\ufeff" : "") + "recordcount" + is + keys + end + "table" + is + "t");
             assertEquals(keys, workload.option("keys"), "seed " + seed);
             assertEquals("get=95,put=5", workload.option("mix"));
             assertEquals("1000", workload.option("value-size"));
@@ -40,7 +42,8 @@ class YcsbWorkloadTest {
     @Test
     void shouldNameScansWhenTheFileHasThem() throws IOException {
         final YcsbWorkload workload = read("# e\nscanproportion=0.95\n");
-        final String message = assertThrows(IllegalArgumentException.class, () -> workload.option("mix")).getMessage();
+        final String message = assertThrows(IllegalArgumentException.class, () -> workload.option("mix"))
+                .getMessage();
         assertTrue(message.startsWith("line 2: scanproportion=0.95 needs range scans"), message);
     }
 }

@@ -69,11 +69,15 @@ record TraceReport(Trace trace, boolean hasTtls, boolean isChecked) {
         final List<String> notes = new ArrayList<>();
         if (trace.expiringPuts() > 0 && !hasTtls) {
             notes.add(String.format(
-                    Locale.ROOT, "the target has no TTLs: %,d puts lose theirs, and their values stay", trace.expiringPuts()));
+                    Locale.ROOT,
+                    "the target has no TTLs: %,d puts lose theirs, and their values stay",
+                    trace.expiringPuts()));
         }
         if (trace.writtenLengths().unknown() > 0) {
             notes.add(String.format(
-                    Locale.ROOT, "%,d puts have no size, and take that of --value-size", trace.writtenLengths().unknown()));
+                    Locale.ROOT,
+                    "%,d puts have no size, and take that of --value-size",
+                    trace.writtenLengths().unknown()));
         }
         if (isChecked && trace.keys().oneIn() > 1) {
             notes.add(String.format(
@@ -91,7 +95,9 @@ record TraceReport(Trace trace, boolean hasTtls, boolean isChecked) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put("format", trace.format());
         members.put("operations", trace.operations());
-        members.put("byName", trace.counts().byName().stream().map(TraceReport::members).toList());
+        members.put(
+                "byName",
+                trace.counts().byName().stream().map(TraceReport::members).toList());
         members.put("keys", trace.keys().all());
         members.put("keysReadFirst", trace.keys().allReadFirst());
         members.put("sampleOneIn", trace.keys().oneIn());

@@ -1,10 +1,7 @@
 package io.quorate.load.cli.session;
 
-import org.jspecify.annotations.Nullable;
-import io.quorate.load.workload.Replay;
-import picocli.CommandLine.ParameterException;
-import io.quorate.load.check.RegisterCheck;
 import io.quorate.error.QuorateException;
+import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.load.TargetName;
 import io.quorate.load.cli.option.load.TargetRules;
@@ -15,6 +12,7 @@ import io.quorate.load.counter.Counters;
 import io.quorate.load.target.NoOpTarget;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.load.workload.OperationType;
+import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Target;
@@ -24,7 +22,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 
 /** Opens what a command names by {@code --target}: the one place where it matters what that is. */
 public final class TargetOpener {
@@ -57,7 +57,8 @@ public final class TargetOpener {
     public Target open(final TargetName name, final Workload workload, final TargetEvents events, final Path logs)
             throws InterruptedException {
         final AtomicBoolean isOpening = new AtomicBoolean(name.kind() == TargetName.Kind.PLUGIN);
-        final Target target = create(name, clients.forGetsOf(workload.mix().mostKeysAtOnce()), showingWarnings(events, isOpening), logs);
+        final Target target = create(
+                name, clients.forGetsOf(workload.mix().mostKeysAtOnce()), showingWarnings(events, isOpening), logs);
         boolean isConnected = false;
         try {
             target.connect();
@@ -178,8 +179,10 @@ public final class TargetOpener {
                             Locale.ROOT,
                             "--keys=%d with %s: the Java heap has room for %,d %s; lower it, or raise"
                                     + " -Xmx in QUORATE_JAVA_OPTS",
-                            workload.keyCount(), feature,
-                            mostKeys, what));
+                            workload.keyCount(),
+                            feature,
+                            mostKeys,
+                            what));
         }
     }
 
@@ -190,7 +193,8 @@ public final class TargetOpener {
         }
     }
 
-    private Target create(final TargetName name, final ClientFactory clients, final TargetEvents events, final Path logs) {
+    private Target create(
+            final TargetName name, final ClientFactory clients, final TargetEvents events, final Path logs) {
         return switch (name.kind()) {
             case NO_OP -> new NoOpTarget();
             case SIMULATED -> name.simulatedServer();

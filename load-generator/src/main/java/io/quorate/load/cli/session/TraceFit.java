@@ -20,7 +20,8 @@ final class TraceFit {
      * @param name of the target
      * @param canBeBinary whether {@code --binary} lifts the target's limits
      */
-    static @Nullable String problem(final Replay replay, final Target target, final String name, final boolean canBeBinary) {
+    static @Nullable String problem(
+            final Replay replay, final Target target, final String name, final boolean canBeBinary) {
         final Trace trace = replay.trace();
         final Capabilities can = target.capabilities();
         final Set<Action> actions = trace.counts().byAction().keySet();

@@ -6,7 +6,8 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 
 /** The statements of a load, prepared, each with its consistency level. */
-record Statements(PreparedStatement get, PreparedStatement put, PreparedStatement putExpiring, PreparedStatement delete) {
+record Statements(
+        PreparedStatement get, PreparedStatement put, PreparedStatement putExpiring, PreparedStatement delete) {
 
     /**
      * A value that no load writes. A transaction needs a condition, and that the value is not this one always holds, also where there is none.

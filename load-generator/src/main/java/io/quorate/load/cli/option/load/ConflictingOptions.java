@@ -1,8 +1,8 @@
 package io.quorate.load.cli.option.load;
 
+import io.quorate.load.config.ResolvedConfig;
 import java.util.Collection;
 import java.util.HashMap;
-import io.quorate.load.config.ResolvedConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,8 @@ final class ConflictingOptions {
         settle(spec.commandLine().getCommandSpec(), names, new HashMap<>());
     }
 
-    private static void settle(final CommandSpec command, final Collection<String> names, final Map<String, Object> resolved) {
+    private static void settle(
+            final CommandSpec command, final Collection<String> names, final Map<String, Object> resolved) {
         names.forEach(name -> {
             if (ResolvedConfig.isSet(command, name)) {
                 for (final String other : VOID.getOrDefault(name, List.of())) {

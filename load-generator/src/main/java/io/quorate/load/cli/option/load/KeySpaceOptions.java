@@ -1,22 +1,22 @@
 package io.quorate.load.cli.option.load;
 
-import io.quorate.load.workload.Replay;
-import io.quorate.load.config.ConfigDefaults;
-import java.util.function.Function;
-import java.util.Objects;
-import java.util.List;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.ConfigDefaults;
 import io.quorate.load.config.ResolvedConfig;
 import io.quorate.load.workload.Preset;
+import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.ValueSizes;
 import io.quorate.load.workload.ValueStamp;
 import io.quorate.load.workload.Workload;
 import io.quorate.validation.KeyValuePolicy;
 import java.security.SecureRandom;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -189,9 +189,9 @@ public final class KeySpaceOptions {
     }
 
     private UsageError invalid(final IllegalArgumentException e, final int maxValueBytes) {
-            final boolean isTooLong = String.valueOf(e.getMessage()).contains("must be 0 to " + maxValueBytes);
-            final boolean isText = maxValueBytes == KeyValuePolicy.original().maxValueBytes();
-            return new UsageError(
-                    spec, "--" + e.getMessage() + (isTooLong && isText ? ". Longer values need --binary" : ""));
+        final boolean isTooLong = String.valueOf(e.getMessage()).contains("must be 0 to " + maxValueBytes);
+        final boolean isText = maxValueBytes == KeyValuePolicy.original().maxValueBytes();
+        return new UsageError(
+                spec, "--" + e.getMessage() + (isTooLong && isText ? ". Longer values need --binary" : ""));
     }
 }

@@ -1,8 +1,5 @@
 package io.quorate.load.cli.option.load;
 
-import io.quorate.load.workload.ValueSizes;
-import io.quorate.load.workload.Replay;
-import java.util.function.Function;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.program.UsageError;
@@ -11,7 +8,9 @@ import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.OperationType;
+import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Schedule;
+import io.quorate.load.workload.ValueSizes;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
@@ -22,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -130,7 +130,8 @@ public final class LoadTestOptions {
     public void introduce(final Workload planned, final String keyUse) {
         final Replay replay = planned.replay();
         final String load = replay != null
-                ? String.format(Locale.ROOT, "trace of %,d operations%s", replay.trace().operations(), keyUse)
+                ? String.format(
+                        Locale.ROOT, "trace of %,d operations%s", replay.trace().operations(), keyUse)
                 : String.format(
                         Locale.ROOT,
                         "%s  %,d keys %s%s, values of %s bytes",

@@ -66,8 +66,11 @@ public final class TraceOptions {
             throw new UsageError(spec, "--speed=" + Numbers.text(speed) + " must be 0.001 to 1M");
         }
         for (final String option : OF_RATES) {
-            if (isTimed() && ResolvedConfig.isSet(command(), option) && !ResolvedConfig.isDefaultInFile(command(), option)) {
-                throw new UsageError(spec, "--" + option + " has no effect at a trace's own times: remove it, or add --rate");
+            if (isTimed()
+                    && ResolvedConfig.isSet(command(), option)
+                    && !ResolvedConfig.isDefaultInFile(command(), option)) {
+                throw new UsageError(
+                        spec, "--" + option + " has no effect at a trace's own times: remove it, or add --rate");
             }
         }
         pacing.forTrace(ResolvedConfig.isSet(command(), "warmup"));
@@ -94,7 +97,10 @@ public final class TraceOptions {
      * @param operations the most that are measured, or null
      */
     public Workload workload(
-            final LoadTestOptions options, final Schedule asked, final Duration longest, final @Nullable Integer operations) {
+            final LoadTestOptions options,
+            final Schedule asked,
+            final Duration longest,
+            final @Nullable Integer operations) {
         final Duration warmup = options.load().warmup();
         final long totalNs = warmup.plus(longest).toNanos();
         final long counted = operations != null && warmup.isZero() ? operations : Long.MAX_VALUE;
@@ -104,7 +110,10 @@ public final class TraceOptions {
         options.output().say("reading " + file);
         final Trace trace;
         try {
-            trace = Trace.scan(FileNames.path(Objects.requireNonNull(file)), limit, Runtime.getRuntime().maxMemory());
+            trace = Trace.scan(
+                    FileNames.path(Objects.requireNonNull(file)),
+                    limit,
+                    Runtime.getRuntime().maxMemory());
         } catch (final TraceException | IllegalArgumentException e) {
             throw new UsageError(spec, "--trace=" + file + ": " + e.getMessage(), e);
         }
@@ -117,8 +126,11 @@ public final class TraceOptions {
                     "--trace=" + file + " takes more than 24h: raise " + (isTimed() ? "--speed" : "--rate")
                             + ", or set --duration");
         }
-        return options.newWorkload(
-                sizes -> new Replay(trace, isTimed() ? speed() : Replay.BY_SCHEDULE, sizes, options.workload().isPreloaded()));
+        return options.newWorkload(sizes -> new Replay(
+                trace,
+                isTimed() ? speed() : Replay.BY_SCHEDULE,
+                sizes,
+                options.workload().isPreloaded()));
     }
 
     /** {@return the options that a replay decides, by name; null for those without effect} */

@@ -1,20 +1,20 @@
 package io.quorate.load.cli.option.load;
 
-import io.quorate.load.workload.ValueSizes;
-import io.quorate.load.workload.Replay;
-import java.util.function.Function;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.option.Durations;
-import java.time.Duration;
+import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.workload.KeyChoice;
 import io.quorate.load.workload.Mix;
+import io.quorate.load.workload.Replay;
+import io.quorate.load.workload.ValueSizes;
 import io.quorate.load.workload.Workload;
+import java.time.Duration;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Options for operations and their keys. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -50,8 +50,9 @@ public final class WorkloadOptions {
             names = "--ttl",
             paramLabel = "TIME",
             converter = Durations.class,
-            description = "Let the values that the load writes expire after this time, for example 30s. It replaces the TTLs of a trace. The keys that"
-                    + " are written before the load do not expire.")
+            description =
+                    "Let the values that the load writes expire after this time, for example 30s. It replaces the TTLs of a trace. The keys that"
+                            + " are written before the load do not expire.")
     private @Nullable Duration ttl;
 
     @Option(
