@@ -55,7 +55,7 @@ final class CsvParser implements LineParser {
 
     @Override
     public boolean parse(final ByteLines line, final Entry into) {
-        if (line.start() == line.end() || (line.bytes()[line.start()] == '#' && columns.key() != 0)) {
+        if (line.start() == line.end() || isComment(line)) {
             return false;
         }
         cells.split(line.bytes(), line.start(), line.end());
@@ -74,6 +74,11 @@ final class CsvParser implements LineParser {
         return true;
     }
 
+    /** A spreadsheet's #N/A is none. */
+    private static boolean isComment(final ByteLines line) {
+        return line.bytes()[line.start()] == '#' && (line.start() + 1 == line.end() || line.bytes()[line.start() + 1] == ' ');
+    }
+
     private void read(final boolean isEnded, final Entry into) {
         // Twitter's keys may have commas, without quotes.
         final int extra = isTwitter && cells.separator() == ',' ? Math.max(0, cells.count() - columns.count()) : 0;
@@ -82,7 +87,7 @@ final class CsvParser implements LineParser {
             throw wrongCount();
         }
         final int operation = cell(columns.operation(), extra);
-        if (cells.isEmpty(operation) || cells.count() <= columns.time()) {
+        if (cells.count() <= Math.max(operation, columns.time())) {
             throw wrongCount();
         }
         if (!cells.isWord(operation)) {

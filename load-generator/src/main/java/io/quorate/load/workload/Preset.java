@@ -67,7 +67,7 @@ public record Preset(
         throw spec.wrong(
                 text.equals("ycsb-e")
                         ? "it needs range scans, which this store does not support"
-                        : "there is no workload of that name, and no such file");
+                        : "there is no workload of that name");
     }
 
     /**
