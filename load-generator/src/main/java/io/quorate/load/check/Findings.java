@@ -1,5 +1,6 @@
 package io.quorate.load.check;
 
+import io.quorate.validation.KeyText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -69,7 +70,7 @@ final class Findings {
                     kind,
                     operation,
                     keyIndex,
-                    new String(key, StandardCharsets.UTF_8),
+                    text(key),
                     tells ? reading.stamp().run() : Violation.NONE,
                     tells ? reading.stamp().writeId() : Violation.NONE,
                     sinceLoad(reading.acknowledged()),
@@ -78,6 +79,12 @@ final class Findings {
                     sinceLoad(ended)));
         }
     }
+
+/** The keys of a trace may be any bytes. */
+private static String text(final byte[] key) {
+final String text = new String(key, StandardCharsets.ISO_8859_1);
+return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? text : KeyText.of(key);
+}
 
     private long sinceLoad(final long time) {
         return time == Instants.NONE || time == Instants.NEVER ? Violation.NONE : time - loadBegan;

@@ -97,7 +97,8 @@ public final class ReadBack {
     public void absent(final int keyIndex, final byte[] key) {
         final Reading reading = readings.get();
         final long against = register.newest(keyIndex);
-        judged(register.judgeAbsence(reading, keyIndex, against), reading, true, keyIndex, key, against);
+        final boolean mayBeGone = register.mayHaveExpired(keyIndex, against, Instants.LAST);
+judged(mayBeGone ? null : register.judgeAbsence(reading, keyIndex, against), reading, true, keyIndex, key, against);
     }
 
     private void judged(

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.run;
 
+import io.quorate.load.workload.Replay;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.RegisterCheck;
@@ -209,6 +210,7 @@ final class Run {
         boolean isBegun = false;
         try (ViolationLog violations = new ViolationLog(folder)) {
             final RegisterCheck check = check(checkMode, promise, violations);
+if (check != null && plan.workload().hasTtls() && session.target().hasTtls()) { check.valuesExpire(); }
             if (plan.workload().mix().hasCounters()) {
                 counters = new RunCounters(session, plan.workload(), checkMode, violations);
                 session.learnCounters(
@@ -352,7 +354,7 @@ final class Run {
 
     /** Tells the check which values the keys have. A shard may speak for all keys, because it reads only its own. */
     private void tellFirstValues(final RegisterCheck check, final long nowNs) {
-        final int keys = plan.workload().keyCount();
+        final int keys = plan.workload().preloadedBelow();
         switch (firstValues) {
             case WRITTEN -> tellWritten(check, keys, nowNs);
             case LOADED -> check.loaded(loadRunNumber, keys, nowNs);
@@ -439,13 +441,20 @@ final class Run {
             report.section(Failover.MEMBER, failover.members());
             more.addAll(failover.lines());
         }
+final Replay replay = plan.workload().replay();
+if (replay != null) {
+final TraceReport traced = new TraceReport(replay.trace(), session.target().hasTtls(), check != null);
+report.section(TraceReport.MEMBER, traced.members());
+more.addAll(traced.lines());
+}
         long violations = 0;
         if (check != null) {
             final CheckSummary found = check.summary();
             violations = found.violationCount();
             report.section("check", CheckText.members(found));
             more.addAll(CheckText.lines(found, check.violations()));
-            report.file(RegisterCheck.FILE, file -> check.save(file, lastKey()));
+            // verify makes keys from their indices, which a trace does not allow.
+if (replay == null) { report.file(RegisterCheck.FILE, file -> check.save(file, lastKey())); }
         }
         if (counters != null) {
             violations += counters.finish(report, summary, recorder.failedConditions(), more);

@@ -1,5 +1,7 @@
 package io.quorate.load.cli.run;
 
+import io.quorate.load.workload.Replay;
+import io.quorate.load.cli.option.load.TraceOptions;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.Numbers;
@@ -113,6 +115,9 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable String startAt;
 
     @Mixin
+    private TraceOptions trace;
+
+    @Mixin
     private LoadModelOptions loop;
 
     @Mixin
@@ -155,6 +160,7 @@ public final class RunCommand implements Callable<Integer> {
     private void check() {
         final PacingOptions load = options.load();
         loop.check();
+        trace.check(load);
         meet.check(loop.shard(), startAt != null);
         options.check(inFlight());
         load.checkRate("--rate", rate);
@@ -167,11 +173,12 @@ public final class RunCommand implements Callable<Integer> {
 
     private int run(final @Nullable Meeting meeting) throws IOException, InterruptedException {
         final StartAt start = start();
-        final Workload planned = options.newWorkload();
+        final Workload planned = trace.isSet() ? trace.workload(options, schedule(), longest(), operations) : options.newWorkload();
         final List<Objective> parsed = options.objectives(objectives, planned.mix());
         final LoadPlan plan = plan(planned);
         checkInserts(plan);
         final Map<String, @Nullable Object> decided = options.decided(planned);
+        decided.putAll(trace.decided(options.load()));
         decided.put("check", checkInForce(planned));
         if (isLimitedByCountOnly()) {
             final long wholeSeconds = TimeUnit.NANOSECONDS.toSeconds(plan.durationNs() - 1) + 1;
@@ -189,7 +196,8 @@ public final class RunCommand implements Callable<Integer> {
             resolved.put("loaded", "false");
             resolved.put("no-preload", "true");
         }
-        final String digest = planned.keyChoice().traceDigest();
+        final Replay replay = planned.replay();
+final String digest = replay == null ? planned.keyChoice().traceDigest() : replay.trace().digest();
         if (digest != null) {
             resolved.put(LaterOptions.TRACE_DIGEST, digest);
         }
@@ -245,19 +253,24 @@ public final class RunCommand implements Callable<Integer> {
         return options.workload().isPreloaded() ? InitialValues.WRITTEN : InitialValues.UNKNOWN;
     }
 
-    private LoadPlan plan(final Workload planned) {
-        final Schedule schedule;
+    private Schedule schedule() {
         try {
             final RateProfile profile = steps == null ? RateProfile.constant(rate) : RateProfile.parseSteps(steps);
-            schedule = options.load().schedule(options.workload().seed(), profile);
+            return options.load().schedule(options.workload().seed(), profile);
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, "--" + e.getMessage());
         }
-        final Duration longest = isLimitedByCountOnly() ? PacingOptions.LONGEST : duration;
-        final LoadPlan.Builder builder = loop.apply(options.plan(planned, schedule, longest, inFlight()));
-        final LoadPlan plan = operations == null
-                ? builder.build()
-                : builder.operations(operations).build();
+}
+
+private Duration longest() {
+return isLimitedByCountOnly() ? PacingOptions.LONGEST : duration;
+}
+
+private LoadPlan plan(final Workload planned) {
+        final LoadPlan.Builder builder = loop.apply(options.plan(planned, schedule(), longest(), inFlight()));
+        final LoadPlan plan;
+try { plan = operations == null ? builder.build() : builder.operations(operations).build();
+} catch (final IllegalArgumentException e) { throw new UsageError(spec, "--" + e.getMessage(), e); }
         if (plan.isCutShort() && isLimitedByCountOnly()) {
             throw new UsageError(
                     spec, "--ops=" + operations + " takes more than 24h at this rate: lower it, or raise the rate");
@@ -266,7 +279,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private boolean isLimitedByCountOnly() {
-        return operations != null && !ResolvedConfig.isSet(spec, "duration");
+        return (operations != null || trace.isSet()) && !ResolvedConfig.isSet(spec, "duration");
     }
 
     private int inFlight() {
@@ -294,6 +307,7 @@ public final class RunCommand implements Callable<Integer> {
         if (loop.isClosed()) {
             return String.format(Locale.ROOT, "CLOSED LOOP of %,d", loop.inFlight(0));
         }
+if (trace.isTimed()) { return trace.describe(); }
         final String open = options.load().describe(rate);
         return steps == null ? open : open + ", steps " + steps;
     }
