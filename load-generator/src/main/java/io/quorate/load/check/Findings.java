@@ -80,11 +80,11 @@ final class Findings {
         }
     }
 
-/** The keys of a trace may be any bytes. */
-private static String text(final byte[] key) {
-final String text = new String(key, StandardCharsets.ISO_8859_1);
-return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? text : KeyText.of(key);
-}
+    /** The keys of a trace may be any bytes. */
+    private static String text(final byte[] key) {
+        final String text = new String(key, StandardCharsets.ISO_8859_1);
+        return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? text : KeyText.of(key);
+    }
 
     private long sinceLoad(final long time) {
         return time == Instants.NONE || time == Instants.NEVER ? Violation.NONE : time - loadBegan;

@@ -98,7 +98,13 @@ public final class ReadBack {
         final Reading reading = readings.get();
         final long against = register.newest(keyIndex);
         final boolean mayBeGone = register.mayHaveExpired(keyIndex, against, Instants.LAST);
-judged(mayBeGone ? null : register.judgeAbsence(reading, keyIndex, against), reading, true, keyIndex, key, against);
+        judged(
+                mayBeGone ? null : register.judgeAbsence(reading, keyIndex, against),
+                reading,
+                true,
+                keyIndex,
+                key,
+                against);
     }
 
     private void judged(

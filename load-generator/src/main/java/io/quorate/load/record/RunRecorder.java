@@ -74,7 +74,7 @@ public final class RunRecorder implements Recorded {
         waits[type.ordinal()].record(responseNs - serviceNs);
         if (!outcome.isSuccess() && !outcome.isCensored()) {
             final long nowNs = System.nanoTime();
-            final boolean isRead = type == OperationType.GET;
+            final boolean isRead = type == OperationType.GET || type == OperationType.MGET;
             outages.failed(isRead, nowNs - serviceNs, nowNs, successes());
         }
     }

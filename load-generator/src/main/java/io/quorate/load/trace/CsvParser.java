@@ -76,7 +76,8 @@ final class CsvParser implements LineParser {
 
     /** A spreadsheet's #N/A is none. */
     private static boolean isComment(final ByteLines line) {
-        return line.bytes()[line.start()] == '#' && (line.start() + 1 == line.end() || line.bytes()[line.start() + 1] == ' ');
+        return line.bytes()[line.start()] == '#'
+                && (line.start() + 1 == line.end() || line.bytes()[line.start() + 1] == ' ');
     }
 
     private void read(final boolean isEnded, final Entry into) {

@@ -29,7 +29,9 @@ final class LossCount {
         if (check == null || check.summary().mode() == CheckMode.INTEGRITY) {
             return new Failover.NotCounted("that needs plain keys and --check regular or atomic");
         }
-if (plan.workload().replay() != null) { return new Failover.NotCounted("the keys of a trace are not read back"); }
+        if (plan.workload().replay() != null) {
+            return new Failover.Counted(check.lostWrites(), 0, "a trace's keys are not read back");
+        }
         if (!check.summary().promised()) {
             return new Failover.NotCounted("the target may return old values anyway");
         }

@@ -1,6 +1,5 @@
 package io.quorate.load.cli.run;
 
-import io.quorate.load.workload.Replay;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.RegisterCheck;
@@ -55,6 +54,7 @@ import io.quorate.load.warmup.Warmth;
 import io.quorate.load.warmup.WarmthWatch;
 import io.quorate.load.workload.KeySkew;
 import io.quorate.load.workload.PlannedOperation;
+import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.node.internal.metrics.LoadEndpoint;
 import io.quorate.target.NodeReporter;
@@ -210,7 +210,9 @@ final class Run {
         boolean isBegun = false;
         try (ViolationLog violations = new ViolationLog(folder)) {
             final RegisterCheck check = check(checkMode, promise, violations);
-if (check != null && plan.workload().hasTtls() && session.target().hasTtls()) { check.valuesExpire(); }
+            if (check != null && plan.workload().hasTtls() && session.target().hasTtls()) {
+                check.valuesExpire();
+            }
             if (plan.workload().mix().hasCounters()) {
                 counters = new RunCounters(session, plan.workload(), checkMode, violations);
                 session.learnCounters(
@@ -441,12 +443,13 @@ if (check != null && plan.workload().hasTtls() && session.target().hasTtls()) { 
             report.section(Failover.MEMBER, failover.members());
             more.addAll(failover.lines());
         }
-final Replay replay = plan.workload().replay();
-if (replay != null) {
-final TraceReport traced = new TraceReport(replay.trace(), session.target().hasTtls(), check != null);
-report.section(TraceReport.MEMBER, traced.members());
-more.addAll(traced.lines());
-}
+        final Replay replay = plan.workload().replay();
+        if (replay != null) {
+            final TraceReport traced =
+                    new TraceReport(replay.trace(), session.target().hasTtls(), check != null);
+            report.section(TraceReport.MEMBER, traced.members());
+            more.addAll(traced.lines());
+        }
         long violations = 0;
         if (check != null) {
             final CheckSummary found = check.summary();
@@ -454,7 +457,9 @@ more.addAll(traced.lines());
             report.section("check", CheckText.members(found));
             more.addAll(CheckText.lines(found, check.violations()));
             // verify makes keys from their indices, which a trace does not allow.
-if (replay == null) { report.file(RegisterCheck.FILE, file -> check.save(file, lastKey())); }
+            if (replay == null) {
+                report.file(RegisterCheck.FILE, file -> check.save(file, lastKey()));
+            }
         }
         if (counters != null) {
             violations += counters.finish(report, summary, recorder.failedConditions(), more);

@@ -1,13 +1,12 @@
 package io.quorate.load.cli.run;
 
-import io.quorate.load.workload.Replay;
-import io.quorate.load.cli.option.load.TraceOptions;
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.load.ConfigOptions;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.option.load.PacingOptions;
+import io.quorate.load.cli.option.load.TraceOptions;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.LaterOptions;
@@ -16,6 +15,7 @@ import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.meet.Meeting;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.workload.RateProfile;
+import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Promise;
@@ -173,7 +173,8 @@ public final class RunCommand implements Callable<Integer> {
 
     private int run(final @Nullable Meeting meeting) throws IOException, InterruptedException {
         final StartAt start = start();
-        final Workload planned = trace.isSet() ? trace.workload(options, schedule(), longest(), operations) : options.newWorkload();
+        final Workload planned =
+                trace.isSet() ? trace.workload(options, schedule(), longest(), operations) : options.newWorkload();
         final List<Objective> parsed = options.objectives(objectives, planned.mix());
         final LoadPlan plan = plan(planned);
         checkInserts(plan);
@@ -197,7 +198,9 @@ public final class RunCommand implements Callable<Integer> {
             resolved.put("no-preload", "true");
         }
         final Replay replay = planned.replay();
-final String digest = replay == null ? planned.keyChoice().traceDigest() : replay.trace().digest();
+        final String digest = replay == null
+                ? planned.keyChoice().traceDigest()
+                : replay.trace().digest();
         if (digest != null) {
             resolved.put(LaterOptions.TRACE_DIGEST, digest);
         }
@@ -260,17 +263,22 @@ final String digest = replay == null ? planned.keyChoice().traceDigest() : repla
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, "--" + e.getMessage());
         }
-}
+    }
 
-private Duration longest() {
-return isLimitedByCountOnly() ? PacingOptions.LONGEST : duration;
-}
+    private Duration longest() {
+        return isLimitedByCountOnly() ? PacingOptions.LONGEST : duration;
+    }
 
-private LoadPlan plan(final Workload planned) {
+    private LoadPlan plan(final Workload planned) {
         final LoadPlan.Builder builder = loop.apply(options.plan(planned, schedule(), longest(), inFlight()));
         final LoadPlan plan;
-try { plan = operations == null ? builder.build() : builder.operations(operations).build();
-} catch (final IllegalArgumentException e) { throw new UsageError(spec, "--" + e.getMessage(), e); }
+        try {
+            plan = operations == null
+                    ? builder.build()
+                    : builder.operations(operations).build();
+        } catch (final IllegalArgumentException e) {
+            throw new UsageError(spec, "--" + e.getMessage(), e);
+        }
         if (plan.isCutShort() && isLimitedByCountOnly()) {
             throw new UsageError(
                     spec, "--ops=" + operations + " takes more than 24h at this rate: lower it, or raise the rate");
@@ -307,7 +315,9 @@ try { plan = operations == null ? builder.build() : builder.operations(operation
         if (loop.isClosed()) {
             return String.format(Locale.ROOT, "CLOSED LOOP of %,d", loop.inFlight(0));
         }
-if (trace.isTimed()) { return trace.describe(); }
+        if (trace.isTimed()) {
+            return trace.describe();
+        }
         final String open = options.load().describe(rate);
         return steps == null ? open : open + ", steps " + steps;
     }
