@@ -22,15 +22,16 @@ class MixTest {
 
     @Test
     void shouldChooseInProportion() {
-        final Mix mix = Mix.parse("get=65,put=15,delete=5,rmw=5,cas=5,increment=5");
+        final Mix mix = Mix.parse("get=60,put=15,delete=5,rmw=5,cas=5,increment=5,mget=5");
         final long[] observed = new long[OperationType.COUNT];
         final int count = 100_000;
         for (int i = 0; i < count; i++) {
             observed[mix.choose(Draws.bits(9, i, Draws.TYPE)).ordinal()]++;
         }
-        final double statistic = ChiSquare.of(
-                observed, new double[] {.65 * count, .15 * count, .05 * count, .05 * count, .05 * count, .05 * count});
-        assertTrue(statistic < ChiSquare.limit(5), () -> "chi square " + statistic);
+        final double statistic = ChiSquare.of(observed, new double[] {
+            .6 * count, .15 * count, .05 * count, .05 * count, .05 * count, .05 * count, .05 * count
+        });
+        assertTrue(statistic < ChiSquare.limit(6), () -> "chi square " + statistic);
     }
 
     @Test
