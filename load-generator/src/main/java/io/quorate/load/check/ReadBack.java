@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +19,16 @@ public final class ReadBack {
     private final Register register;
     private final Findings findings;
     private final byte[] lastKey;
+    /** The present, in {@link Instants}. */
+    private final LongSupplier now;
+
     private final ThreadLocal<Reading> readings = ThreadLocal.withInitial(Reading::new);
 
-    ReadBack(final Register register, final Findings findings, final byte[] lastKey) {
+    ReadBack(final Register register, final Findings findings, final byte[] lastKey, final LongSupplier now) {
         this.register = register;
         this.findings = findings;
         this.lastKey = lastKey;
+        this.now = now;
     }
 
     /**
@@ -37,7 +42,7 @@ public final class ReadBack {
         final RegisterFile.Saved saved = RegisterFile.read(file);
         final Findings findings = new Findings(saved.register(), ViolationSink.NONE);
         findings.loadBegan(saved.loadBegan());
-        return new ReadBack(saved.register(), findings, saved.lastKey());
+        return new ReadBack(saved.register(), findings, saved.lastKey(), () -> Instants.LAST);
     }
 
     /** {@return the settings of the check} */
@@ -97,7 +102,7 @@ public final class ReadBack {
     public void absent(final int keyIndex, final byte[] key) {
         final Reading reading = readings.get();
         final long against = register.newest(keyIndex);
-        final boolean mayBeGone = register.mayHaveExpired(keyIndex, against, Instants.LAST);
+        final boolean mayBeGone = register.mayHaveExpired(keyIndex, against, now.getAsLong());
         judged(
                 mayBeGone ? null : register.judgeAbsence(reading, keyIndex, against),
                 reading,

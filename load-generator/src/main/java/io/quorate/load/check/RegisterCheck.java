@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Checks each read of a load against the writes of that load, in constant time. Every key is a register.
@@ -222,10 +223,11 @@ public final class RegisterCheck implements OperationCheck {
      * Judges reads after the load, without a file. They count as reads of this check.
      *
      * @param lastKey as for {@link #save}
+     * @param clock that of the load, which tells whether a value can have expired
      * @return the judge
      */
-    public ReadBack readBack(final byte[] lastKey) {
-        return new ReadBack(register, findings, lastKey);
+    public ReadBack readBack(final byte[] lastKey, final NanoClock clock) {
+        return new ReadBack(register, findings, lastKey, () -> instants.of(clock.nanoTime()));
     }
 
     /**

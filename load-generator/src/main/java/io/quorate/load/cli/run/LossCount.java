@@ -10,6 +10,7 @@ import io.quorate.load.failover.Failover;
 import io.quorate.load.workload.Workload;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the writes that a run has lost. Its own reads see only some, so this reads the keys back. */
@@ -29,13 +30,13 @@ final class LossCount {
         if (check == null || check.summary().mode() == CheckMode.INTEGRITY) {
             return new Failover.NotCounted("that needs plain keys and --check regular or atomic");
         }
-        if (plan.workload().replay() != null) {
-            return new Failover.Counted(check.lostWrites(), 0, "a trace's keys are not read back");
-        }
         if (!check.summary().promised()) {
             return new Failover.NotCounted("the target may return old values anyway");
         }
-        final ReadBack judge = check.readBack(lastKey.get());
+        if (plan.workload().replay() != null) {
+            return new Failover.Counted(check.lostWrites(), 0, "a trace's keys are not read back");
+        }
+        final ReadBack judge = check.readBack(lastKey.get(), SystemNanoClock.INSTANCE);
         final KeyReader reader = session.keyReader(plan.workload(), KeyReader.judgedBy(judge));
         final long endNs = System.nanoTime() + LIMIT.toNanos();
         final boolean isAnswered = reader.run(
