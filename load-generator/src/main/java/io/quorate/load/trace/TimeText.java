@@ -1,5 +1,6 @@
 package io.quorate.load.trace;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -61,7 +62,7 @@ final class TimeText {
             return WRONG;
         }
         final long ns = whole * unit + fraction(unit);
-        return at == to ? ns : small(from, unit);
+        return at == to ? ns : withExponent(from);
     }
 
     private static long unitOf(final long number) {
@@ -72,10 +73,16 @@ final class TimeText {
         return unit;
     }
 
-    /** Such as 1e-05. A spreadsheet's 1.7E+09 has lost the digits that matter. */
-    private long small(final int from, final long unit) {
+    /** Such as 1e-05 or 1.25E+00. A spreadsheet's 1.7E+09 has lost whole seconds, so every digit of them must be written. */
+    private long withExponent(final int from) {
         final String text = new String(bytes, from, end - from, StandardCharsets.ISO_8859_1);
-        return text.matches("[0-9](\\.[0-9]+)?[eE]-[0-9]{1,2}") ? Math.round(Double.parseDouble(text) * unit) : WRONG;
+        if (!text.matches("[0-9]([.,][0-9]{1,30})?[eE][-+]?[0-9]{1,2}")) {
+            return WRONG;
+        }
+        final BigDecimal number = new BigDecimal(text.replace(',', '.'));
+        final long unit = unitNs == ANY_UNIT ? unitOf(number.longValue()) : unitNs;
+        final BigDecimal ns = number.multiply(BigDecimal.valueOf(unit));
+        return number.scale() < 0 || ns.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) >= 0 ? WRONG : ns.longValue();
     }
 
     private long dateAndClock(final long year) {

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TraceReaderTest {
 
@@ -77,6 +79,21 @@ class TraceReaderTest {
         final Trace cut = Trace.scan(file("0,set,a,1\n1,se"), Trace.Limit.NONE, 1 << 20);
         assertEquals(1, cut.operations());
         assertTrue(cut.notes().get(0).startsWith("line 2, the last, is cut off"), cut.notes()::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1.25E+00, 1250000000",
+        "1e-05, 10000",
+        "1.20E+02, 120000000000",
+        "1.700000000250000000e+09, 1700000000250000000",
+        "1.700000000250e+12, 1700000000250000000",
+        "1.7E+09, -1",
+        "1.25E+03, -1",
+        "9e99, -1"
+    })
+    void shouldReadAnExponentOnlyWhenNoWholeDigitIsLost(final String text, final long ns) {
+        assertEquals(ns, new TimeText(TimeText.ANY_UNIT).parse(text.getBytes(UTF_8), 0, text.length()));
     }
 
     @Test
