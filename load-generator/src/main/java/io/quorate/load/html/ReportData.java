@@ -43,7 +43,8 @@ final class ReportData {
                 data.addProperty(name, text);
             }
         }
-        for (final String name : new String[] {"verdict", "load", "generator", "keySkew", "warmup", "failover"}) {
+        for (final String name :
+                new String[] {"verdict", "load", "generator", "keySkew", "warmup", "failover", "trace"}) {
             final JsonObject member = Members.object(json, name);
             if (member != null) {
                 data.add(name, member);

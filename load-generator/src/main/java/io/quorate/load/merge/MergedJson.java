@@ -38,8 +38,10 @@ final class MergedJson {
     private static final String MEASURED = "measuredNs";
     private static final String ASKED = "askedPerSecond";
     private static final String OFFERED = "offered";
-    private static final String KEY_SKEW = "keySkew";
     private static final String CAP_FULL = "capFullNs";
+
+    /** Members that tell of the load of all shards together, so that any shard's will do. */
+    private static final List<String> OF_WHOLE_LOAD = List.of("keySkew", "trace");
 
     /** A number that belongs to each shard and is not summed. */
     private static final String RUN_NUMBER = "runNumber";
@@ -72,12 +74,13 @@ final class MergedJson {
         final Map<String, Object> tags = new LinkedHashMap<>();
         totals.forEach((tag, times) -> tags.put(tag, RunJson.times(times)));
         run.put("tags", tags);
-        // It is told of the load of all shards together, so that each says the same.
-        shards.stream()
-                .map(shard -> Members.object(shard.json(), KEY_SKEW))
-                .filter(told -> !told.isEmpty())
-                .findFirst()
-                .ifPresent(told -> run.put(KEY_SKEW, told));
+        for (final String member : OF_WHOLE_LOAD) {
+            shards.stream()
+                    .map(shard -> Members.object(shard.json(), member))
+                    .filter(told -> !told.isEmpty())
+                    .findFirst()
+                    .ifPresent(told -> run.put(member, told));
+        }
         if (shards.stream().anyMatch(shard -> shard.json().has(Warmth.MEMBER))) {
             run.put(Warmth.MEMBER, Map.of(Warmth.SIGNS, signsOfWarmingUp(shards)));
         }

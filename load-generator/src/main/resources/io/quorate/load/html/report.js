@@ -736,6 +736,21 @@
     }
   };
 
+  const trace = () => {
+    const told = data.trace;
+    if (!told) {
+      return;
+    }
+    const about = told.sampleOneIn > 1 ? 'about ' : '';
+    card('Trace', sentence(whole(told.operations) + ' operations (' + told.format + ') on ' + about + whole(told.keys) + ' keys, of which '
+      + about + whole(told.keysReadFirst) + ' are read before they are written. The counts are of all shards together.'),
+    table([{name: 'in the trace', text: true}, {name: 'count'}, {name: 'replayed as', text: true}], (told.byName || []).map((each) => ({
+      names: 1,
+      cells: [each.name, whole(each.count), each.sentAs || badge('warn', 'not replayed: no counterpart')],
+    }))),
+    ...(told.notes || []).map((note) => el('p', 'legend', 'Note: ' + note + '.')));
+  };
+
   // ---- 3 over time
 
   const course = data.course;
@@ -1133,6 +1148,7 @@
   verdict();
   failover();
   summary();
+  trace();
   overTime();
   percentiles();
   nodes();

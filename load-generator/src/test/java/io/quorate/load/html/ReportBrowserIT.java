@@ -102,6 +102,33 @@ class ReportBrowserIT {
     }
 
     @Test
+    void shouldShowCountsAndKeepKeysAsTextWhenATraceWasReplayed() throws Exception {
+        final RunFolders run = new RunFolders(temp.resolve("run"));
+        run.write(RunFolders.json("finished", """
+                "trace": {"format": "csv", "operations": 1200, "keys": 3, "keysReadFirst": 2, "sampleOneIn": 1,
+                  "byName": [{"name": "set", "count": 1200, "sentAs": "put"}, {"name": "<b>", "count": 7}],
+                  "notes": ["line 9 is cut off"]}"""));
+        Files.writeString(run.folder().resolve("violations.jsonl"), """
+                {"key": "=1+1"}
+                {"key": "</script><script>"}
+                {"key": "007"}
+                """);
+        final Chromium.Opened opened = opened(run.folder());
+
+        assertEquals(List.of(), opened.console());
+        for (final String text : List.of(
+                "1,200 operations (csv) on 3 keys, of which 2",
+                ">&lt;b&gt;<",
+                "not replayed: no counterpart<",
+                "Note: line 9 is cut off.",
+                ">=1+1<",
+                ">&lt;/script&gt;&lt;script&gt;<",
+                ">007<")) {
+            assertTrue(opened.dom().contains(text), text);
+        }
+    }
+
+    @Test
     void shouldShowARunThatWasCutOff() throws Exception {
         final RunFolders run = new RunFolders(temp.resolve("run"));
         run.times(0, "rt.get.ok", MS_NS);
