@@ -1146,6 +1146,7 @@
                   <include>**/DeletedKeysIT.java</include>
                   <include>**/ExpiredKeysIT.java</include>
                   <include>**/ChangingClusterIT.java</include>
+                  <include>**/LongTraceIT.java</include>
                 </includes>
                 <systemPropertyVariables>
                   <quorate.scale.keys>5000000</quorate.scale.keys>
