@@ -165,10 +165,10 @@ public final class TraceReader implements AutoCloseable {
                         + Formats.FIX);
     }
 
-    /** Empty cells, a comment, the first answer to MONITOR, or a spreadsheet's hint. */
+    /** Empty cells, a comment, the first answer to MONITOR, or a spreadsheet's hint. Its #N/A is no comment. */
     private boolean saysNothing() {
         return new String(lines.bytes(), lines.start(), lines.end() - lines.start(), StandardCharsets.ISO_8859_1)
-                .matches("(?s)[\\s,;|\"]*+(#.*|\\+?OK\\s*|sep=.*)?");
+                .matches("(?s)[\\s,;|\"]*+(#(\\s.*)?|\\+?OK\\s*|sep=.*)?");
     }
 
     /** {@return the current operation's time, in nanoseconds after that of the first; never less than the one before} */

@@ -81,6 +81,13 @@ class TraceReaderTest {
         assertTrue(cut.notes().get(0).startsWith("line 2, the last, is cut off"), cut.notes()::toString);
     }
 
+    @Test
+    void shouldNameTheLineWhenTheFirstOperationHasASpreadsheetsError() throws IOException {
+        final Trace trace = Trace.scan(file("# note\n#N/A,set,a,1\n1,set,b,1\n"), Trace.Limit.NONE, 1 << 20);
+
+        assertTrue(trace.notes().toString().contains("line 2 is neither"), trace.notes()::toString);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "1.25E+00, 1250000000",
