@@ -61,6 +61,9 @@ class RepeatedOptionsTest {
             "client-zone",
             "hash-key-file",
             "workload",
+            "trace",
+            "speed",
+            "ttl",
             "slo",
             "plugin-path",
             "data",
@@ -94,6 +97,7 @@ class RepeatedOptionsTest {
         final Path odd = Files.createDirectory(temp.resolve("a:#$x%'\"\\{}"));
         final Path key = Files.writeString(odd.resolve("key"), "00112233445566778899aabbccddeeff");
         final Path trace = Files.writeString(odd.resolve("trace"), "0\n");
+        final Path traffic = Files.writeString(odd.resolve("traffic"), "time,op,key,size\n0,set,a,64\n9,get,a,64\n");
         values.put("replication-factor", List.of("3", "5"));
         values.put("hash", List.of("xxh3-64", "murmur3-32"));
         values.put("hash-key-file", List.of(key + " --hash=siphash-2-4"));
@@ -131,6 +135,9 @@ class RepeatedOptionsTest {
         values.put("workload", List.of("ycsb-a", "ycsb-d", "ycsb-f", "mix:get=1,put=2"));
         values.put("mix", List.of("get=3,delete=2", "rmw=1"));
         values.put("key-dist", List.of("zipf:0.5", "ycsb-zipf", "hotspot:20/80", "exp:95/14", "seq", "trace:" + trace));
+        values.put("trace", List.of(traffic.toString()));
+        values.put("speed", List.of("2 --trace=" + traffic, "0.5 --trace=" + traffic));
+        values.put("ttl", List.of("30s", "1.5m"));
         values.put("no-preload", List.of("true", "false"));
         values.put("loaded", List.of("true --seed=1", "false"));
         values.put("check", List.of("off", "integrity", "ATOMIC"));
