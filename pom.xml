@@ -117,6 +117,7 @@
     <!-- The starter is compiled against both, and runs on either. -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-boot4.version>4.0.10</spring-boot4.version>
+    <zstd-jni.version>1.5.7-9</zstd-jni.version>
     <uplot.version>1.6.30</uplot.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
@@ -454,6 +455,11 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>uplot</artifactId>
         <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd-jni.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
@@ -1164,6 +1170,7 @@
                   <include>**/DeletedKeysIT.java</include>
                   <include>**/ExpiredKeysIT.java</include>
                   <include>**/ChangingClusterIT.java</include>
+                  <include>**/LongTraceIT.java</include>
                 </includes>
                 <systemPropertyVariables>
                   <quorate.scale.keys>5000000</quorate.scale.keys>

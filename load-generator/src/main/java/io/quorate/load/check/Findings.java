@@ -1,5 +1,6 @@
 package io.quorate.load.check;
 
+import io.quorate.validation.KeyText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -10,6 +11,7 @@ final class Findings {
 
     private final Register register;
     private final Violations violations;
+    private final Losses losses;
     private final Ages ages = new Ages();
     private final LongAdder reads = new LongAdder();
     private volatile long loadBegan = 1;
@@ -17,6 +19,7 @@ final class Findings {
     Findings(final Register register, final ViolationSink sink) {
         this.register = register;
         this.violations = new Violations(sink);
+        this.losses = new Losses(register.settings().keyCount());
     }
 
     /** Sets the time from which violations are dated. */
@@ -52,6 +55,9 @@ final class Findings {
         if (kind == null) {
             return;
         }
+        if (kind.isAgeOnly() && register.settings().promised()) {
+            losses.add(keyIndex, against, isAbsent);
+        }
         final long newer = NewestWrites.began(against);
         if (kind.isAgeOnly() && !register.settings().promised()) {
             final long acknowledged = reading.acknowledged();
@@ -64,7 +70,7 @@ final class Findings {
                     kind,
                     operation,
                     keyIndex,
-                    new String(key, StandardCharsets.UTF_8),
+                    text(key),
                     tells ? reading.stamp().run() : Violation.NONE,
                     tells ? reading.stamp().writeId() : Violation.NONE,
                     sinceLoad(reading.acknowledged()),
@@ -74,12 +80,22 @@ final class Findings {
         }
     }
 
+    /** The keys of a trace may be any bytes. */
+    private static String text(final byte[] key) {
+        final String text = new String(key, StandardCharsets.ISO_8859_1);
+        return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? text : KeyText.of(key);
+    }
+
     private long sinceLoad(final long time) {
         return time == Instants.NONE || time == Instants.NEVER ? Violation.NONE : time - loadBegan;
     }
 
     List<Violation> violations() {
         return violations.kept();
+    }
+
+    LostWrites lostWrites() {
+        return losses.sum();
     }
 
     CheckSummary summary() {

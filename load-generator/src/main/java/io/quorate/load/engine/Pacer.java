@@ -2,7 +2,6 @@ package io.quorate.load.engine;
 
 import io.quorate.load.record.Histograms;
 import io.quorate.load.record.RunRecorder;
-import io.quorate.load.workload.PlannedOperation;
 import io.quorate.target.Outcome;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.NanoClock;
@@ -20,7 +19,6 @@ final class Pacer extends Sender {
     private final RunRecorder recorder;
     private final NanoClock clock;
     private final TraceCursor cursor;
-    private final PlannedOperation scratch;
     private final long windowEndNs;
     private final Histogram lateness = Histograms.empty();
     private final long startNs;
@@ -39,14 +37,23 @@ final class Pacer extends Sender {
             final RunRecorder recorder,
             final NanoClock clock,
             final long startNs) {
+        this(plan, new TraceCursor(plan, number, plan.pacers()), pool, recorder, clock, startNs);
+    }
+
+    Pacer(
+            final LoadPlan plan,
+            final TraceCursor cursor,
+            final SlotPool pool,
+            final RunRecorder recorder,
+            final NanoClock clock,
+            final long startNs) {
         this.plan = plan;
         this.pool = pool;
         this.recorder = recorder;
         this.clock = clock;
         this.startNs = startNs;
         this.unblockedNs = startNs;
-        this.cursor = new TraceCursor(plan, number, plan.pacers());
-        this.scratch = plan.workload().newOutline();
+        this.cursor = cursor;
         this.windowEndNs = startNs + plan.totalNs();
         pool.window(startNs + plan.warmupNs(), windowEndNs);
     }
@@ -99,7 +106,7 @@ final class Pacer extends Sender {
 
     private void send(final OperationSlot slot, final long dueNs) {
         final boolean measured = cursor.isMeasured();
-        plan.workload().plan(cursor.index(), slot.plan());
+        cursor.plan(slot.plan());
         final long sendNs = clock.nanoTime();
         if (measured) {
             offered++;
@@ -136,8 +143,7 @@ final class Pacer extends Sender {
     }
 
     private void recordNotSent(final Outcome outcome, final long soFarNs) {
-        plan.workload().outline(cursor.index(), scratch);
-        recorder.recordNotSent(scratch.type(), outcome, soFarNs);
+        recorder.recordNotSent(cursor.type(), outcome, soFarNs);
     }
 
     /** What was due while the cap was full is late because of the target, not of this program. */

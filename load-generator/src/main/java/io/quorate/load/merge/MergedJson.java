@@ -5,6 +5,7 @@ import static java.util.Comparator.naturalOrder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.quorate.load.failover.Failover;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.JsonText;
@@ -37,8 +38,10 @@ final class MergedJson {
     private static final String MEASURED = "measuredNs";
     private static final String ASKED = "askedPerSecond";
     private static final String OFFERED = "offered";
-    private static final String KEY_SKEW = "keySkew";
     private static final String CAP_FULL = "capFullNs";
+
+    /** Members that tell of the load of all shards together, so that any shard's will do. */
+    private static final List<String> OF_WHOLE_LOAD = List.of("keySkew", "trace");
 
     /** A number that belongs to each shard and is not summed. */
     private static final String RUN_NUMBER = "runNumber";
@@ -71,12 +74,13 @@ final class MergedJson {
         final Map<String, Object> tags = new LinkedHashMap<>();
         totals.forEach((tag, times) -> tags.put(tag, RunJson.times(times)));
         run.put("tags", tags);
-        // It is told of the load of all shards together, so that each says the same.
-        shards.stream()
-                .map(shard -> Members.object(shard.json(), KEY_SKEW))
-                .filter(told -> !told.isEmpty())
-                .findFirst()
-                .ifPresent(told -> run.put(KEY_SKEW, told));
+        for (final String member : OF_WHOLE_LOAD) {
+            shards.stream()
+                    .map(shard -> Members.object(shard.json(), member))
+                    .filter(told -> !told.isEmpty())
+                    .findFirst()
+                    .ifPresent(told -> run.put(member, told));
+        }
         if (shards.stream().anyMatch(shard -> shard.json().has(Warmth.MEMBER))) {
             run.put(Warmth.MEMBER, Map.of(Warmth.SIGNS, signsOfWarmingUp(shards)));
         }
@@ -86,6 +90,10 @@ final class MergedJson {
         final JsonObject counters = counters(shards);
         if (!counters.isEmpty()) {
             run.put(CounterText.MEMBER, counters);
+        }
+        final JsonObject failover = MergedFailover.of(shards);
+        if (!failover.isEmpty()) {
+            run.put(Failover.MEMBER, failover);
         }
         final JsonObject client = new JsonObject();
         shards.forEach(shard -> Members.addNumbers(client, Members.object(shard.json(), "client")));

@@ -1,5 +1,10 @@
 package io.quorate.load.workload;
 
+import io.quorate.load.trace.TraceKeys;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
 /**
  * One planned operation of a load: a mutable object that a {@link Workload} refills.
  *
@@ -8,8 +13,16 @@ package io.quorate.load.workload;
  */
 public final class PlannedOperation {
 
-    private final byte[] key;
-    private final byte[] value;
+    /** The index of a key that the check does not follow. */
+    static final int UNCHECKED = TraceKeys.NOT_SAMPLED;
+
+    /** Arrays for longer keys are not kept: all their lengths together would fill the heap. */
+    private static final int LONGEST_KEPT_KEY = 512;
+
+    private final List<PlannedOperation> parts = new ArrayList<>();
+    private byte[] key;
+    private byte[][] keysByLength = new byte[0][];
+    private byte[] value;
     private final ValueStamp stamp = new ValueStamp();
     private long index;
     private long draw;
@@ -17,6 +30,8 @@ public final class PlannedOperation {
     private OperationType action = OperationType.GET;
     private int keyIndex;
     private int valueLength;
+    private long ttlMs;
+    private int partCount;
 
     PlannedOperation(final int keyBytes, final int valueBytes) {
         this.key = new byte[keyBytes];
@@ -35,6 +50,46 @@ public final class PlannedOperation {
         action = newType == OperationType.RMW ? OperationType.GET : newType;
         keyIndex = newKeyIndex;
         valueLength = newValueLength;
+        ttlMs = 0;
+        partCount = 0;
+    }
+
+    void expireAfter(final long newTtlMs) {
+        ttlMs = newTtlMs;
+    }
+
+    /** Adds the get of a key to a multi-get, and returns it for its key to be written. */
+    PlannedOperation addPart(final int partKeyIndex) {
+        if (partCount == parts.size()) {
+            parts.add(new PlannedOperation(key.length, 0));
+        }
+        final PlannedOperation part = parts.get(partCount++);
+        part.set(index, draw, OperationType.GET, partKeyIndex, 0);
+        return part;
+    }
+
+    /** Makes the key so long, and returns it to be filled. A target takes all of an array as the key. */
+    byte[] keyOfLength(final int length) {
+        if (length > LONGEST_KEPT_KEY) {
+            key = key.length == length ? key : new byte[length];
+            return key;
+        }
+        if (length >= keysByLength.length) {
+            keysByLength = Arrays.copyOf(keysByLength, length + 1);
+        }
+        if (keysByLength[length] == null) {
+            keysByLength[length] = new byte[length];
+        }
+        key = keysByLength[length];
+        return key;
+    }
+
+    void useValue(final byte[] newValue) {
+        value = newValue;
+    }
+
+    void leaveUnchecked() {
+        keyIndex = UNCHECKED;
     }
 
     /** Which of the seed's random numbers are its own. */
@@ -78,6 +133,30 @@ public final class PlannedOperation {
     /** {@return the index of its key; an insert takes the next free one} */
     public int keyIndex() {
         return keyIndex;
+    }
+
+    /** {@return whether the check follows its key; if not, {@link #keyIndex} is negative} */
+    public boolean isChecked() {
+        return keyIndex != UNCHECKED;
+    }
+
+    /** {@return how long its value lives, in milliseconds; 0 if it does not expire} */
+    public long ttlMs() {
+        return ttlMs;
+    }
+
+    /** {@return how many keys a multi-get reads; 0 for any other operation} */
+    public int parts() {
+        return partCount;
+    }
+
+    /**
+     * {@return the get of one key of a multi-get}
+     *
+     * @param position 0 to {@link #parts}, exclusive
+     */
+    public PlannedOperation part(final int position) {
+        return parts.get(position);
     }
 
     /** {@return the key, which fills the array} */

@@ -70,6 +70,15 @@ public record Preset(
                         : "there is no workload of that name");
     }
 
+    /**
+     * {@return whether a text is meant for {@link #parse}, whatever files there are}
+     *
+     * @param text the value of an option
+     */
+    public static boolean isName(final String text) {
+        return text.startsWith(MIX) || ALL.stream().anyMatch(preset -> preset.name.equals(text));
+    }
+
     private static String names() {
         return String.join(", ", ALL.stream().map(Preset::name).toList());
     }

@@ -6,6 +6,7 @@ import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.load.ConfigOptions;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.option.load.PacingOptions;
+import io.quorate.load.cli.option.load.TraceOptions;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.LaterOptions;
@@ -14,6 +15,7 @@ import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.meet.Meeting;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.workload.RateProfile;
+import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Promise;
@@ -113,6 +115,9 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable String startAt;
 
     @Mixin
+    private TraceOptions trace;
+
+    @Mixin
     private LoadModelOptions loop;
 
     @Mixin
@@ -128,6 +133,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Mixin
     private CheckOptions check;
+
+    @Mixin
+    private SideOptions side;
 
     @Option(
             names = "--slo",
@@ -152,6 +160,7 @@ public final class RunCommand implements Callable<Integer> {
     private void check() {
         final PacingOptions load = options.load();
         loop.check();
+        trace.check(load);
         meet.check(loop.shard(), startAt != null);
         options.check(inFlight());
         load.checkRate("--rate", rate);
@@ -164,11 +173,13 @@ public final class RunCommand implements Callable<Integer> {
 
     private int run(final @Nullable Meeting meeting) throws IOException, InterruptedException {
         final StartAt start = start();
-        final Workload planned = options.newWorkload();
+        final Workload planned =
+                trace.isSet() ? trace.workload(options, schedule(), longest(), operations) : options.newWorkload();
         final List<Objective> parsed = options.objectives(objectives, planned.mix());
         final LoadPlan plan = plan(planned);
         checkInserts(plan);
         final Map<String, @Nullable Object> decided = options.decided(planned);
+        decided.putAll(trace.decided(options.load()));
         decided.put("check", checkInForce(planned));
         if (isLimitedByCountOnly()) {
             final long wholeSeconds = TimeUnit.NANOSECONDS.toSeconds(plan.durationNs() - 1) + 1;
@@ -186,14 +197,18 @@ public final class RunCommand implements Callable<Integer> {
             resolved.put("loaded", "false");
             resolved.put("no-preload", "true");
         }
-        final String digest = planned.keyChoice().traceDigest();
+        final Replay replay = planned.replay();
+        final String digest = replay == null
+                ? planned.keyChoice().traceDigest()
+                : replay.trace().digest();
         if (digest != null) {
             resolved.put(LaterOptions.TRACE_DIGEST, digest);
         }
         if (loop.shard().isShard()) {
             resolved.put(ConfigOptions.RUN_ID, ConfigOptions.runId(resolved));
         }
-        final Run run = new Run(spec, options, plan, check, parsed, firstValues(), start, describeLoop(), resolved);
+        final Run run =
+                new Run(spec, options, plan, check, side, parsed, firstValues(), start, describeLoop(), resolved);
         if (meeting == null) {
             return run.call();
         }
@@ -241,19 +256,29 @@ public final class RunCommand implements Callable<Integer> {
         return options.workload().isPreloaded() ? InitialValues.WRITTEN : InitialValues.UNKNOWN;
     }
 
-    private LoadPlan plan(final Workload planned) {
-        final Schedule schedule;
+    private Schedule schedule() {
         try {
             final RateProfile profile = steps == null ? RateProfile.constant(rate) : RateProfile.parseSteps(steps);
-            schedule = options.load().schedule(options.workload().seed(), profile);
+            return options.load().schedule(options.workload().seed(), profile);
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, "--" + e.getMessage());
         }
-        final Duration longest = isLimitedByCountOnly() ? PacingOptions.LONGEST : duration;
-        final LoadPlan.Builder builder = loop.apply(options.plan(planned, schedule, longest, inFlight()));
-        final LoadPlan plan = operations == null
-                ? builder.build()
-                : builder.operations(operations).build();
+    }
+
+    private Duration longest() {
+        return isLimitedByCountOnly() ? PacingOptions.LONGEST : duration;
+    }
+
+    private LoadPlan plan(final Workload planned) {
+        final LoadPlan.Builder builder = loop.apply(options.plan(planned, schedule(), longest(), inFlight()));
+        final LoadPlan plan;
+        try {
+            plan = operations == null
+                    ? builder.build()
+                    : builder.operations(operations).build();
+        } catch (final IllegalArgumentException e) {
+            throw new UsageError(spec, "--" + e.getMessage(), e);
+        }
         if (plan.isCutShort() && isLimitedByCountOnly()) {
             throw new UsageError(
                     spec, "--ops=" + operations + " takes more than 24h at this rate: lower it, or raise the rate");
@@ -262,7 +287,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private boolean isLimitedByCountOnly() {
-        return operations != null && !ResolvedConfig.isSet(spec, "duration");
+        return (operations != null || trace.isSet()) && !ResolvedConfig.isSet(spec, "duration");
     }
 
     private int inFlight() {
@@ -289,6 +314,9 @@ public final class RunCommand implements Callable<Integer> {
     private String describeLoop() {
         if (loop.isClosed()) {
             return String.format(Locale.ROOT, "CLOSED LOOP of %,d", loop.inFlight(0));
+        }
+        if (trace.isTimed()) {
+            return trace.describe();
         }
         final String open = options.load().describe(rate);
         return steps == null ? open : open + ", steps " + steps;

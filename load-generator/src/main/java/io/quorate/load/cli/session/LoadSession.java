@@ -119,7 +119,7 @@ public final class LoadSession implements AutoCloseable {
         final Preload preload = new Preload(
                         workload, target, PRELOAD_CONCURRENCY, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS)
                 .shard(shard, shards);
-        final PreloadProgress shown = new PreloadProgress(System.err, output.style(), workload.keyCount());
+        final PreloadProgress shown = new PreloadProgress(System.err, output.style(), workload.preloadedKeys());
         final String problem = preload.run(shown::begun, interruption::isRequested);
         shown.end();
         if (problem != null) {
@@ -170,6 +170,11 @@ public final class LoadSession implements AutoCloseable {
         final long patienceNs = client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS;
         return new CounterReader(target, workload, counters, PRELOAD_CONCURRENCY, patienceNs)
                 .read(isChosen, interruption::isRequested);
+    }
+
+    /** {@return a reader of the workload's keys on this target} */
+    public KeyReader keyReader(final Workload workload, final KeyReader.Judge judge) {
+        return new KeyReader(target, workload, judge, client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS);
     }
 
     /** {@return how long the JIT compilers of this program and of the nodes that it started have worked} */

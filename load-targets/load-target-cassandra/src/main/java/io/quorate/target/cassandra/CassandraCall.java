@@ -9,6 +9,7 @@ import io.quorate.target.Target;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,14 @@ final class CassandraCall implements Target.Call, BiConsumer<@Nullable AsyncResu
                         ? statements.put().bind(content, name)
                         : statements.put().bind(name, content),
                 false);
+    }
+
+    /** Cassandra counts from the start of the second in which it gets a write, so the TTL is a second longer. */
+    @Override
+    public void putExpiring(final byte[] key, final byte[] value, final int valueLength, final long ttlMs) {
+        final int seconds = (int) Math.min(Integer.MAX_VALUE, TimeUnit.MILLISECONDS.toSeconds(ttlMs - 1) + 2);
+        final ByteBuffer content = ByteBuffer.wrap(Arrays.copyOf(value, valueLength));
+        send(statements.putExpiring().bind(seconds, content, ByteBuffer.wrap(key.clone())), false);
     }
 
     @Override
