@@ -28,7 +28,8 @@ final class ConfigNames {
             final String name = name(option);
             if (option.longestName().startsWith(PREFIX)
                     // Hidden options exist for old command lines. In a file, they are meant for another command.
-                    && !option.hidden()
+                    // But one holds the rest of a URL, which a repeated run needs.
+                    && (!option.hidden() || name.equals("client-url"))
                     && !option.usageHelp()
                     && !option.versionHelp()
                     && !name.equals(AT)
