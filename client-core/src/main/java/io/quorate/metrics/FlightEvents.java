@@ -8,6 +8,7 @@ import jdk.jfr.Category;
 import jdk.jfr.Description;
 import jdk.jfr.Enabled;
 import jdk.jfr.Event;
+import jdk.jfr.FlightRecorder;
 import jdk.jfr.Label;
 import jdk.jfr.Name;
 import jdk.jfr.SettingControl;
@@ -36,7 +37,7 @@ public final class FlightEvents {
      * @param error why it failed, or null
      */
     public static void operation(final byte operation, final long latencyNs, final @Nullable QuorateException error) {
-        if (PRESENT && OperationEvent.PROBE.isEnabled() && latencyNs >= LatencyThreshold.minNs) {
+        if (mayRecord() && OperationEvent.PROBE.isEnabled() && latencyNs >= LatencyThreshold.minNs) {
             final OperationEvent event = new OperationEvent();
             event.operation = nameOf(operation);
             event.latencyNs = latencyNs;
@@ -52,7 +53,7 @@ public final class FlightEvents {
      * @param node member name
      */
     public static void retry(final byte operation, final String node) {
-        if (PRESENT && RetryEvent.PROBE.isEnabled()) {
+        if (mayRecord() && RetryEvent.PROBE.isEnabled()) {
             final RetryEvent event = new RetryEvent();
             event.operation = nameOf(operation);
             event.node = node;
@@ -67,7 +68,7 @@ public final class FlightEvents {
      * @param dropped why it was dropped, or null if it was sent
      */
     public static void repair(final String node, final @Nullable String dropped) {
-        if (PRESENT && RepairEvent.PROBE.isEnabled()) {
+        if (mayRecord() && RepairEvent.PROBE.isEnabled()) {
             final RepairEvent event = new RepairEvent();
             event.node = node;
             event.dropped = dropped;
@@ -83,7 +84,7 @@ public final class FlightEvents {
      * @param cause why not, or null
      */
     public static void connection(final String node, final boolean connected, final @Nullable String cause) {
-        if (PRESENT && ConnectionEvent.PROBE.isEnabled()) {
+        if (mayRecord() && ConnectionEvent.PROBE.isEnabled()) {
             final ConnectionEvent event = new ConnectionEvent();
             event.node = node;
             event.connected = connected;
@@ -100,7 +101,7 @@ public final class FlightEvents {
      * @param members member names
      */
     public static void ringChange(final long previousEpoch, final long epoch, final List<String> members) {
-        if (PRESENT && RingChangeEvent.PROBE.isEnabled()) {
+        if (mayRecord() && RingChangeEvent.PROBE.isEnabled()) {
             final RingChangeEvent event = new RingChangeEvent();
             event.previousEpoch = previousEpoch;
             event.epoch = epoch;
@@ -116,12 +117,17 @@ public final class FlightEvents {
      * @param error names the limit
      */
     public static void overload(final byte operation, final QuorateException error) {
-        if (PRESENT && OverloadEvent.PROBE.isEnabled()) {
+        if (mayRecord() && OverloadEvent.PROBE.isEnabled()) {
             final OverloadEvent event = new OverloadEvent();
             event.operation = nameOf(operation);
             event.reason = error.getMessage();
             event.commit();
         }
+    }
+
+    /** Loading an event's class starts the recorder's machinery, which takes a cold JVM a fifth of a second. */
+    private static boolean mayRecord() {
+        return PRESENT && FlightRecorder.isInitialized();
     }
 
     private static String nameOf(final byte operation) {
