@@ -289,6 +289,11 @@ final class AtomicKeysTest {
             node.crash();
             node.restart();
         }
+        // The client dials again after a pause, which may be longer than the retries of a get.
+        while (client.nodes().stream().anyMatch(node -> node.lastProblem() != null)) {
+            assertFalse(Thread.currentThread().isInterrupted(), "the client has not reconnected");
+            Thread.onSpinWait();
+        }
 
         assertEquals(
                 written,

@@ -1,4 +1,4 @@
-package io.quorate.transport.grpc;
+package io.quorate.transport.direct;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +8,8 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.SystemEnv;
+import io.quorate.transport.grpc.GrpcNodeServer;
+import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -32,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeExampleTest {
 
     private static final Pattern EXAMPLE = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
-    private static final String LAST_STATEMENT = "    client.async()";
-    private static final Pattern SERVERS = Pattern.compile("\"127\\.0\\.0\\.1:7001[^\"]*\"");
+    private static final String LAST_STATEMENT = "    System.out.println(client";
+    private static final Pattern SERVERS = Pattern.compile("\"quorate://127\\.0\\.0\\.1:7001[^\"]*\"");
 
     @Test
     void shouldPrintWhatWasPutWhenTheExampleRuns(@TempDir final Path directory)
@@ -47,27 +49,25 @@ class ReadmeExampleTest {
             final String target = members.stream().map(NodeDescriptor::name).collect(Collectors.joining(","));
             final String printed = run(compile(directory, exampleAgainst(target)));
 
-            final List<String> lines = printed.lines().toList();
-            assertEquals(3, lines.size(), printed);
-            assertTrue(lines.get(0).matches("hello \\S+@[0-9a-f]{16}"), printed);
-            assertEquals("5 bytes", lines.get(1));
-            assertEquals("hello", lines.get(2));
+            assertEquals(List.of("4 bytes", "Zoë"), printed.lines().toList());
         } finally {
             servers.forEach(GrpcNodeServer::close);
         }
     }
 
-    /** The first example, with the second one where its reader would put it: inside the try, before the last statement. */
+    /** The first example, with that of callbacks where its reader would put it: inside the try, before the last statement. */
     private static String exampleAgainst(final String target) throws IOException {
         final Matcher example = EXAMPLE.matcher(Files.readString(Path.of("..", "README.md"), StandardCharsets.UTF_8));
         assertTrue(example.find(), "the README has no Java example");
         final String first = example.group(1);
-        assertTrue(example.find(), "the README has no example of callbacks");
+        do {
+            assertTrue(example.find(), "the README has no example of callbacks");
+        } while (!example.group(1).contains("callbacks()"));
         final String both = first.replace(LAST_STATEMENT, example.group(1) + LAST_STATEMENT);
         assertTrue(both.length() > first.length(), "the first example has no " + LAST_STATEMENT.strip());
         final Matcher servers = SERVERS.matcher(both);
         assertTrue(servers.find(), "the example names no servers");
-        return servers.replaceFirst('"' + target + '"');
+        return servers.replaceFirst("\"quorate://" + target + "?dial-timeout=60s&timeout=60s\"");
     }
 
     private static String linesOf(final String example, final boolean imports) {
@@ -94,6 +94,8 @@ class ReadmeExampleTest {
                 messages,
                 messages,
                 "-proc:none",
+                "-encoding",
+                "UTF-8",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "-d",
