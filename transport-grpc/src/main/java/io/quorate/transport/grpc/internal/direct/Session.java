@@ -157,6 +157,7 @@ final class Session implements OpenRequests.Protocol {
     /** Writes the answers, and as many pieces as the client and the socket have room for. */
     void flush() {
         packer.send();
+        packer.rest();
         do {
             if (large.canWrite() && unreadBytes == 0) {
                 writePieces();
@@ -164,7 +165,6 @@ final class Session implements OpenRequests.Protocol {
             out.flush();
             if (!channel.isWritable() && channel.isActive() && !isOver) {
                 countUnread();
-                packer.shrink();
             }
         } while (large.canWrite() && unreadBytes == 0 && channel.isActive());
     }

@@ -7,13 +7,14 @@ import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.frame.ReplyFrameWriter;
 import io.quorate.transport.grpc.internal.wire.FrameSizes;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Packs a node's answers into frames. Passes a frame on when it is full, when the next answer does not fit its header,
  * or on request. The header identifies the node once per frame, so an answer with another epoch starts a new frame.
  *
- * <p><b>Threads.</b> One event loop. <b>Allocation.</b> None once its buffer has grown, except for failures.
+ * <p><b>Threads.</b> One event loop. <b>Allocation.</b> None in steady state, except for failures.
  */
 public final class ReplyPacker {
 
@@ -23,8 +24,14 @@ public final class ReplyPacker {
         void onFrame(ByteBuffer frame, int length);
     }
 
+    /** Buffers for the largest frame, which the packers of an event loop borrow when their own is too small. */
+    private static final ThreadLocal<ArrayDeque<ByteBuffer>> SPARES = ThreadLocal.withInitial(ArrayDeque::new);
+
+    private static final int MAX_SPARES = 32;
+
     private final Receiver receiver;
-    private ByteBuffer frame = ByteBuffer.allocate(FrameSizes.INITIAL_BYTES);
+    private final ByteBuffer own = ByteBuffer.allocate(FrameSizes.INITIAL_BYTES);
+    private ByteBuffer frame = own;
     private int count;
     private int at = FrameFormat.REPLY_FRAME_HEADER_BYTES;
     private boolean attributed;
@@ -104,10 +111,14 @@ public final class ReplyPacker {
         receiver.onFrame(frame, length);
     }
 
-    /** Lets go of a grown buffer, if it is empty. Nothing else bounds the buffers of clients that do not read. */
-    public void shrink() {
-        if (count == 0 && frame.capacity() > FrameSizes.INITIAL_BYTES) {
-            frame = ByteBuffer.allocate(FrameSizes.INITIAL_BYTES);
+    /** Gives a borrowed buffer back, if it is empty. Kept, those of a thousand streams would fill a small heap. */
+    public void rest() {
+        if (count == 0 && frame.capacity() > own.capacity()) {
+            final ArrayDeque<ByteBuffer> spares = SPARES.get();
+            if (spares.size() < MAX_SPARES) {
+                spares.push(frame);
+            }
+            frame = own;
         }
     }
 
@@ -116,7 +127,8 @@ public final class ReplyPacker {
             send();
         }
         if (at + entryBytes > frame.capacity()) {
-            frame = FrameSizes.grown(frame, at, at + entryBytes);
+            final ByteBuffer spare = SPARES.get().poll();
+            frame = (spare == null ? ByteBuffer.allocate(FrameFormat.MAX_FRAME_BYTES) : spare).put(0, frame, 0, at);
         }
     }
 

@@ -238,9 +238,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
             onFault(e);
             return;
         }
-        if (requests.isInFrame() && !call.isReady()) {
-            replies.packer().shrink();
-        }
+        replies.packer().rest();
         share.rest();
         readOn();
         endWhenIdle();

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Sends a node's answers on a stream, and counts what the client has not read. Confined to one event loop. */
 final class ReplyFrames {
     private static final Logger LOG = LoggerFactory.getLogger(ReplyFrames.class);
+    private static final ByteBuffer NO_FRAME = ByteBuffer.allocate(0);
     private static final int MAX_BYTES_AHEAD = 256 << 10;
 
     private final ServerCall<InputStream, InputStream> call;
@@ -94,6 +95,8 @@ final class ReplyFrames {
 
     private void send(final ByteBuffer frame, final int length) {
         call.sendMessage(outgoing.of(frame, length));
+        // gRPC has copied it. A stream must not keep the buffer alive.
+        outgoing.of(NO_FRAME, 0);
         if (call.isReady()) {
             caughtUp();
         } else {
