@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class BlockingCall<T> extends Patient implements ForkJoinPool.ManagedBlocker {
 
     /*
-     * The decider writes the result, then checks for a waiter. The caller registers as the waiter, then checks for a result. All three fields
+     * The decider writes the result, then checks for a waiter. The caller registers as the waiter, then checks for a result. Both fields
      * are volatile, so at least one of them sees the other, and a parked caller is always unparked. If the decision comes inside the caller's
      * own call, or before the caller waits, there is no waiter to wake.
      *
@@ -34,8 +34,9 @@ public final class BlockingCall<T> extends Patient implements ForkJoinPool.Manag
 
     private final ResultReader<T> reader;
     private final Env env;
-    private volatile @Nullable T result;
-    private volatile @Nullable Throwable error;
+    /** The result, or a Throwable. One field for both keeps this object at 40 bytes. */
+    private volatile @Nullable Object end;
+
     private volatile @Nullable Thread waiter;
     private long giveUpNs;
 
@@ -73,12 +74,13 @@ public final class BlockingCall<T> extends Patient implements ForkJoinPool.Manag
 
     /** {@return the error of a decided call, or null} */
     public @Nullable Throwable error() {
-        return error;
+        return end instanceof Throwable error ? error : null;
     }
 
     /** {@return the result of a decided call, null if it failed} */
+    @SuppressWarnings("unchecked") // only the reader's result is stored there
     public @Nullable T result() {
-        return result;
+        return end instanceof Throwable ? null : (T) end;
     }
 
     /** Parks once; may wake up spuriously. */
@@ -104,20 +106,20 @@ public final class BlockingCall<T> extends Patient implements ForkJoinPool.Manag
     }
 
     private boolean isDecided() {
-        return result != null || error != null;
+        return end != null;
     }
 
     private void decided(final OperationView view) {
         try {
             final QuorateException failure = view.error();
             if (failure != null) {
-                error = failure;
+                end = failure;
             } else {
-                result = reader.read(view);
+                end = reader.read(view);
             }
         } catch (final Throwable fault) {
             // For example out of memory for a large value. The caller must learn of it, or it would wait forever.
-            error = fault;
+            end = fault;
         }
         final Thread waiting = waiter;
         if (waiting != null) {
