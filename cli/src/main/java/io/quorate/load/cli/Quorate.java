@@ -105,6 +105,10 @@ public final class Quorate implements Runnable {
             AutoComplete.GenerateCompletion.class,
             HelpCommand.class);
 
+    /** Commands that have {@code --config}. */
+    private static final List<Class<?>> TAKE_CONFIG =
+            List.of(LoadCommand.class, RunCommand.class, SearchCommand.class, SweepCommand.class);
+
     /** Commands that describe the others. */
     private static final Set<Class<?>> ABOUT_ALL = Set.of(AutoComplete.GenerateCompletion.class, HelpCommand.class);
 
@@ -129,7 +133,7 @@ public final class Quorate implements Runnable {
 
     /** Runs a command line as Java received it. */
     static int run(final StandardOutput out, final PrintWriter err, final String... args) {
-        final CommandLine commandLine = commandLine(neededBy(args))
+        final CommandLine commandLine = commandLineFor(args)
                 .setOut(new PrintWriter(out.stream(), true, StandardCharsets.UTF_8))
                 .setErr(err);
         try {
@@ -150,17 +154,23 @@ public final class Quorate implements Runnable {
 
     /** Reading the options of all commands would take most of the program's start. */
     private static List<Class<?>> neededBy(final String... args) {
-        // A configuration file may have options of other commands.
-        if (args.length == 0 || Stream.of(args).anyMatch(arg -> arg.startsWith("--config"))) {
+        if (args.length == 0) {
             return COMMANDS;
         }
         for (final Class<?> command : COMMANDS) {
             if (!ABOUT_ALL.contains(command)
                     && command.getAnnotation(Command.class).name().equals(args[0])) {
-                return List.of(command);
+                // A configuration file may have options of other commands.
+                final boolean hasConfig = Stream.of(args).anyMatch(arg -> arg.startsWith("--config"));
+                return hasConfig && TAKE_CONFIG.contains(command) ? TAKE_CONFIG : List.of(command);
             }
         }
         return COMMANDS;
+    }
+
+    /** The program with only those commands that the arguments need. */
+    static CommandLine commandLineFor(final String... args) {
+        return commandLine(neededBy(args));
     }
 
     static CommandLine commandLine() {

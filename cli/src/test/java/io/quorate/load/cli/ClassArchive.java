@@ -1,6 +1,7 @@
 package io.quorate.load.cli;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -11,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
-/** The classes that a node loads, parsed and verified once for all processes of the tests. That shortens their start. */
+/** The classes that the program loads, parsed and verified once for all processes of the tests. That shortens their start. */
 final class ClassArchive {
     private static final long PATIENCE_S = 120;
 
@@ -28,10 +29,7 @@ final class ClassArchive {
                     "another test holds the lock in " + folder);
             if (!Files.exists(archive)
                     || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(jar)) < 0) {
-                Files.move(
-                        record(Files.createTempDirectory(folder, "node")),
-                        archive,
-                        StandardCopyOption.REPLACE_EXISTING);
+                make(jar, archive);
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -40,22 +38,11 @@ final class ClassArchive {
         return archive;
     }
 
-    private static Path record(final Path folder) throws IOException, InterruptedException {
-        final Path archive = folder.resolve("classes.jsa");
-        // Nobody is at the second address, but the node loads the classes of a client to find that out.
-        try (Program node = Program.startJar(
-                folder,
-                Map.of(),
-                "-XX:ArchiveClassesAtExit=" + archive,
-                "node",
-                "--listen=127.0.0.1:0",
-                "--advertise=127.0.0.1:1",
-                "--peers=127.0.0.1:1,127.0.0.1:2",
-                "--data=" + folder.resolve("data"))) {
-            node.awaitErr("waits for");
-            node.signal("TERM");
-            node.end();
+    /** As the launcher does it. */
+    private static void make(final Path jar, final Path archive) throws IOException, InterruptedException {
+        try (Program maker = Program.startClassOf(jar, archive.getParent(), SharedClasses.class, archive.toString())) {
+            final Cli.Result result = maker.end();
+            assertEquals(0, result.exitCode(), result::toString);
         }
-        return archive;
     }
 }

@@ -34,7 +34,7 @@ public final class Cli {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         final PrintStream before = System.out;
         System.setOut(new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        final CommandLine commandLine = Quorate.commandLine();
+        final CommandLine commandLine = Quorate.commandLineFor(args);
         commandLine.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true) {
             @Override
             public void println(final String line) {

@@ -44,14 +44,14 @@ public final class Program implements AutoCloseable {
     /** With more in its environment. */
     public static Program start(final Path folder, final Map<String, String> environment, final String... args)
             throws IOException {
-        // A JDK that has no archive of its own cannot add to it.
+        // Not every JVM can share classes.
         final String classes = System.getProperty("java.vm.info").contains("sharing") && !OS.WINDOWS.isCurrentOs()
                 ? "-XX:SharedArchiveFile=" + ClassArchive.of(Path.of(System.getProperty("quorate.jar")))
                 : "-Xshare:auto";
         return startJar(folder, environment, classes, args);
     }
 
-    static Program startJar(
+    private static Program startJar(
             final Path folder, final Map<String, String> environment, final String jvmOption, final String... args)
             throws IOException {
         final List<String> command = java();
@@ -80,7 +80,14 @@ public final class Program implements AutoCloseable {
         return start(folder, args[0], command, Map.of());
     }
 
-    /** Another program, from the classes of the tests. */
+    /** Another main class of a jar. */
+static Program startClassOf(final Path jar, final Path folder, final Class<?> program, final String argument) throws IOException {
+ final List<String> command = java();
+ command.addAll(List.of("-cp", jar.toString(), program.getName(), argument));
+ return start(folder, program.getSimpleName(), command, Map.of());
+}
+
+/** Another program, from the classes of the tests. */
     public static Program startClass(
             final Path folder, final String jvmOption, final Class<?> program, final String... args)
             throws IOException {

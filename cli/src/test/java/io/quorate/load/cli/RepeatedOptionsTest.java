@@ -37,7 +37,9 @@ class RepeatedOptionsTest {
 
     private static final int VALUES_BY_THEMSELVES = Effort.of(Integer.MAX_VALUE, 1);
 
-    /** They say what to do, or where things go, and are no part of a run. */
+    private static final Map<String, CommandLine> COMMANDS = Quorate.commandLine().getSubcommands();
+
+/** They say what to do, or where things go, and are no part of a run. */
     private static final Set<String> NO_PART = Set.of(
             "help",
             "version",
@@ -220,6 +222,14 @@ class RepeatedOptionsTest {
     }
 
     @Test
+void shouldKnowEveryCommandThatTakesAFileWhenOneIsGiven() {
+ final Set<String> expected = new TreeSet<>(COMMANDS.keySet());
+ expected.removeIf(name -> COMMANDS.get(name).getCommandSpec().findOption("--config") == null);
+
+ assertEquals(expected, Quorate.commandLineFor("run", "--config=x").getSubcommands().keySet());
+}
+
+@Test
     void shouldPrintWhatANamedWorkloadStandsFor() {
         final String printed = call("run", List.of("--workload=ycsb-a", "--value-size=3", "--print-config"))
                 .out();
@@ -296,11 +306,7 @@ class RepeatedOptionsTest {
     /** Names of the options that make a run what it is. */
     private static Set<String> options(final String command) {
         final Set<String> names = new TreeSet<>();
-        for (final OptionSpec option : Quorate.commandLine()
-                .getSubcommands()
-                .get(command)
-                .getCommandSpec()
-                .options()) {
+        for (final OptionSpec option : COMMANDS.get(command).getCommandSpec().options()) {
             if (!option.hidden()) {
                 names.add(option.longestName().replaceFirst("^-+", ""));
             }
@@ -324,10 +330,10 @@ class RepeatedOptionsTest {
     private static Called callBare(final String command, final List<String> arguments) {
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
-        final CommandLine root = Quorate.commandLine();
-        root.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         final List<String> all = new ArrayList<>(List.of(command));
         all.addAll(arguments);
+        final CommandLine root = Quorate.commandLineFor(all.toArray(String[]::new));
+        root.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         final int exitCode = Quorate.execute(root, all.toArray(String[]::new));
         return new Called(root.getSubcommands().get(command), exitCode, out.toString(), err.toString());
     }

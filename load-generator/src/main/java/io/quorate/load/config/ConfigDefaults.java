@@ -28,6 +28,7 @@ public final class ConfigDefaults implements IDefaultValueProvider {
     private static final String END_OF_OPTIONS = "--";
 
     private final CommandLine command;
+    private final Map<String, OptionSpec> known;
     private final @Nullable String file;
     private final List<String> args;
     private final Set<String> skipped;
@@ -42,6 +43,7 @@ public final class ConfigDefaults implements IDefaultValueProvider {
             final Set<String> skipped,
             final Map<String, List<String>> replaced) {
         this.command = command;
+        this.known = ConfigNames.of(command.getCommandSpec());
         this.file = file;
         this.args = args;
         this.skipped = skipped;
@@ -134,7 +136,6 @@ public final class ConfigDefaults implements IDefaultValueProvider {
         if (workload != null) {
             return workload;
         }
-        final Map<String, OptionSpec> known = ConfigNames.of(command.getCommandSpec());
         final OptionSpec option = known.get(WORKLOAD);
         if (option == null) {
             return null;
@@ -155,7 +156,6 @@ public final class ConfigDefaults implements IDefaultValueProvider {
         if (file == null) {
             return null;
         }
-        final Map<String, OptionSpec> known = ConfigNames.of(command.getCommandSpec());
         final String name = ConfigNames.name(option);
         for (final Map.Entry<String, List<String>> entry : replaced.entrySet()) {
             final OptionSpec other = known.get(entry.getKey());
@@ -164,15 +164,15 @@ public final class ConfigDefaults implements IDefaultValueProvider {
             }
         }
         return option.equals(known.get(name))
-                ? config(file, known.keySet()).values().get(name)
+                ? config(file).values().get(name)
                 : null;
     }
 
-    private ConfigFile config(final String file, final Set<String> known) {
+    private ConfigFile config(final String file) {
         ConfigFile read = config;
         if (read == null) {
             try {
-                read = ConfigFile.read(file, known, skipped);
+                read = ConfigFile.read(file, known.keySet(), skipped);
             } catch (final ConfigException e) {
                 throw new ParameterException(command, ConfigNames.CONFIG + "=" + file + ": " + e.getMessage(), e);
             }

@@ -41,7 +41,8 @@ final class ConfigNames {
     }
 
     static String name(final OptionSpec option) {
-        return option.longestName().replaceFirst("^-+", "");
+        final String name = option.longestName();
+        return name.substring(name.startsWith(PREFIX) ? PREFIX.length() : 1);
     }
 
     static boolean takesConfig(final CommandSpec command) {

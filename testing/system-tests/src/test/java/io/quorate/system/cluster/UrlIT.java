@@ -29,9 +29,7 @@ class UrlIT {
     @TempDir
     private Path temp;
 
-    private Cli.Result quorate(final String... args) throws Exception {
-        return Program.run(temp, args);
-    }
+    
 
     @Test
     void shouldAdoptTheClustersSettingsWhenOnlyAUrlIsGiven() throws Exception {
@@ -45,12 +43,12 @@ class UrlIT {
             final Path config =
                     Files.writeString(temp.resolve("run.yaml"), "target: quorate://" + patient + "&max-retries=5\n");
 
-            final Cli.Result get = quorate("get", "--target", "quorate://" + patient + "&max-retries=5", "naïve");
-            final Cli.Result counted = quorate("atomic", "increment", "n", "--target=quorate+grpc://" + patient);
+            final Cli.Result get = Cli.run("get", "--target", "quorate://" + patient + "&max-retries=5", "naïve");
+            final Cli.Result counted = Cli.run("atomic", "increment", "n", "--target=quorate+grpc://" + patient);
             final Cli.Result tooLong =
-                    quorate("put", "--target=quorate://" + patient + "&max-value-bytes=2", "k", "abc");
-            final Cli.Result other = quorate("ring", "--target=quorate://" + patient, "--replication-factor=3");
-            final Cli.Result run = quorate("run", "--config", config.toString(), "--timeout=20s", "--print-config");
+                    Cli.run("put", "--target=quorate://" + patient + "&max-value-bytes=2", "k", "abc");
+            final Cli.Result other = Cli.run("ring", "--target=quorate://" + patient, "--replication-factor=3");
+            final Cli.Result run = Cli.run("run", "--config", config.toString(), "--timeout=20s", "--print-config");
 
             assertEquals("Zoë", get.out().strip(), get.err());
             assertEquals("1", counted.out().strip(), counted.err());
@@ -98,12 +96,12 @@ class UrlIT {
                 List.of("quorate://127.0.0.1:1?timout=1s", "did you mean timeout?"),
                 List.of("quorate+redis://me:hunter2@127.0.0.1:1", "secrets come from files"),
                 List.of("quorate+embedded://", "name running servers"))) {
-            final Cli.Result get = quorate("get", "--target", each.get(0), "k");
+            final Cli.Result get = Cli.run("get", "--target", each.get(0), "k");
 
             assertEquals(ExitCode.USAGE, get.exitCode());
             assertTrue(get.err().contains(each.get(1)) && !get.err().contains("hunter2"), get.err());
         }
-        assertTrue(quorate("run", "--target=quorate+embedded://", "--print-config")
+        assertTrue(Cli.run("run", "--target=quorate+embedded://", "--print-config")
                 .out()
                 .contains("target: inprocess"));
     }
