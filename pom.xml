@@ -65,6 +65,7 @@
     <module>cli</module>
     <module>benchmarks</module>
     <module>testing/system-tests</module>
+    <module>testing/simulation-tests</module>
   </modules>
 
   <properties>
@@ -79,11 +80,15 @@
     <output.directory>target</output.directory>
     <!-- On in every module with a public API. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- Jars with all their libraries are made anew by every build. One that follows another can leave that out. -->
+    <shade.skip>false</shade.skip>
     <!-- For modules that others need, but whose API is not for users: repositories ask for Javadoc of every artifact. -->
     <internal.javadoc.skip>true</internal.javadoc.skip>
-    <!-- System tests that take long: left out, except by the thorough build and by the profiles of single ones. -->
-    <its.left.out>timed,heavy,idle</its.left.out>
-    <!-- How long these tests run, unless a profile says otherwise. -->
+    <!-- CONTRIBUTING.md says what the tags mean, and what runs them. -->
+    <excludedGroups>slow,timed,idle,exhaustive</excludedGroups>
+    <test.timeout.seconds>1800</test.timeout.seconds>
+    <test.output.to.file>true</test.output.to.file>
+    <!-- How long these tests run, unless testing/long-suite says otherwise. -->
     <quorate.consistency.seconds>15</quorate.consistency.seconds>
     <quorate.soak.seconds>10</quorate.soak.seconds>
     <quorate.crash.cycles>5</quorate.crash.cycles>
@@ -149,7 +154,8 @@
       So many test classes run at a time, each in a JVM that has no other then: many wait for loads that take their time. Threads of one
       JVM would share its signals, its standard output and its clocks.
     -->
-    <test.forks>2</test.forks>
+    <test.forks>1</test.forks>
+    <large.module.forks>2</large.module.forks>
     <!-- Most tests end before the second compiler would pay. -->
     <test.compiler.level>1</test.compiler.level>
     <!-- The classes that take longest must not begin last. By their names, that is this order in most modules. -->
@@ -529,8 +535,8 @@
           <configuration>
             <argLine>@{argLine} -XX:TieredStopAtLevel=${test.compiler.level}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+            <redirectTestOutputToFile>${test.output.to.file}</redirectTestOutputToFile>
+            <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
@@ -547,9 +553,8 @@
           <configuration>
             <argLine>@{argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
-            <excludedGroups>${its.left.out}</excludedGroups>
+            <redirectTestOutputToFile>${test.output.to.file}</redirectTestOutputToFile>
+            <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
@@ -579,6 +584,7 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <skip>${shade.skip}</skip>
             <createDependencyReducedPom>false</createDependencyReducedPom>
             <filters>
               <filter>
@@ -1017,7 +1023,9 @@
         </property>
       </activation>
       <properties>
-        <its.left.out>timed,idle</its.left.out>
+        <excludedGroups>timed,idle,exhaustive</excludedGroups>
+        <test.forks>2</test.forks>
+        <large.module.forks>3</large.module.forks>
       </properties>
       <modules>
         <module>load-targets/load-target-cassandra/server</module>
@@ -1048,172 +1056,19 @@
       </modules>
     </profile>
 
-    <!-- mvn -Ptimed verify runs the system tests that judge times, one after the other, and no other test. -->
+    <!-- A test that is named runs whatever its tags are, except for the searches that need gigabytes. -->
     <profile>
-      <id>timed</id>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <its.left.out>heavy,idle</its.left.out>
+        <excludedGroups>exhaustive</excludedGroups>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <groups>timed</groups>
-                <!-- Not by test.forks, since the properties of a module beat those of this profile. -->
-                <forkCount>1</forkCount>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-
-    <!-- mvn -Pconsistency verify pauses and kills real nodes for five minutes, and runs no other test. -->
-    <profile>
-      <id>consistency</id>
-      <properties>
-        <its.left.out>timed</its.left.out>
-        <quorate.consistency.seconds>300</quorate.consistency.seconds>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <includes>
-                  <include>**/ConsistencyIT.java</include>
-                </includes>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-
-    <!-- mvn -Pcrash verify kills real nodes 200 times, and takes the power from them 200 times, and runs no other test. -->
-    <profile>
-      <id>crash</id>
-      <properties>
-        <its.left.out>timed</its.left.out>
-        <quorate.crash.cycles>200</quorate.crash.cycles>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
-                <includes>
-                  <include>**/CrashIT.java</include>
-                  <include>**/RecoveriesIT.java</include>
-                  <include>**/RollingRestartIT.java</include>
-                </includes>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-
-    <!-- mvn -Pscale verify repairs, rebuilds, moves and deletes millions of keys on real nodes, and runs no other test. -->
-    <profile>
-      <id>scale</id>
-      <properties>
-        <its.left.out>timed</its.left.out>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
-                <forkCount>1</forkCount>
-                <includes>
-                  <include>**/ScaleIT.java</include>
-                  <include>**/DeletedKeysIT.java</include>
-                  <include>**/ExpiredKeysIT.java</include>
-                  <include>**/ChangingClusterIT.java</include>
-                  <include>**/LongTraceIT.java</include>
-                </includes>
-                <systemPropertyVariables>
-                  <quorate.scale.keys>5000000</quorate.scale.keys>
-                  <quorate.expired.keys>1000000</quorate.expired.keys>
-                  <quorate.outage.seconds>60</quorate.outage.seconds>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-
-    <!-- mvn -Psoak verify runs callbacks that throw, a full heap and killed nodes for half an hour, and no other test. -->
-    <profile>
-      <id>soak</id>
-      <properties>
-        <its.left.out>timed</its.left.out>
-        <quorate.soak.seconds>1800</quorate.soak.seconds>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
-                <includes>
-                  <include>**/CallbackSoakIT.java</include>
-                </includes>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
 
     <!-- mvn -Pcoverage verify writes target/site/jacoco/index.html for every module. -->

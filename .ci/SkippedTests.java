@@ -52,7 +52,8 @@ final class SkippedTests {
     private void read(final NodeList cases) {
         for (int i = 0; i < cases.getLength(); i++) {
             final Element test = (Element) cases.item(i);
-            final String name = test.getAttribute("classname") + " " + test.getAttribute("name");
+            // Without the name of the run, which follows that of the class.
+            final String name = test.getAttribute("classname").replaceFirst("\\(.*", "") + " " + test.getAttribute("name");
             final Element skip = (Element) test.getElementsByTagName("skipped").item(0);
             if (skip == null) {
                 // One case of a test with parameters; where such a test is skipped as a whole, it is reported without a number.

@@ -20,7 +20,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- Most of these tests wait for loads that take their time. -->
-    <test.forks>3</test.forks>
+    <test.forks>${large.module.forks}</test.forks>
   </properties>
 
   <dependencies>

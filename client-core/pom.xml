@@ -17,6 +17,7 @@
   <properties>
     <module.name>io.quorate</module.name>
     <maven.javadoc.skip>false</maven.javadoc.skip>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

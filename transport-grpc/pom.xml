@@ -17,6 +17,7 @@
   <properties>
     <module.name>io.quorate.transport.grpc</module.name>
     <maven.javadoc.skip>false</maven.javadoc.skip>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
@@ -251,6 +252,8 @@
                     <include>CausesTest</include>
                     <include>RenewalTest</include>
                   </includes>
+                  <!-- Also when -Dgroups selects among the other tests. -->
+                  <groups>any() | none()</groups>
                   <reportNameSuffix>oldest</reportNameSuffix>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>io.grpc:*</classpathDependencyExclude>

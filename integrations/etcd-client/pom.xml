@@ -147,6 +147,8 @@
                     <include>EtcdAddressesTest</include>
                     <include>EtcdClientTest</include>
                   </includes>
+                  <!-- Also when -Dgroups selects among the other tests. -->
+                  <groups>any() | none()</groups>
                   <reportNameSuffix>oldest</reportNameSuffix>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>io.grpc:*</classpathDependencyExclude>

@@ -145,6 +145,8 @@
                   <includes>
                     <include>RealServerTest</include>
                   </includes>
+                  <!-- Also when -Dgroups selects among the other tests. -->
+                  <groups>any() | none()</groups>
                   <reportNameSuffix>oldest</reportNameSuffix>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>io.netty:*</classpathDependencyExclude>

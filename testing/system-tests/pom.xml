@@ -22,7 +22,7 @@
     <maven.source.skip>true</maven.source.skip>
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- Most of these tests wait for loads that take their time. -->
-    <test.forks>3</test.forks>
+    <test.forks>${large.module.forks}</test.forks>
   </properties>
 
   <dependencies>
@@ -201,34 +201,5 @@
       </dependencies>
     </profile>
 
-    <!-- On a further JDK: whether the program runs against real nodes. What it computes does not depend on the JDK. -->
-    <profile>
-      <id>further-jdk</id>
-      <activation>
-        <property>
-          <name>further-jdk</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/RunIT.java</include>
-              </includes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

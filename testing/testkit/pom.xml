@@ -18,8 +18,6 @@
   <properties>
     <module.name>io.quorate.testkit</module.name>
     <maven.javadoc.skip>false</maven.javadoc.skip>
-    <!-- Tests that take minutes and gigabytes: left out, except by the profile that is named after them. -->
-    <tests.left.out>exhaustive</tests.left.out>
   </properties>
 
   <dependencies>
@@ -73,79 +71,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${tests.left.out}</excludedGroups>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <!-- Minutes of simulation, for which the second compiler pays. -->
-    <profile>
-      <id>thorough</id>
-      <activation>
-        <property>
-          <name>quorate.thorough</name>
-        </property>
-      </activation>
-      <properties>
-        <test.compiler.level>4</test.compiler.level>
-      </properties>
-    </profile>
-    <!-- Every order of the messages of three operations, see OrderSearchTest; the command is in CONTRIBUTING.md. -->
-    <profile>
-      <id>exhaustive</id>
-      <properties>
-        <tests.left.out>none</tests.left.out>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <argLine>@{argLine} -Xmx6g</argLine>
-              <redirectTestOutputToFile>false</redirectTestOutputToFile>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      Runs many seeds of the simulation, and no other test:
-      mvn -Psimulation -Dquick -pl testing/testkit -am test [-Dsimulation.seeds=N] [-Dsimulation.firstSeed=N]
-    -->
-    <profile>
-      <id>simulation</id>
-      <properties>
-        <simulation.seeds>20000</simulation.seeds>
-        <simulation.firstSeed>0</simulation.firstSeed>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <test>ManySeedsTest</test>
-              <argLine>@{argLine}</argLine>
-              <redirectTestOutputToFile>false</redirectTestOutputToFile>
-              <forkedProcessTimeoutInSeconds>18000</forkedProcessTimeoutInSeconds>
-              <systemPropertyVariables>
-                <quorate.seeds>${simulation.seeds}</quorate.seeds>
-                <quorate.firstSeed>${simulation.firstSeed}</quorate.firstSeed>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
@@ -25,7 +25,7 @@ class AllocationGateTest {
 
     private final ByteArrayOutputStream table = new ByteArrayOutputStream();
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldFailWhenABenchmarkAllocatesMoreThanItMay() throws RunnerException {
         final List<String> faults = check(Map.of("allocatesAlways", 0.0, "allocatesSometimes", 0.0));
@@ -36,12 +36,14 @@ class AllocationGateTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldPassWhenNothingAllocatesMoreThanItMay() throws RunnerException {
         assertEquals(List.of(), check(Map.of("allocatesNothing", 0.0, "allocatesAlways", 24.0)));
         assertTrue(table.toString(StandardCharsets.UTF_8).contains("ok        " + PREFIX), table::toString);
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhenABenchmarkOfTheBaselineIsNotThere() throws RunnerException {
         final List<String> faults = check(Map.of("allocatesNothing", 0.0, "allocatesNothingYet", 0.0));
         assertEquals(1, faults.size(), faults::toString);

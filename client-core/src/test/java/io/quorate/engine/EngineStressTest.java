@@ -24,18 +24,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Many threads begin, answer, fail, duplicate, delay, cancel and time out at once. Every operation is decided exactly once, and nothing is left. */
 @Timeout(120)
+@Tag("slow")
 class EngineStressTest {
 
     private static final long TIMER_PAUSE_NS = 50_000;
     private static final int THREADS = 4;
     private static final int OPERATIONS_PER_THREAD = 5_000;
     private static final int OPERATIONS_UNTIL_CLOSED = 1_000_000;
-    private static final int RACES = Boolean.getBoolean("quorate.thorough") ? 1_500 : 300;
+    private static final int RACES = 1_500;
     private static final int KEYS = 50;
     private static final long A = 0xA;
     private static final long TIMEOUT_NS = 40 * Rig.MS;

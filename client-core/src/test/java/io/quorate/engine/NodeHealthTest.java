@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -240,6 +241,7 @@ class NodeHealthTest {
     // ---- connections
 
     @Test
+    @Tag("slow")
     void shouldNoteADisconnectAndRedialWithGrowingDelaysForEver() {
         second.dial = FakePeer.Dial.REFUSE;
         second.breakDown("reset by peer");

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -118,6 +119,7 @@ final class AtomicSearchTest {
 
     /** With {@code quorate.search.deep} the get may also write back, which takes some minutes and 2 GB. */
     @Test
+    @Tag("slow")
     void shouldBeLinearizableWhenTwoProposersMeetAReader() {
         final int phases = Boolean.getBoolean("quorate.search.deep") ? 2 : 1;
 
@@ -142,6 +144,7 @@ final class AtomicSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFindAViolationWhenAReadTakesThePromiseFirst() {
         readsPromiseFirst = true;
 

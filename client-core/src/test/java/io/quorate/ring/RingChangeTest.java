@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RingChangeTest {
@@ -20,6 +21,7 @@ class RingChangeTest {
     private static final long STEP = 0x9E3779B97F4A7C15L;
 
     @Test
+    @Tag("slow")
     void shouldPlaceEachKeyWhereBothRingsPlaceIt() {
         final List<NodeDescriptor> five = members("a", "b", "c", "d", "e");
         assertBothPlacements(five, members("a", "b", "c", "d", "e", "f"));

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -185,6 +186,7 @@ class RingSnapshotTest {
 
     @Test
     @Timeout(20)
+    @Tag("timed")
     void shouldBuildALargeRingQuickly() {
         final List<NodeDescriptor> members = members(1_000);
         RingSnapshot.build(members.subList(0, 100), CONFIG, 1);

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -22,7 +22,7 @@ class CompareTest {
     @TempDir
     private Path directory;
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldMeasureEverySideWhenThroughputIsCompared() throws Exception {
         final List<Map<String, Object>> rows = run(
@@ -47,7 +47,7 @@ class CompareTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldTakeLargeValuesAndOtherClustersWhenAskedFor() throws Exception {
         final List<Map<String, Object>> rows = run(
@@ -58,7 +58,7 @@ class CompareTest {
         assertTrue(rows.stream().allMatch(row -> row.containsKey("median")), rows::toString);
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldReportPercentilesWhenTheLoopIsOpen() throws Exception {
         final List<Map<String, Object>> rows = run(
@@ -73,7 +73,7 @@ class CompareTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldReportBothWhenLargePutsAreMixedIn() throws Exception {
         final List<Map<String, Object>> rows = run(

@@ -17,9 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +46,7 @@ class ExitCodesTest {
                 "1|--target=sim:service=20ms --slo=errors<50%,throughput>1M",
                 "1|--target=sim:service=2s --max-in-flight=1 --overload=abort",
             })
+    @Tag("slow")
     void shouldTellWhetherARunAchievedWhatItShould(final int exitCode, final String options) throws IOException {
         Cli.Result result = run(0, options);
         for (int i = 1; i < TRIES && result.exitCode() == ExitCode.RATE_NOT_HELD; i++) {
@@ -58,7 +59,7 @@ class ExitCodesTest {
 
     /** A run waits 10 s for what is under way at its end. What it makes of that is in {@code RunExitCodeTest} too. */
     @Test
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     void shouldFailWhenNothingIsAnswered() throws IOException {
         shouldTellWhetherARunAchievedWhatItShould(ExitCode.FAILED, "--target=sim:service=60s --timeout=200ms");
     }
@@ -78,7 +79,7 @@ class ExitCodesTest {
         return latest;
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"--slo=p99<1us", "--slo=errors<50%"})
     void shouldSayThatTheRateWasNotHeldBeforeWhatWasMissed(final String objective) throws IOException {
@@ -97,6 +98,7 @@ class ExitCodesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSayThatAPromiseWasBrokenBeforeWhatWasMissed() throws IOException {
         final Path out = temp.resolve("run");
         try (TestNodes nodes = TestNodes.faulty(3, ForgetfulEngine::new)) {
@@ -121,7 +123,7 @@ class ExitCodesTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldNotCallItAViolationThatAClockWasAhead() throws IOException {
         final Path out = temp.resolve("run");
@@ -161,6 +163,7 @@ class ExitCodesTest {
                 "search --slo=p99<9s --probe=10m",
                 "sweep --rates=100 --duration=10m"
             })
+    @Tag("slow")
     void shouldKeepWhatItHasWhenItIsInterrupted(final String command) throws Exception {
         final Path out = temp.resolve("run");
         // Either is written once the signal is listened to.
@@ -202,7 +205,7 @@ class ExitCodesTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldSayThatTheKeysCouldNotBeWritten() throws IOException {
         try (TestNodes nodes = TestNodes.start(3)) {
@@ -225,6 +228,7 @@ class ExitCodesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"run", "search --slo=p99<1s", "sweep --rates=10"})
+    @Tag("slow")
     void shouldSayThatItCannotConnect(final String command) {
         final Cli.Result result = load(command, NOBODY + " --dial-timeout=100ms --out=" + temp.resolve("run"));
 
@@ -244,7 +248,7 @@ class ExitCodesTest {
         assertFalse(Files.exists(out), "nothing may be written");
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -268,7 +272,7 @@ class ExitCodesTest {
     }
 
     @ParameterizedTest
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @ValueSource(strings = {"search --from=30k --slo=p99<1s --probe=1s", "sweep --rates=30k --duration=1s"})
     void shouldSayThatTheGeneratorIsTheLimit(final String command) throws IOException {
         final Path out = temp.resolve("run");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ class HelpTextTest {
     /** Whatever has no space in it is on one line at every width, and nothing sticks out. */
     @ParameterizedTest
     @ValueSource(ints = {80, 97, 110, 200})
+    @Tag("slow")
     void shouldBreakLinesOfEveryCommandAtSpacesOnly(final int width) {
         final CommandLine quorate = Quorate.commandLine();
         help(quorate, width).lines().forEach(line -> assertTrue(line.length() <= width, line));

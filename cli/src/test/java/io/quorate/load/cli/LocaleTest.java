@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -26,6 +27,7 @@ class LocaleTest {
     private Path temp;
 
     @Test
+    @Tag("slow")
     void shouldReadArgumentsAndWriteMessagesInUtf8() throws Exception {
         final Cli.Result result = run(temp, "get", "--target=127.0.0.1:1", "--hash=ключ", "k");
         assertEquals(ExitCode.USAGE, result.exitCode(), result.toString());

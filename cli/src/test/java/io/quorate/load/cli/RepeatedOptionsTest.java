@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.Effort;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.config.ConfigFile;
 import io.quorate.load.report.JsonText;
@@ -21,6 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,13 +33,12 @@ import picocli.CommandLine.Model.OptionSpec;
 @Timeout(120)
 class RepeatedOptionsTest {
 
-    private static final int COMBINATIONS = Effort.of(20, 5);
+    private static final int COMBINATIONS = 20;
 
-    private static final int VALUES_BY_THEMSELVES = Effort.of(Integer.MAX_VALUE, 1);
+    private static final Map<String, CommandLine> COMMANDS =
+            Quorate.commandLine().getSubcommands();
 
-    private static final Map<String, CommandLine> COMMANDS = Quorate.commandLine().getSubcommands();
-
-/** They say what to do, or where things go, and are no part of a run. */
+    /** They say what to do, or where things go, and are no part of a run. */
     private static final Set<String> NO_PART = Set.of(
             "help",
             "version",
@@ -168,6 +167,7 @@ class RepeatedOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"run", "search", "sweep", "load"})
+    @Tag("slow")
     void shouldBeReadBackWhenAnOptionIsGiven(final String command) throws IOException {
         final Set<String> own = options(command);
         if (!command.equals("run")) {
@@ -175,8 +175,7 @@ class RepeatedOptionsTest {
             own.removeAll(options("run"));
         }
         for (final String option : own) {
-            final List<String> all = valuesOf(option);
-            for (final String value : all.subList(0, Math.min(all.size(), VALUES_BY_THEMSELVES))) {
+            for (final String value : valuesOf(option)) {
                 assertTrue(isRepeated(command, List.of(option), arguments(option, value)), option + "=" + value);
             }
         }
@@ -184,6 +183,7 @@ class RepeatedOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"run", "search", "sweep", "load"})
+    @Tag("slow")
     void shouldBeReadBackWhenManyOptionsAreGiven(final String command) throws IOException {
         final long seed = System.nanoTime();
         final Random random = new Random(seed);
@@ -222,14 +222,16 @@ class RepeatedOptionsTest {
     }
 
     @Test
-void shouldKnowEveryCommandThatTakesAFileWhenOneIsGiven() {
- final Set<String> expected = new TreeSet<>(COMMANDS.keySet());
- expected.removeIf(name -> COMMANDS.get(name).getCommandSpec().findOption("--config") == null);
+    void shouldKnowEveryCommandThatTakesAFileWhenOneIsGiven() {
+        final Set<String> expected = new TreeSet<>(COMMANDS.keySet());
+        expected.removeIf(name -> COMMANDS.get(name).getCommandSpec().findOption("--config") == null);
 
- assertEquals(expected, Quorate.commandLineFor("run", "--config=x").getSubcommands().keySet());
-}
+        assertEquals(
+                expected,
+                Quorate.commandLineFor("run", "--config=x").getSubcommands().keySet());
+    }
 
-@Test
+    @Test
     void shouldPrintWhatANamedWorkloadStandsFor() {
         final String printed = call("run", List.of("--workload=ycsb-a", "--value-size=3", "--print-config"))
                 .out();

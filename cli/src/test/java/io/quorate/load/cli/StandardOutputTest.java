@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class StandardOutputTest {
 
     /** It would go on for ever, and nobody could know where. */
     @Test
+    @Tag("slow")
     void shouldEndTheNodeWhenItsFirstLineIsLost() {
         final StandardOutput full = new StandardOutput(failing("No space left on device"));
         assertEquals(ExitCode.FAILED, Quorate.run(full, new PrintWriter(err, true), "node", "--listen=127.0.0.1:0"));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ class TransportOptionTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepTheTransportOfARunWhenItIsRepeated() throws IOException {
         final Path unrecorded = Files.writeString(
                 temp.resolve("run.json"), "{\"schema\": \"quorate-run/1\", \"config\": {\"target\": \"local\"}}");
@@ -74,6 +76,7 @@ class TransportOptionTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldShareKeysWithGrpcWhenOperationsUseTheDirectTransport() throws IOException {
         try (TestNodes nodes = TestNodes.start(3)) {
             final String grpc = " --target=" + nodes.target() + PATIENT;
@@ -96,6 +99,7 @@ class TransportOptionTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRecordTheTransportAndNotCompareWhenRunsDifferInIt() throws IOException {
         final Path grpc = temp.resolve("grpc");
         final Path direct = temp.resolve("direct");

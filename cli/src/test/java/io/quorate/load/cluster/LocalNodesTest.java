@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
@@ -24,7 +24,7 @@ class LocalNodesTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldHaveTheSameAddressesWhenNodesHaveKeptTheirData() throws Exception {
         assertEquals(addressesOf(1), addressesOf(1));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,6 +82,7 @@ class FrameVectorsTest {
     /** Every bit of every byte: refused, or read without looking elsewhere. */
     @ParameterizedTest
     @MethodSource("all")
+    @Tag("slow")
     void shouldStayInsideWhenAnyBitIsDamaged(final FrameVector vector) {
         for (int bit = 0; bit < vector.bytes().length * Byte.SIZE; bit++) {
             outcomeOf(vector, damaged(vector, bit));

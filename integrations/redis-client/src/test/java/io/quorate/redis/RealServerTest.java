@@ -22,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldWriteAndReadWhenServerRuns() throws InterruptedException {
         try (TestRedis server = TestRedis.start()) {
             final RedisConnection connection = connect(RedisServer.parse(server.address()));
@@ -53,6 +55,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellWhatServerSaysAboutItself() throws InterruptedException {
         try (TestRedis server = TestRedis.start("--appendonly", "yes", "--appendfsync", "always")) {
             connect(RedisServer.parse(server.address()));
@@ -65,6 +68,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldExplainLoginWhenItFails() throws InterruptedException {
         try (TestRedis open = TestRedis.start();
                 TestRedis server = TestRedis.start("--requirepass", "secret")) {
@@ -82,6 +86,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellWhyServerCannotBeUsed() throws InterruptedException {
         try (TestRedis cluster = TestRedis.start("--cluster-enabled", "yes")) {
             connect(RedisServer.parse(cluster.address()));
@@ -95,6 +100,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveCommandsInDoubtWhenServerIsKilled() throws InterruptedException {
         try (TestRedis server = TestRedis.start()) {
             final RedisConnection connection = connect(RedisServer.parse(server.address()));
@@ -114,6 +120,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldConnectWhenOnlyALaterAddressOfTheNameServes() throws InterruptedException {
         try (TestRedis server = TestRedis.start()) {
             assertEquals("PONG", ask(connect(RedisServer.parse("elsewhere.test:" + server.port())), "PING"));
@@ -121,6 +128,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReadThePasswordFileWhenItDialsAgain(@TempDir final Path folder) throws Exception {
         try (TestRedis server = TestRedis.start("--requirepass", "second")) {
             final Path file = Files.writeString(folder.resolve("password"), "first\n");
@@ -150,6 +158,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellWhenOneSideSpeaksTlsAndTheOtherDoesNot() throws InterruptedException {
         try (TestRedis server = TestRedis.start()) {
             final RedisServer plain = RedisServer.parse(server.address());
@@ -165,6 +174,7 @@ class RealServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldUseTheLastGoodTlsFilesWhenItDialsAgain(@TempDir final Path folder) throws Exception {
         final TestAuthority authority = TestAuthority.in(folder.resolve("right"));
         final TestCertificate both = authority.issue(Duration.ofDays(1), "127.0.0.1");

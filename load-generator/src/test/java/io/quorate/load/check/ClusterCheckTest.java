@@ -22,11 +22,13 @@ import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The check beside real clients and nodes, under a load of several pacers. */
 @Timeout(120)
+@Tag("slow")
 class ClusterCheckTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

@@ -5,22 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.Effort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** On simulated runs of a minute; every seed is fixed. */
+@Tag("slow")
 class ComparisonTest {
 
     private static final double CONFIDENCE = 0.99;
     private static final int SECONDS = 60;
     private static final int PER_SECOND = 5_000;
-    private static final int PAIRS = Effort.of(20, 4);
+    private static final int PAIRS = 20;
     private static final int NEEDED = PAIRS - 1;
     private static final Gate P99 = Gate.parse("rt.p99>5%");
 
@@ -49,11 +49,10 @@ class ComparisonTest {
         assertTrue(conclusive >= PAIRS / 2, "conclusive " + conclusive + " of " + PAIRS);
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
     @Test
     void shouldHoldTheTrueChangeAsOftenAsItSays() {
         final SimulatedRun server = new SimulatedRun(SECONDS, 300, 0.1, 0.5);
-        final int pairs = Effort.of(60, 20);
+        final int pairs = 60;
         int held = 0;
         for (int pair = 0; pair < pairs; pair++) {
             final ComparedMetric median = metric(
@@ -67,7 +66,7 @@ class ComparisonTest {
             held += median.least() <= 0.2 && median.most() >= 0.2 ? 1 : 0;
         }
         // 54 of 60 are meant, with a standard deviation of 2.3, and 18 of 20, with one of 1.3.
-        assertTrue(held >= Effort.of(47, 14), "the interval held the change " + held + " times of " + pairs);
+        assertTrue(held >= 47, "the interval held the change " + held + " times of " + pairs);
         assertTrue(held < pairs, "an interval of 90% that always holds the change is too wide");
     }
 

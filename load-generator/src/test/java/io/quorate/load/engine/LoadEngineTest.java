@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +36,7 @@ class LoadEngineTest {
     private final List<LoadProgress> seen = new ArrayList<>();
 
     @Test
+    @Tag("slow")
     void shouldRecordEveryOperationWhenTheTargetAnswersOnItsOwnThreads() {
         final ScheduledExecutorService executor = Executors.newScheduledThreadPool(2);
         try {
@@ -60,6 +62,7 @@ class LoadEngineTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldShowProgressEverySecondAndAtTheEnd() {
         run(plan(100, 0, 2_500, 1_000, 10), (operation, completion) -> completion.onDone(Outcome.OK, null));
 
@@ -194,6 +197,7 @@ class LoadEngineTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhenItsObserverFails() {
         final LoadEngine engine =
                 engine(plan(100, 0, 1_200, 1_000, 10), (operation, completion) -> completion.onDone(Outcome.OK, null));

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class LoadModesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
+    @Tag("slow")
     void shouldSendTheSameOperationsWhateverTheNumberOfPacers(final int pacers) {
         final LoadPlan plan =
                 plan("get=1", 4_000, 1_000).pacers(pacers, WaitStrategy.HYBRID).build();
@@ -56,6 +58,7 @@ class LoadModesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldShareTheLoadAmongShardsByKey() {
         final List<Long> all = new ArrayList<>();
         final List<TreeSet<Integer>> keys = new ArrayList<>();
@@ -87,6 +90,7 @@ class LoadModesTest {
 
     @ParameterizedTest
     @EnumSource(WaitStrategy.class)
+    @Tag("slow")
     void shouldNeverSendBeforeTheIntendedStart(final WaitStrategy waiting) {
         final LoadPlan plan = plan("get=1", 2_000, 300).pacers(1, waiting).build();
 
@@ -133,6 +137,7 @@ class LoadModesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepAsManyUnderWayAsAClosedLoopSays() throws InterruptedException {
         final ScheduledExecutorService executor = Executors.newScheduledThreadPool(1);
         try {

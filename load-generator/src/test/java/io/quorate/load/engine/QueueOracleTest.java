@@ -9,10 +9,12 @@ import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Schedule;
 import io.quorate.load.workload.Workload;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a load must show of a queue whose waits are known from theory. */
+@Tag("slow")
 class QueueOracleTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

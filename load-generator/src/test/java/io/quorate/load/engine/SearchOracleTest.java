@@ -3,7 +3,6 @@ package io.quorate.load.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.Effort;
 import io.quorate.load.search.EarlyStop;
 import io.quorate.load.search.ProbeResult;
 import io.quorate.load.search.Prober;
@@ -22,17 +21,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The highest rate that meets an objective is known of a queue; a search with the options of {@code quorate search} must find it. */
+@Tag("slow")
 class SearchOracleTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final double SERVICE_MS = 0.5;
     private static final double LIMIT_MS = 5;
     private static final int FIRST_SEED = 4001;
-    private static final int SEEDS = Effort.of(20, 4);
+    private static final int SEEDS = 20;
     private static final int ALLOWED_MISSES = SEEDS / 20;
     private static final int MAX_IN_FLIGHT = 500;
 
@@ -110,7 +110,6 @@ class SearchOracleTest {
         assertTrue(misses.size() <= ALLOWED_MISSES, () -> "should be " + capacity + ": " + misses);
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
     @Test
     void shouldFindTheCapacityOfAServerWithFixedTimes() throws InterruptedException {
         final double capacity = root(rate -> 1 - waitAtMost(LIMIT_MS - SERVICE_MS, rate / 1_000) - 0.01);
@@ -119,7 +118,6 @@ class SearchOracleTest {
         assertFinds("sim:service=500us", capacity);
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
     @Test
     void shouldFindTheCapacityOfAServerWithoutMemory() throws InterruptedException {
         final double capacity = 1_000 / SERVICE_MS - 1_000 * Math.log(100) / LIMIT_MS;

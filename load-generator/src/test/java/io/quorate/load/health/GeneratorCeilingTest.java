@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 class GeneratorCeilingTest {
 
     @Test
+    @Tag("slow")
     void shouldTellWhatTheGeneratorCanDoAndAllocateNothingMeanwhile() {
         final Ceiling ceiling = new GeneratorCeiling(TimeUnit.MILLISECONDS.toNanos(200)).measure();
         assertTrue(ceiling.opsPerSecond() > 1_000, ceiling.toString());

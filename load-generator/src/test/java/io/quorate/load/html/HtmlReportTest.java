@@ -25,8 +25,8 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +40,7 @@ class HtmlReportTest {
     private Path temp;
 
     @Test
+    @Tag("slow")
     void shouldAllowItsOwnScriptsAndStylesAndNothingElse() throws Exception {
         final String page = fullPage();
 
@@ -61,6 +62,7 @@ class HtmlReportTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReferToNothingOutsideOfTheFile() throws IOException {
         final String page = fullPage();
 
@@ -81,6 +83,7 @@ class HtmlReportTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCarryTheLicenceOfTheChartLibrary() throws IOException {
         final String page = fullPage();
 
@@ -139,6 +142,7 @@ class HtmlReportTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldMarkWhatChanceDecidesAndWhatIsALowerBound() throws IOException {
         RunFolders.fullRun(temp);
         HtmlReport.write(temp);
@@ -211,7 +215,7 @@ class HtmlReportTest {
         assertTrue(data.contains(where.equals("name") ? "<img src=x" : "onerror=document.body.dataset.owned"), where);
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldStaySmallWhenTheRunIsLongAndHasManyNodes() throws IOException {
         final RunFolders run = new RunFolders(temp);
@@ -293,6 +297,7 @@ class HtmlReportTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldWriteOverAnOlderReport() throws IOException {
         RunFolders.fullRun(temp);
         Files.writeString(temp.resolve(HtmlReport.FILE), "old");
@@ -360,6 +365,7 @@ class HtmlReportTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldListTheFilesOfTheRun() throws IOException {
         RunFolders.fullRun(temp);
         Files.createDirectories(temp.resolve("hgrm"));

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens reports in a real browser, on machines that have one. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(600)
 class ReportBrowserIT {
 

@@ -23,13 +23,14 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class MergeTest {
 
     private static final int SECONDS = 5;
@@ -84,7 +85,6 @@ class MergeTest {
         assertEquals(forwards.json(), backwards.json());
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
     @Test
     void shouldNotDependOnGrouping() throws IOException {
         final List<RecordedRun> shards = shards(3);
@@ -398,7 +398,6 @@ class MergeTest {
         assertFalse(merged.json().getAsJsonObject("config").has("shard"), "the whole is no shard");
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
     @ParameterizedTest
     @CsvSource({"0,0", "215,340", "800,10", "999,501"})
     void shouldLoseNothingWhenShardsBeginWithinASecond(final int oneMs, final int otherMs) throws IOException {

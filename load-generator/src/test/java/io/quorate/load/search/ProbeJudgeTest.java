@@ -8,6 +8,7 @@ import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.Observed;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,6 +135,7 @@ class ProbeJudgeTest {
         "0.001, 25, 60", "0.005, 25, 60", "0.008, 25, 60", "0.01, 25, 60", "0.012, 25, 60", "0.02, 25, 60",
                 "0.05, 25, 60",
     })
+    @Tag("slow")
     void shouldHardlyEverStopWithAnotherVerdictThanTheWholeLoadHas(
             final double share, final int together, final int seconds) {
         final SplittableRandom random = new SplittableRandom(17);

@@ -35,6 +35,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class NodeServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotVoteWhenItHasLostItsDataAndItsPeersAreDown() throws Exception {
         final List<String> members = freeAddresses(3);
         final List<NodeServer> cluster = new ArrayList<>();

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +125,7 @@ class DamagedBlockTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepRunningAfterOneMoreStartWhenACompactionMeetsTheDamageFirst() throws Exception {
         final Path restarted = temp.resolve("restarted");
         try (Stores store = Stores.open(data)) {

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -166,6 +167,7 @@ class LogPaddingTest {
 
     /** A copy that went on into the zeros could find later writes behind them. */
     @RepeatedTest(10)
+    @Tag("slow")
     void shouldCopyNoPaddingWhenABackupIsMadeUnderLoad() throws Exception {
         final Path data = temp.resolve("data");
         try (Database database = Database.open(data, Database.Access.CREATE, DiskOptions.LEAST_MEMORY_BYTES)) {

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,6 +124,7 @@ class RocksEngineTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveSpaceBackWhenKeysWereForgottenBeforeARestart() throws Exception {
         final Path data = temp.resolve("data");
         final Random random = new Random(1);

@@ -27,10 +27,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract with mutual TLS and loops that poll, and what else TLS has to do. */
+@Tag("slow")
 class DirectTlsTest extends ReplicaTransportContract {
 
     private static final Duration YEAR = Duration.ofDays(365);

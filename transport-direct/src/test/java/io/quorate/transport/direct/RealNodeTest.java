@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,6 +92,7 @@ class RealNodeTest {
     /** The sizes end in a small piece, or meet the end of the window with one. */
     @ParameterizedTest
     @ValueSource(ints = {32 << 10, 64 << 10, (128 << 10) - 100})
+    @Tag("slow")
     void shouldKeepTheConnectionWhenAClientSendsOnlyLargeValues(final int valueBytes) throws IOException {
         try (RealNode node = new RealNode(options -> options.maxConcurrentCallsPerConnection(16));
                 Caller caller = new Caller(node.address()).dial()) {
@@ -148,6 +150,7 @@ class RealNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCloseWhenAClientAnswersPingsButMovesNoPiece() throws IOException {
         try (RealNode node = new RealNode(options -> options.keepAlive(Duration.ofSeconds(1), Duration.ofSeconds(1)));
                 Caller caller = new Caller(node.address()).dial();

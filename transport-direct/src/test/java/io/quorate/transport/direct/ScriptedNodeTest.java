@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client against a node that the test plays. */
@@ -230,6 +231,7 @@ class ScriptedNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportNotSentAndDropTheRestWhenALargeRequestExpiresHalfWay() throws IOException {
         connect();
         final long large = caller.post(Caller.store("large", LARGE, 1), TimeUnit.SECONDS.toNanos(1));
@@ -296,6 +298,7 @@ class ScriptedNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldPingAndThenGiveUpWhenTheNodeFallsSilent() throws IOException {
         connect(USUAL, options -> options.keepAliveTime(Duration.ofMillis(100))
                 .keepAliveTimeout(Duration.ofSeconds(1)));

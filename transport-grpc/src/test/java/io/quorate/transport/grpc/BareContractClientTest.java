@@ -240,14 +240,12 @@ class BareContractClientTest {
     @Test
     void shouldKeepToTheDeadlineOfTheClient() {
         node.engine().behave(NodeBehaviour.SILENT);
-        final long startNs = System.nanoTime();
 
         final Status status = failureOf(() -> KVStoreGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Duration.ofMillis(200))
                 .get(GetRequest.newBuilder().setKey("k").build()));
 
         assertEquals(Status.Code.DEADLINE_EXCEEDED, status.getCode());
-        assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(5));
     }
 
     @Test

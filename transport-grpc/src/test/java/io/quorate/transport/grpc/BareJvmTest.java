@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The module works in a JVM without a single flag, and the JVM has nothing to warn of. */
+@Tag("slow")
 class BareJvmTest {
     @Test
     void shouldRunWithoutFlagsAndWithoutWarnings(@TempDir final Path directory)

@@ -10,10 +10,11 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A network that swallows everything, and says nothing. */
+@Tag("slow")
 class BlackHoleTest {
     private static final Duration PING_AFTER = Duration.ofSeconds(10);
     private static final Duration PING_TIMEOUT = Duration.ofMillis(500);
@@ -70,7 +71,6 @@ class BlackHoleTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
     @Test
     void shouldNoticeADeadConnectionEvenWithoutCalls() throws IOException {
         try (TestNode node = new TestNode();

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.engine.NodeStatus;
-import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.contract.ContractNodes;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,11 +110,9 @@ class GrpcClusterTest {
         kill(members.get(0));
         kill(members.get(1));
         awaitConnected(1);
-        final long startNs = System.nanoTime();
+        final QuorumNotMetException failure = assertThrows(QuorumNotMetException.class, () -> client.put("k", "w"));
 
-        final QuorateException failure = assertThrows(QuorumNotMetException.class, () -> client.put("k", "w"));
-
-        assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(2), "fails before the deadline");
+        assertEquals(QuorumNotMetException.Reason.REPLICAS, failure.reason(), "fails before the deadline");
         assertTrue(failure.getMessage().contains(members.get(0).name()), failure.getMessage());
         assertTrue(failure.getMessage().contains(members.get(1).name()), failure.getMessage());
 

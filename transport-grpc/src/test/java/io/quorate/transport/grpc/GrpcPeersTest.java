@@ -32,6 +32,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +121,7 @@ class GrpcPeersTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellTheCallerWhenAMemberCannotBeDialled(@TempDir final Path folder) throws Exception {
         final TestAuthority authority = TestAuthority.in(folder);
         final TestCertificate own = authority.issue(Duration.ofDays(1), "127.0.0.1");

@@ -2,8 +2,10 @@ package io.quorate.transport.grpc;
 
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.contract.ReplicaTransportContract;
+import org.junit.jupiter.api.Tag;
 
 /** The contract by unary calls. */
+@Tag("slow")
 class GrpcUnaryContractTest extends ReplicaTransportContract {
     @Override
     protected ReplicaHarness newHarness() {

@@ -33,8 +33,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Servers that answer what no sane server would, and limits that a server can run into. */
 class OddServersTest {
@@ -284,7 +284,7 @@ class OddServersTest {
         assertEquals(List.of(ReplicaListener.CONNECTED), wire.listener().states());
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldWaitOnWhileTheNodeIsHeard() {
         server.onGet((request, observer) -> {

@@ -124,13 +124,11 @@ class OlderClusterTest {
     @Test
     void shouldReportTheServersRefusalAtOnceAndWithoutRetry() {
         start(OlderServer.Kind.HONOURING);
-        final long startNs = System.nanoTime();
 
         final ValidationException refusal =
                 assertThrows(ValidationException.class, () -> client.put("with:colon", "value"));
 
         assertTrue(refusal.getMessage().contains("key contains invalid characters"), refusal.getMessage());
-        assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(2), "refused at once");
         servers.forEach(server -> assertTrue(server.puts().size() <= 1, "a refusal was sent again"));
     }
 

@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that are replaced while they are used. */
-@EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+@Tag("slow")
 class RenewalTest {
     private static final int REPLACEMENTS = 20;
     private static final int BURST = 16;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client's end of a stream, against a node's end that says what a test likes. */
@@ -280,6 +281,7 @@ class StreamSessionTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldStopSendingAndLoseNothingWhenTheNodeDoesNotRead() {
         final StagedStream deaf = new StagedStream(false);
         try (StagedServer other = new StagedServer(List.of(deaf.service()))) {
@@ -453,6 +455,7 @@ class StreamSessionTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepBackWhatTheNodeHasNoRoomFor() {
         final int atNode = 10;
         stream.tellMaxOperations(atNode);

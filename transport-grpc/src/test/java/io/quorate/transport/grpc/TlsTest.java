@@ -59,12 +59,13 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class TlsTest {
     private static final Duration YEAR = Duration.ofDays(365);
 
@@ -354,7 +355,6 @@ class TlsTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
     @Test
     void shouldKeepTheOldCertificateWhenThePasswordOfANewPkcs12FileIsWrong() throws Exception {
         final Path changing = folder.resolve("changing.p12");

@@ -47,6 +47,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -240,6 +241,7 @@ final class AtomicKeysTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSettleAChangeWhenItWasInDoubtAndTheClientHasChangedTheKeySince() {
         keys.increment("counter", 1);
         cluster.node(1).pause();
@@ -319,6 +321,7 @@ final class AtomicKeysTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRenewALeaseAndTellOfItsLossWhenItsKeyIsTaken() throws Exception {
         try (Lease lease =
                 keys.acquire("leader", Duration.ofSeconds(3), Duration.ZERO).orElseThrow()) {

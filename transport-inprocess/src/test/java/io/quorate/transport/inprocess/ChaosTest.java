@@ -22,10 +22,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 /** Threads that send while others crash, pause, cut off and close: every accepted send ends once, and in time. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("timed")
 class ChaosTest {
     private static final int SENDERS = 3;
     private static final int MAX_SENDS = 1_000_000;

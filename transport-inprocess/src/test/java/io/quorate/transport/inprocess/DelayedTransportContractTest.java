@@ -3,8 +3,10 @@ package io.quorate.transport.inprocess;
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.contract.ReplicaTransportContract;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** The transport contract where all messages take their time. */
+@Tag("slow")
 class DelayedTransportContractTest extends ReplicaTransportContract {
     @Override
     protected ReplicaHarness newHarness() {

@@ -29,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -232,6 +233,7 @@ class EmbeddedClusterTest {
     }
 
     @Test
+    @Tag("timed")
     void shouldAllowCloseOfTransportInsideCallback() {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(1)) {
             final InProcessTransport transport = cluster.transport();

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -95,6 +96,7 @@ class WaitingForRoomTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseNothingWhenManyMoreThreadsCallThanFit() throws Exception {
         final FaultPlan slow = FaultPlan.NONE.withDelay(Delay.uniform(Duration.ZERO, Duration.ofNanos(200_000)));
         cluster.nodes().forEach(node -> node.faults().replies(slow));

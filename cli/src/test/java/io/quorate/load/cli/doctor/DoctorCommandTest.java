@@ -17,9 +17,9 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +29,7 @@ class DoctorCommandTest {
 
     private static final int SIGTERM = 15;
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldMeasureMachineAndNodesAndNameTheOneThatCannotBeReached() throws IOException {
         final String nobody = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
@@ -61,7 +61,7 @@ class DoctorCommandTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldStillDiagnoseTheMachineWhenNoServerCanBeReached() throws IOException {
         final String nobody = "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);

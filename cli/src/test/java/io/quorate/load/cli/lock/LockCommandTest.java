@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -88,6 +89,7 @@ class LockCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKillTheCommandAndItsDescendantsWhenTheLeaseIsLost() throws Exception {
         final String script = "sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' & wait";
         try (Program holder = start(lock("--ttl=5s", "lost", "sh", "-c", script))) {
@@ -110,6 +112,7 @@ class LockCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReleaseOnlyAfterTheCommandHasEndedWhenInterrupted() throws Exception {
         final String script =
                 "finish() { echo stopping; " + AWAIT_GO + "; exit; }; trap finish TERM; sleep 150 & echo started; wait";
@@ -130,6 +133,7 @@ class LockCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKillTheCommandWhenInterruptedTwice() throws Exception {
         final String script = "trap '' TERM; echo started; exec sleep 150";
         try (Program holder = start(lock("--ttl=60s", "deaf", "sh", "-c", script))) {

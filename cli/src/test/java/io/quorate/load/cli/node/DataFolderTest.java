@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +95,7 @@ class DataFolderTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveTheKeysOnDiskWhenARunHasData() throws Exception {
         final Path data = temp.resolve("data");
 

@@ -35,6 +35,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -106,6 +107,7 @@ class AtomicCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldChangeAKeyOnlyWhenTheConditionHolds() {
         final String put = succeed("atomic", "put", "--if-absent", "name", "ada");
         final List<String> lines =
@@ -173,6 +175,7 @@ class AtomicCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSayWhatBecameOfAChangeWhenItWasInDoubt() {
         assertEquals(
                 1,

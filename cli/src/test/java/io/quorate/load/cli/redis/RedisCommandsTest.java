@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole command line against Redis servers. */
@@ -58,7 +58,7 @@ class RedisCommandsTest {
         assertTrue(result.err().contains(told), result.toString());
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldDoEverythingWhenServersWereMadeMembers() {
         final String all = start();
@@ -89,6 +89,7 @@ class RedisCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNeedNoOptionTwiceWhenTheServersHaveRecordedIt() {
         final String all = start();
         final String target = "--target=" + all;
@@ -107,6 +108,7 @@ class RedisCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCountAndSweepWhenAtomicKeysWereTurnedOn() {
         final String target = "--target=" + start();
         final String[] increment = {
@@ -135,6 +137,7 @@ class RedisCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNameTheFixWhenAServerCannotBeUsed() {
         refuse("cluster-enabled no", "--cluster-enabled", "yes");
         refuse("set maxmemory-policy noeviction", "--maxmemory", "100mb", "--maxmemory-policy", "allkeys-lru");
@@ -161,6 +164,7 @@ class RedisCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLogInWhenServersWantAPassword() throws IOException {
         final String all = start("--requirepass", "secret word");
         final Path right = Files.writeString(folder.resolve("right"), "secret word\n");
@@ -176,6 +180,7 @@ class RedisCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseLinearizablePutsWhenServersForget() {
         final String all = start();
         fail(
@@ -190,6 +195,7 @@ class RedisCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellOneKindOfServerFromTheOther() throws IOException {
         final String all = start();
         succeed(Cli.run("redis", "init", "--target=" + all), "a member");

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -227,6 +228,7 @@ class VerifyCommandTest {
 
     @ParameterizedTest
     @CsvSource({"--key-size=64, 50", "--key-size=7, 50", "--workload=ycsb-d, 53"})
+    @Tag("slow")
     void shouldReadTheKeysOfTheRunWhateverTheyLookLike(final String option, final int leastKeys) throws IOException {
         final Path run = temp.resolve("run");
         final Cli.Result made = Cli.run(

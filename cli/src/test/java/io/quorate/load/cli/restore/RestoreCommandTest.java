@@ -48,6 +48,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each refusal writes nothing, and its advice leads to the right records. */
 @Timeout(120)
+@Tag("slow")
 class RestoreCommandTest {
     private static final List<PeerEntry> RECORDS = many("k", 300);
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";

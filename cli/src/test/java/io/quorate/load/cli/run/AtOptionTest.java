@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -40,6 +41,7 @@ class AtOptionTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRunACommandOnceAndSaveNoneOfItWhenTheRunIsRepeated() throws Exception {
         final Path trace = temp.resolve("trace");
         final Cli.Result first = run("first", "--at=0s:echo s3cret:a,b >> " + trace, "--at=10ms:exit 7");
@@ -58,6 +60,7 @@ class AtOptionTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSumTheShardsWhenTheyAreMerged() throws Exception {
         run("1", "--at=0s:true", "--seed=1", "--shard=1/2");
         run("2", "--at=0s:true", "--seed=1", "--shard=2/2");

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs with {@code cas} and {@code increment}. */
 @Timeout(180)
+@Tag("slow")
 class CounterRunTest {
 
     /** The second where the machine is too busy. */

@@ -22,9 +22,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run against nodes in the same JVM, whose exit code depends on how busy the machine is: 0, or 5 where it is too busy. */
@@ -37,6 +37,7 @@ class RunCommandTest {
     private Path temp;
 
     @Test
+    @Tag("slow")
     void shouldMeasureAndLeaveARunFolderThatAgreesWithTheTable() throws IOException {
         final Path out = temp.resolve("run");
         final Cli.Result result = Cli.run(
@@ -103,6 +104,7 @@ class RunCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldMeasureTheSameOperationsAfterAnAutomaticWarmUp() throws IOException {
         final Path out = temp.resolve("auto");
         final String load = "run --target=inprocess --rate=300 --duration=1s --keys=100 --seed=7 --progress=off"
@@ -121,6 +123,7 @@ class RunCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldOfferTheSameLoadWhenTheSeedIsTheSame() throws IOException {
         final Map<String, Object> first = shortRun("a", "--seed=5");
         final Map<String, Object> second = shortRun("b", "--seed=5");
@@ -141,6 +144,7 @@ class RunCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhenOperationsFail() throws IOException {
         try (TestNodes nodes = TestNodes.start(3)) {
             final Thread killer = new Thread(() -> {
@@ -170,7 +174,7 @@ class RunCommandTest {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldBeginWhenItIsToldAndNotKeepTheInstant() throws IOException {
         final Instant at = Instant.now().plusSeconds(5).truncatedTo(ChronoUnit.SECONDS);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class RunFileFaultsTest {
     private Path temp;
 
     @Test
+    @Tag("slow")
     void shouldShowResultsAndSayWhatIsMissingWhenTheDiskFillsUp() throws IOException {
         final Path full = Path.of("/dev/full");
         Assumptions.assumeTrue(Files.exists(full));
@@ -50,6 +52,7 @@ class RunFileFaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"summary.csv", "register.bin"})
+    @Tag("slow")
     void shouldShowResultsWhenOneFileCannotBeWrittenAtTheEnd(final String name) throws IOException {
         Files.createDirectory(temp.resolve(name));
         final Cli.Result result = run();
@@ -63,6 +66,7 @@ class RunFileFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellTheDigestOfEveryFileButTheReport() throws IOException {
         final Cli.Result result = run();
 

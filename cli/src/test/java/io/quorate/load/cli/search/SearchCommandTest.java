@@ -13,9 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +27,7 @@ class SearchCommandTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void shouldFailWhenTheSimulatedServerIsTooSlowForTheFirstRate() throws IOException {
         // 100/s is what it can do.
         final Path out = folder.resolve("run");
@@ -57,7 +58,7 @@ class SearchCommandTest {
         assertEquals("fail", Json.at(json, "loads/0/verdict"));
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldBeRepeatableFromItsResultsAndNotOverwriteThem() throws IOException {
         final Path out = folder.resolve("run");
@@ -94,7 +95,7 @@ class SearchCommandTest {
         return Json.object(Files.readString(file));
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldShowALineForEachRateOfASweep() throws IOException {
         final Path out = folder.resolve("run");

@@ -14,6 +14,7 @@ import io.quorate.testkit.contract.target.TargetServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Spec;
 
 /** A Quorate node in a process of its own, with the client of this program. */
 @Timeout(300)
+@Tag("slow")
 class QuorateTargetContractTest extends TargetContract {
 
     @TempDir

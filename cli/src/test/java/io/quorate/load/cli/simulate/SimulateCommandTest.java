@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +43,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldJudgeLinearizableRuns() {
         final Cli.Result result =
                 simulate("--seeds=20", "--n=3", "--r=2", "--w=2", "--consistency=linearizable", "--skew=50ms");
@@ -66,6 +67,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldMeasureQuorumsThatNeedNotMeet() {
         final Cli.Result result = simulate("--seeds=10", "--r=1", "--w=1", "--consistency=eventual");
 
@@ -76,6 +78,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldMeasureWhatSkewCosts() {
         final Cli.Result result = simulate("--seeds=10", "--n=3", "--skew=50ms");
 
@@ -85,6 +88,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveOutClockFaultsWhenTombstonesEnd() {
         final Cli.Result result =
                 simulate("--seeds=3", "--consistency=linearizable", "--faults=all", "--end-tombstones");
@@ -107,7 +111,7 @@ class SimulateCommandTest {
                 result.err());
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldFindAPlantedBugAndTellHowToRunItAgain() throws IOException {
         final Path folder = temp.resolve("histories");
@@ -141,6 +145,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellHowManySeedsFailWhenItKeepsGoing() {
         final Cli.Result result = simulate("--seeds=20", "--first-seed=5", "--keep-going", "--plant=REPAIR_OVERWRITES");
 

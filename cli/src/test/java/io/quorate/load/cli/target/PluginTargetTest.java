@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,6 +103,7 @@ class PluginTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportTargetPromiseAndFactsButNoPassword() throws IOException {
         final Cli.Result result = load("/space");
 
@@ -136,6 +138,7 @@ class PluginTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLoadRunAndVerifyTheSameKeys() throws IOException {
         final Cli.Result loaded = run("load", "", "--seed=7", "--sample=100");
         assertEquals(ExitCode.OK, loaded.exitCode(), loaded.toString());
@@ -154,6 +157,7 @@ class PluginTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSweep() throws IOException {
         final Cli.Result result = run("sweep", "", "--rates=200", "--duration=1s", "--settle=1s", "--warmup=0s");
 

@@ -28,12 +28,14 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No piece of a password reaches a message, a log or a run folder, wherever in a URL it stands and whatever characters it has. */
 @Timeout(300)
+@Tag("slow")
 class SecretsInUrlsTest {
     private static final String PIECE = "zq7xk9wv";
     private static final List<String> CHARACTERS = List.of(

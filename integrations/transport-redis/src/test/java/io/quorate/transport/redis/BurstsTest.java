@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that are sent at the same time share a command on a real server, and each ends as it would alone. */
 @Timeout(120)
+@Tag("slow")
 class BurstsTest {
     /** With one event loop, so that a scheduled task runs on that of the connection. */
     private static final RedisTransportOptions OPTIONS = new RedisTransportOptions(

@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Empty servers, and those of another cluster. Each test follows the advice that it gets. */
 @Timeout(120)
+@Tag("slow")
 class ClusterHistoryTest {
     private static final int A = 0;
     private static final int B = 1;

@@ -16,6 +16,7 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.version.Version;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class EndsOfSendsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldApplyNothingWhenServerIsBusyWithAScript() throws Exception {
         try (TestRedis server = TestRedis.start("--lua-time-limit", "20")) {
             final Link link = member(server);
@@ -87,6 +89,7 @@ class EndsOfSendsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBeInDoubtWhenServerGivesUpAClientThatReadsTooSlowly() throws Exception {
         try (TestRedis server = TestRedis.start()) {
             final Link link = member(server);
@@ -101,6 +104,7 @@ class EndsOfSendsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNameThePasswordWhenItWasChangedUnderWay() throws Exception {
         try (TestRedis server = TestRedis.start()) {
             final Link link = member(server);
@@ -118,6 +122,7 @@ class EndsOfSendsTest {
 
     /** Large values take the second connection, and small ones overtake them. */
     @Test
+    @Tag("slow")
     void shouldStoreValuesOfAnySizeWhenBothConnectionsWork() throws Exception {
         try (TestRedis server = TestRedis.start()) {
             final Link link = member(server);

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Servers that come back with older files, or after they were replaced. Each test follows the advice that it gets. */
 @Timeout(120)
+@Tag("slow")
 class OldFilesTest {
     private static final int A = 0;
     private static final int B = 1;

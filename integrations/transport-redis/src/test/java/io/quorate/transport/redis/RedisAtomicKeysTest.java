@@ -30,11 +30,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Atomic keys on real servers, in the hands of an operator. */
 @Timeout(120)
+@Tag("slow")
 class RedisAtomicKeysTest {
     private static final int A = 0;
     private static final int B = 1;

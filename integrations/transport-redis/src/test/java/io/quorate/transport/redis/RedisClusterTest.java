@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The whole client against three Redis servers. */
 @Timeout(120)
+@Tag("slow")
 class RedisClusterTest {
     private static final int SERVERS = 3;
     private static final int KEYS = 50;

@@ -2,8 +2,10 @@ package io.quorate.transport.redis;
 
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.contract.ReplicaTransportContract;
+import org.junit.jupiter.api.Tag;
 
 /** The contract of all transports, against real servers. */
+@Tag("slow")
 class RedisContractTest extends ReplicaTransportContract {
     @Override
     protected ReplicaHarness newHarness() {

@@ -21,11 +21,13 @@ import io.quorate.version.Version;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What happens to real servers, and what the transport makes of it. */
 @Timeout(120)
+@Tag("slow")
 class RedisFaultsTest {
     private static final byte[] KEY = {'k'};
     private static final byte[] VALUE = {'v'};

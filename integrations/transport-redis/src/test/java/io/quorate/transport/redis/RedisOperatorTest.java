@@ -1,15 +1,18 @@
 package io.quorate.transport.redis;
 
 import static io.quorate.transport.redis.Deployment.USUAL;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.server.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.function.Executable;
  * <p>{@code -Dquorate.redis.sequences} sets the number of sequences, and {@code -Dquorate.redis.seed} the seed of the first.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
+@Tag("slow")
 class RedisOperatorTest {
     private static final int SEQUENCES = Integer.getInteger("quorate.redis.sequences", 2);
     private static final long FIRST_SEED = Long.getLong("quorate.redis.seed", System.nanoTime());
@@ -43,6 +47,7 @@ class RedisOperatorTest {
 
     @Test
     void shouldLoseNoWriteWhenAnOperatorSlips() throws Exception {
+        assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         System.out.println(SEQUENCES + " sequences of slips from seed " + FIRST_SEED);
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEQUENCES; seed++) {
             final List<String> steps = new ArrayList<>();

@@ -23,11 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A server that has lost its data gets it back from the others. */
 @Timeout(120)
+@Tag("slow")
 class RedisRebuildTest {
     private static final RedisTransportOptions OPTIONS = RedisTransportOptions.DEFAULT;
     private static final byte[] KEY = {'k'};

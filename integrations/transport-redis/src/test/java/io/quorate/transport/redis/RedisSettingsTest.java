@@ -10,11 +10,13 @@ import io.quorate.QuorateClient;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Key prefix and write quorum, in clusters that have recorded them and in those that have not. Each test follows the advice that it gets. */
 @Timeout(120)
+@Tag("slow")
 class RedisSettingsTest {
     private static final int A = 0;
     private static final int B = 1;

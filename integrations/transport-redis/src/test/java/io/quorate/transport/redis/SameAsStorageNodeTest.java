@@ -23,11 +23,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The scripts do what a storage node does: the same random requests get the same answers. */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
+@Tag("slow")
 class SameAsStorageNodeTest {
     private static final int REQUESTS = Integer.getInteger("quorate.redis.requests", 5_000);
     private static final int BATCH = 1_000;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,7 @@ class IdentityTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNameTheFileWhenAKeyIsDamagedInAnyWay() throws IOException {
         final long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed);

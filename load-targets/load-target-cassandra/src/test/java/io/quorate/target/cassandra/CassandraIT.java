@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Against one real node, which wants a password and offers TLS. */
-@Tag("heavy")
+@Tag("slow")
 class CassandraIT extends TargetContract {
 
     private static final String USER = "cassandra";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@Tag("slow")
 class HazelcastClusterIT {
 
     private static final int KEYS = 200;

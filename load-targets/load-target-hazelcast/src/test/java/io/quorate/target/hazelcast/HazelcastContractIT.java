@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("heavy")
+@Tag("slow")
 class HazelcastContractIT extends TargetContract {
 
     @TempDir

@@ -14,6 +14,7 @@ import io.quorate.testkit.server.TestCertificate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class HazelcastTargetTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void shouldFindWhatWasPut() throws Exception {
         final byte[] key = {1, 0, -1};
         final byte[] value = {7, 8};

@@ -7,9 +7,11 @@ import io.quorate.testkit.server.RedisCluster;
 import io.quorate.testkit.server.RedisServers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of all targets, against a cluster of one node. */
+@Tag("slow")
 class ClusterContractTest extends TargetContract {
     @TempDir
     private static Path temp;

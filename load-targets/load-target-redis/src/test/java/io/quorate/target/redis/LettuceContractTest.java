@@ -1,8 +1,10 @@
 package io.quorate.target.redis;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** The same for the client that many applications have. */
+@Tag("slow")
 class LettuceContractTest extends RedisTargetContractTest {
 
     @Override

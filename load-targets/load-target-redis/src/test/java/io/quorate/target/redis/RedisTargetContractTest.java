@@ -5,8 +5,10 @@ import io.quorate.target.TargetProvider;
 import io.quorate.testkit.contract.target.TargetContract;
 import io.quorate.testkit.contract.target.TargetServer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** The contract of all targets, against a real server with a password. */
+@Tag("slow")
 class RedisTargetContractTest extends TargetContract {
     private static final String PASSWORD = "open-sesame";
 

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellVersionAndSettings() throws Exception {
         try (TestRedis server = TestRedis.start("--appendonly", "yes")) {
             final Target target = connect(server, Map.of());
@@ -107,6 +109,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldUseTheDatabaseOfOptionOrPath() throws Exception {
         try (TestRedis server = TestRedis.start()) {
             new Operation(connect(server, Map.of("db", "3"))).put(KEY, new byte[] {3});
@@ -121,6 +124,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldPromiseLessWhenServerEvicts() throws Exception {
         try (TestRedis server = TestRedis.start("--maxmemory", "100mb", "--maxmemory-policy", "allkeys-lru")) {
             assertEquals(Promise.EVENTUAL, connect(server, Map.of()).promise());
@@ -218,6 +222,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReadFromReplicasWhenAsked() throws Exception {
         try (TestRedis primary = TestRedis.start("--repl-diskless-sync-delay", "0");
                 TestRedis replica = TestRedis.start("--replicaof", "127.0.0.1", "" + primary.port())) {
@@ -235,6 +240,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellBusyServerFromRefusal() throws Exception {
         try (TestRedis server = TestRedis.start()) {
             final Operation operation = new Operation(connect(server, Map.of()));
@@ -251,6 +257,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldComeBackWhenServerWasKilled() throws Exception {
         try (TestRedis server = TestRedis.start()) {
             final Operation operation = new Operation(connect(server, Map.of()));
@@ -271,6 +278,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldEndOperationsInTimeWhenServerIsFrozen() throws Exception {
         try (TestRedis server = TestRedis.start()) {
             final Target target = target(config("redis", server.address(), "", Map.of(), null, SHORT_TIMEOUT));
@@ -287,6 +295,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldEndOperationsWhenClosed() throws Exception {
         try (TestRedis server = TestRedis.start()) {
             final Target target = connect(server, Map.of("connections", "3"));
@@ -309,6 +318,7 @@ class RedisTargetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseServersThatItCannotUse() throws Exception {
         try (TestRedis cluster = TestRedis.start("--cluster-enabled", "yes");
                 TestRedis locked = TestRedis.start("--requirepass", "opensesame")) {

@@ -37,12 +37,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Redis Cluster and Sentinel, with real servers. */
 @Timeout(180)
+@Tag("slow")
 class RoutedTargetTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final TargetProvider CLUSTER = new RedisClusterProvider();

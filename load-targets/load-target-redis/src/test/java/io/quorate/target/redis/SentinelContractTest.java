@@ -7,9 +7,11 @@ import io.quorate.testkit.contract.target.TargetContract;
 import io.quorate.testkit.contract.target.TargetServer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of all targets, against a primary and a Sentinel with the same password. The faults are those of the primary. */
+@Tag("slow")
 class SentinelContractTest extends TargetContract {
     private static final String PASSWORD = "open-sesame";
 

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Who gets through to a node process, by how the node is secured and what the client shows. The clients are gRPC's own, and the
  * bare direct transport, so that nothing keeps a request back.
  */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(600)
 class AccessMatrixIT {
     private static final String HOST = "127.0.0.1";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Atomic keys on RocksDB nodes that are killed, paused, wiped and replaced. Each fault comes at least once;
  * {@code quorate.atomic.seconds} repeats them for so long, and {@code quorate.atomic.seed} chooses them.
  */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
 final class AtomicKeysIT {

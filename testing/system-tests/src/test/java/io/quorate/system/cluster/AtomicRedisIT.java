@@ -34,7 +34,7 @@ import org.junit.jupiter.api.condition.OS;
  * Atomic keys on Redis servers that are killed, paused, wiped and replaced. Each fault comes at least once;
  * {@code quorate.atomic.seconds} repeats them for so long, and {@code quorate.atomic.seed} chooses them.
  */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
 class AtomicRedisIT {

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Attacks on a node process with a small heap. It must stay within its memory, and serve other clients all the time.
  * One attack in each protocol runs at once, unless {@code quorate.attack.seconds} asks for the times of each.
  */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(300)
 class AttackIT {
 

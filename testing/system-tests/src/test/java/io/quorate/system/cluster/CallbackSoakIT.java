@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Callbacks that throw, nodes that are killed and started again and, from a minute on, a heap that is full now and then: no operation is lost over either transport.
  * Runs for 10 s, and for
- * half an hour with {@code -Psoak}; {@code quorate.soak.seconds} and {@code quorate.soak.seed} say otherwise.
+ * half an hour with {@code testing/long-suite soak}; {@code quorate.soak.seconds} and {@code quorate.soak.seed} say otherwise.
  */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class CallbackSoakIT {
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Node processes go from three to five and back, one is reweighted and a dead one replaced. Clients work meanwhile, and nothing may fail, unless in doubt. */
 @Timeout(900)
+@Tag("slow")
 class ChangingClusterIT {
 
     private static final int OUTAGE_S = Integer.getInteger("quorate.outage.seconds", 1);
@@ -58,7 +59,6 @@ class ChangingClusterIT {
     }
 
     @Test
-    @Tag("heavy")
     void shouldStayLinearizableWhenMembersInEtcdChangeAndEtcdIsAwayMeanwhile() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup etcd = EtcdServers.start(1, temp, "http");

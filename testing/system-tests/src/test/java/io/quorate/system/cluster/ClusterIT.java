@@ -30,7 +30,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Node processes, and what becomes of the cluster when some of them die. */
@@ -40,7 +39,6 @@ class ClusterIT {
     @TempDir
     private Path temp;
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
     @Test
     void shouldReadInOneProcessWhatAnotherHasWritten() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp)) {
@@ -61,6 +59,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("slow")
     void shouldLoseNothingWhenANodeIsKilledUnderLoad() throws Exception {
         final int keys = 200;
         final double rate = 200;
@@ -127,8 +126,8 @@ class ClusterIT {
         }
     }
 
-    @Tag("heavy")
     @Test
+    @Tag("slow")
     void shouldFailFastWithoutAQuorumAndRecoverWhenNodesAreBack() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(
                         temp, "--data", temp.resolve("data-").toString() + NodeProcesses.NUMBER);
@@ -181,6 +180,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("slow")
     void shouldEndNodesInOrder() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp)) {
             nodes.program(0).signal("TERM");
@@ -194,6 +194,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellItsOperatorWhenItWaitsForAnotherMember() throws Exception {
         final String absent = "127.0.0.1:" + ServerProcess.freePort();
         try (Program node = Program.start(temp, "node", "--listen", "127.0.0.1:0", "--peers", absent)) {
@@ -202,6 +203,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("slow")
     void shouldListenOnAnyFreePort() throws Exception {
         try (Program node = Program.start(temp, "node", "--listen", "127.0.0.1:0")) {
             final var ready = node.awaitOut(

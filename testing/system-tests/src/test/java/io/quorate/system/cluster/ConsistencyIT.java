@@ -36,10 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Real node processes that are paused and killed, real clients of both transports whose clocks disagree, and the checkers of the simulation: what the
- * clients saw must be linearizable. Runs for 15 s, and for 5 minutes with {@code -Pconsistency}; {@code quorate.consistency.seconds} and
+ * clients saw must be linearizable. Runs for 15 s, and for 5 minutes with {@code testing/long-suite consistency}; {@code quorate.consistency.seconds} and
  * {@code quorate.consistency.seed} say otherwise.
  */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class ConsistencyIT {
 

@@ -31,10 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills nodes that keep their data, one or all at once, at random instants under load and while they start, and checks that nothing acknowledged
- * is lost: every key is read at the end, and what clients saw must be linearizable. {@code -Pcrash} runs it for many cycles;
+ * is lost: every key is read at the end, and what clients saw must be linearizable. {@code testing/long-suite crashes} runs it for many cycles;
  * {@code quorate.crash.cycles} and {@code quorate.crash.seed} say how many, and which.
  */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(value = 120, unit = TimeUnit.MINUTES)
 class CrashIT {
     private static final int CYCLES = Integer.getInteger("quorate.crash.cycles", 5);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys are deleted while a node process is away. The client's clock dates that before the grace. {@code -Pscale} runs it. */
+/** Keys are deleted while a node process is away. The client's clock dates that before the grace. {@code testing/long-suite scale} runs it. */
 @Tag("idle")
 @Timeout(1_800)
 class DeletedKeysIT {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,7 @@ class EmbeddedDataTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveANodeItsDataBackWhenItsFolderIsGone() throws IOException {
         try (EmbeddedCluster cluster = start();
                 QuorateClient client = connect(cluster)) {
@@ -80,6 +82,7 @@ class EmbeddedDataTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveANodeItsKeysWhenTheyLieOnFormerReplicas() {
         try (EmbeddedCluster cluster = start();
                 QuorateClient client = connect(cluster)) {

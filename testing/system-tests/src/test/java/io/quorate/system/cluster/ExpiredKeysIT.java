@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Atomic keys expire unread, while a node process is away. The client's clock dates them before the grace, so that their
- * tombstones can go at once. {@code -Pscale} runs it; {@code quorate.expired.keys} says how many.
+ * tombstones can go at once. {@code testing/long-suite scale} runs it; {@code quorate.expired.keys} says how many.
  */
 @Tag("idle")
 @Timeout(3_600)

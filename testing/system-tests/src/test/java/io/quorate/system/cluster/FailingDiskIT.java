@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose disk refuses to sync, is full, or was lost. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(300)
 class FailingDiskIT {
     private static final String READY = "listening on (127\\.0\\.0\\.1:[0-9]+) ";

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whether Prometheus understands what nodes and clients tell, and whether dashboard and alerts find their metrics there. */
-@Tag("heavy")
+@Tag("slow")
 class MonitoringIT {
     private static final Path DEPLOY = Project.file("packaging/deploy");
     private static final long LIMIT_S = 120;

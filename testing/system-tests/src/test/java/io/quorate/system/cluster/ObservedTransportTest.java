@@ -27,12 +27,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The same operations give the same metrics and traces over either transport. */
 @Timeout(120)
+@Tag("slow")
 class ObservedTransportTest {
     private static final Duration PATIENT = Duration.ofSeconds(30);
     private static final String REQUESTS = "quorate_node_requests_seconds_count";

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An operator slips with node processes on RocksDB, and undoes it. No get may answer absent or older for an acknowledged write, and afterwards
  * every key is back. {@code -Dquorate.operator.sequences} sets how often, and {@code -Dquorate.operator.seed} repeats a run.
  */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class OperatorIT {
 

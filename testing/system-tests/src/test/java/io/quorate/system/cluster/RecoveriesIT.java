@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one store has after many power losses. {@code quorate.crash.cycles} and {@code quorate.crash.seed} say how many, and which. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(2 * RecoveriesIT.LIMIT_S)
 class RecoveriesIT {
     static final int LIMIT_S = 1_800;

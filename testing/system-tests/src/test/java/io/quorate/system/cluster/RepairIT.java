@@ -9,12 +9,14 @@ import io.quorate.system.RingProcesses;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node process that was away while others wrote. */
 @Timeout(300)
+@Tag("slow")
 class RepairIT {
     private static final int KEYS = 50;
     private static final String ONLY_BY_HAND = "--repair-every=0s";

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The life of backups, with processes: from a cluster that loses a folder, into another one. */
 @Timeout(600)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the folder of a running node cannot be moved")
+@Tag("slow")
 class RestoreIT {
     private static final int KEYS = 1_000;
     private static final String ONLY_BY_HAND = "--repair-every=0s";

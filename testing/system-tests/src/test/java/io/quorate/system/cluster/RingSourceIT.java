@@ -19,12 +19,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Node processes that take their members from a file or from etcd. */
 @Timeout(300)
+@Tag("slow")
 class RingSourceIT {
 
     private static final int MOST_RETRIES = 10;

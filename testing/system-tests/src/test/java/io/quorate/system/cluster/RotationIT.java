@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates that are replaced again and again, on nodes and client, while operations go on. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(600)
 class RotationIT {
     private static final int ROTATIONS = 20;

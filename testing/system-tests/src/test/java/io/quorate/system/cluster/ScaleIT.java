@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Millions of keys on node processes with default options. Bytes and counts must keep their limits; times are only printed. {@code -Pscale} runs it. */
+/** Millions of keys on node processes with default options. Bytes and counts must keep their limits; times are only printed. {@code testing/long-suite scale} runs it. */
 @Tag("idle")
 @EnabledOnOs(OS.LINUX)
 @Timeout(3_600)

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Encrypted clusters, as an operator sets them up. */
 @Timeout(300)
-@Tag("heavy")
+@Tag("slow")
 class SecureClusterIT {
 
     /** A busy machine needs seconds for its first handshake. */

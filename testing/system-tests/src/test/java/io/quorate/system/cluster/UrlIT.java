@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,12 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same URLs for the library and for commands, against real nodes. */
 @Timeout(300)
+@Tag("slow")
 class UrlIT {
 
     @TempDir
     private Path temp;
-
-    
 
     @Test
     void shouldAdoptTheClustersSettingsWhenOnlyAUrlIsGiven() throws Exception {

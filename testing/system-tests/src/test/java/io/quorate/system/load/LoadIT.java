@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Loads of real nodes, cut off in the middle. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(300)
 class LoadIT {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A trace that is far larger than the heap, with more keys than the check can cover. {@code -Pscale} runs it. */
+/** A trace that is far larger than the heap, with more keys than the check can cover. {@code testing/long-suite scale} runs it. */
 @Tag("idle")
 @Timeout(3_600)
 class LongTraceIT {

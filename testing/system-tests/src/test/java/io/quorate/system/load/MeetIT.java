@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command lines of the Kubernetes job as processes of this machine, with less load and other addresses. */
-@Tag("heavy")
+@Tag("slow")
 class MeetIT {
     private static final int SHARDS = 4;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TTLs and multi-gets on a real server: expiry is no loss, and a TTL hides none. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(300)
 class RedisExpiryIT {
     @TempDir

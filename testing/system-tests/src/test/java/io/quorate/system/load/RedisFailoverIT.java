@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The experiment of the guide to load tests: what a failover loses, in a Redis Cluster and with Quorate over Redis servers. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(300)
 class RedisFailoverIT {
     private static final int KEYS = 100;

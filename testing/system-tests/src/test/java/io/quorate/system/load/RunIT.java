@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs that start nodes of their own, and leave none behind. */
@@ -59,6 +58,7 @@ class RunIT {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepResultsWhenItIsInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
         try (Program run = start("--rate=100", "--duration=10m", "--warmup=1s", "--progress=plain")) {
@@ -79,7 +79,7 @@ class RunIT {
         }
     }
 
-    @Tag("heavy")
+    @Tag("slow")
     @Test
     void shouldNotLeaveNodesBehindWhenItIsInterruptedBeforeTheLoad() throws Exception {
         Program.assumeInterruptsAreHeard();
@@ -94,7 +94,7 @@ class RunIT {
         }
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldNotLeaveNodesBehindWhenItIsKilled() throws Exception {
         try (Program run = start("--rate=100", "--duration=10m", "--warmup=0s", "--progress=plain")) {
@@ -110,7 +110,7 @@ class RunIT {
     }
 
     @Test
-    @Tag("heavy")
+    @Tag("timed")
     void shouldBeginTogetherWhenShardsAreToldTheSameInstant() throws Exception {
         final Instant at = Instant.now().plusSeconds(12).truncatedTo(ChronoUnit.SECONDS);
         final List<Program> shards = new ArrayList<>();
@@ -147,6 +147,7 @@ class RunIT {
     }
 
     @Test
+    @Tag("slow")
     void shouldEndTheWaitForItsInstantWhenItIsInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
         final Instant at = Instant.now().plusSeconds(3_600);

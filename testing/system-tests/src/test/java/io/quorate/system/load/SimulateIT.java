@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged program, which has no JUnit in it, simulates. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(300)
 class SimulateIT {
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.load.Json;
 import io.quorate.load.cli.Program;
+import io.quorate.system.Project;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.server.CassandraServer;
 import io.quorate.testkit.server.EtcdServers;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whether the check of reads notices what real servers do wrong, and nothing else. */
-@Tag("heavy")
+@Tag("slow")
 @Timeout(600)
 class TargetCheckIT {
 
@@ -111,7 +112,7 @@ class TargetCheckIT {
     @Tag("idle") // three JVMs that find each other late on a busy machine
     @Test
     void shouldMeasureAgesWhenOneNodeOfCassandraAnswersAlone() throws Exception {
-        final String classPath = Files.readString(PluginRun.built("load-target-cassandra/server", "class-path"))
+        final String classPath = Files.readString(Project.file("load-targets/load-target-cassandra/server/target/class-path"))
                 .strip();
         try (ServerGroup cassandra = CassandraServer.start(3, classPath, temp);
                 PluginRun run = PluginRun.start(

@@ -9,14 +9,66 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** CI runs the thorough build only, so that must include the plain one. */
+/** Every test is in a stage of CI, or in a long suite. */
 class CiTest {
 
     private static final Pattern OFF_WHEN_THOROUGH =
             Pattern.compile("@DisabledIfSystemProperty\\(\\s*named = \"quorate\\.thorough\"");
+
+    private static final Pattern TAG = Pattern.compile("@Tag\\(\"(\\w+)\"\\)");
+    private static final Pattern SUITE_CLASS = Pattern.compile("(?<![\\w*])[A-Z][a-z]\\w+(?:Test|IT)\\b");
+
+    @Test
+    void shouldRunTheReadmesCommandWhenCiStarts() throws IOException {
+        assertTrue(Files.readString(Project.file("README.md")).contains("\nmvn -Dquick verify "));
+        assertTrue(Files.readString(Project.file(".ci/run")).contains("\"${maven[@]}\" -Dquick verify\n"));
+    }
+
+    @Test
+    void shouldRunATestSomewhereWhenItHasATag() throws IOException {
+        final String ci = Files.readString(Project.file(".ci/run"));
+        final List<String> longSuites = classesIn("testing/long-suite");
+        final List<String> nowhere = new ArrayList<>();
+
+        for (final Path source : Project.filesEndingIn(".java")) {
+            TAG.matcher(Files.readString(source))
+                    .results()
+                    .map(tag -> tag.group(1))
+                    .filter(tag -> !ci.contains("-Dgroups=" + tag + " ") && !longSuites.contains(classOf(source)))
+                    .forEach(tag -> nowhere.add(classOf(source) + " " + tag));
+        }
+
+        assertEquals(List.of(), nowhere);
+    }
+
+    /** Maven passes when a name matches nothing. */
+    @Test
+    void shouldFindAClassWhenAScriptNamesIt() throws IOException {
+        final List<String> named = new ArrayList<>(classesIn("testing/long-suite"));
+        named.addAll(classesIn(".ci/run"));
+        assertTrue(named.contains("ManySeedsTest"));
+
+        named.removeAll(
+                Project.filesEndingIn(".java").stream().map(CiTest::classOf).toList());
+
+        assertEquals(List.of(), named);
+    }
+
+    private static List<String> classesIn(final String script) throws IOException {
+        return SUITE_CLASS
+                .matcher(Files.readString(Project.file(script)))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    private static String classOf(final Path source) {
+        return source.getFileName().toString().replace(".java", "");
+    }
 
     @Test
     void shouldRunInCiWhenATestRunsInThePlainBuild() throws IOException {

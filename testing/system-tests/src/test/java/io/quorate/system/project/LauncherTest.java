@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +69,7 @@ class LauncherTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBuildOnceWhenThreeStartAtOnce() throws Exception {
         final List<Process> processes = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -83,6 +84,7 @@ class LauncherTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldStartThroughALinkWithoutBuildingWhenNothingChanged() throws Exception {
         assertSucceeds(end(start()));
         final Path link = Files.createSymbolicLink(temp.resolve("link"), root.resolve("quorate"));
@@ -96,6 +98,7 @@ class LauncherTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBuildAgainWhenASourceChanged() throws Exception {
         assertSucceeds(end(start()));
         Files.setLastModifiedTime(
@@ -108,6 +111,7 @@ class LauncherTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBuildALoadTargetOnlyWhenAUrlNamesIt() throws Exception {
         for (final String name : new String[] {"one", "two"}) {
             final Path module =
@@ -134,7 +138,7 @@ class LauncherTest {
         assertEquals(3, builds());
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldBuildWhatNodesCanHaveOnlyWhenAnOptionNeedsIt() throws Exception {
         for (final String module : new String[] {"storage-rocksdb", "node-metrics"}) {
@@ -158,7 +162,7 @@ class LauncherTest {
         assertEquals(3, builds());
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldBuildTheRedisTransportOnlyWhenItIsNamed() throws Exception {
         final Path module = Files.createDirectories(root.resolve("integrations/transport-redis/target/quick"));
@@ -209,6 +213,7 @@ class LauncherTest {
 
     /** A shell that has CDPATH, and options, exported gives them to every script. */
     @Test
+    @Tag("slow")
     void shouldNotHeedWhatTheUsersShellExports() throws Exception {
         Files.createSymbolicLink(temp.resolve("link"), root);
         final ProcessBuilder builder =

@@ -21,12 +21,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts written for any release keep working: the options, exit codes, output and files of today's commands, against those in its fixture. */
+@Tag("slow")
 class ReleasedCommandsTest {
 
     private static final String RELEASES = "io.quorate.system.release.Release#all";

@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Today's program serves every key of the data folder, the backup and the Redis server in the fixture of each release. */
+@Tag("slow")
 class ReleasedDataIT {
 
     private static final String RELEASES = "io.quorate.system.release.Release#withStoredData";

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class ReleasedRunsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldExcuseNoForeignValueWhenTheRunRecordedNoVersions() throws IOException {
         final Path fixture = Release.all().get(0).unpack(temp);
         final Path other = Release.all().get(1).unpack(temp);
@@ -70,6 +72,7 @@ class ReleasedRunsTest {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
+    @Tag("slow")
     void shouldReportMergeCompareAndRepeatWhenTheRunsAreOfARelease(final Release release) throws IOException {
         final Path fixture = release.unpack(temp);
         final Path run = fixture.resolve("run");

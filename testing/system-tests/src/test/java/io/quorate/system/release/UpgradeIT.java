@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
         matches = ".+",
         disabledReason =
                 "needs the releases: run packaging/dist/build-releases, and pass -Dquorate.releases=$PWD/target/releases")
+@Tag("slow")
 class UpgradeIT {
 
     private static final long PATIENCE_S = 120;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +17,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** A transport that breaks the contract fails the suite. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class BrokenTransportTest {
 
     private static Defect defect = Defect.NONE;

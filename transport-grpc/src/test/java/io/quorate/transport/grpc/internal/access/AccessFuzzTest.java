@@ -14,11 +14,13 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Gives the fuzz targets something to begin with; profile {@code fuzz} goes on from there. */
+@Tag("slow")
 class AccessFuzzTest {
-    private static final int INPUTS = Boolean.getBoolean("quorate.thorough") ? 3_000 : 600;
+    private static final int INPUTS = 3_000;
     private static final int SEEDS = 50;
     private static final String[] WORDS = {
         "a",

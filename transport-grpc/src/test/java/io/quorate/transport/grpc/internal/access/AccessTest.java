@@ -52,10 +52,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What principals may do at a real node, by stream and by single calls. */
+@Tag("slow")
 class AccessTest {
     private static final String WRITER = "spiffe://acme/orders";
     private static final String TOKEN = "a-token-for-the-reports-of-acme";

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StreamCallsTest {
@@ -108,6 +109,7 @@ class StreamCallsTest {
 
     /** As senders and the drain use it: nothing is lost, doubled or left behind, and no wake-up is missed. */
     @Test
+    @Tag("slow")
     void shouldLoseNothingWhenManyThreadsSend() throws Exception {
         final int perSender = 30_000;
         final int senders = 3;

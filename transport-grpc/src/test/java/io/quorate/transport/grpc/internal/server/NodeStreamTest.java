@@ -41,6 +41,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The node's end of a stream, against a client that sends what a test likes, and against the real one. */
@@ -265,6 +266,7 @@ class NodeStreamTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotReadOnWhileTheClientTakesNoAnswers() {
         try (TestNode node = new TestNode();
                 RawClient client = new RawClient(node.address(), false)) {

@@ -25,6 +25,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ class FloodGateTest {
         "unknown frames, 000000630000000000",
         "oversized frames, ffffff000000000001"
     })
+    @Tag("slow")
     void shouldBlockOnlyNewConnectionsWhenAnAddressFloods(final String name, final String frame) throws IOException {
         try (TestNode node = new TestNode();
                 GrpcTransport transport = GrpcTransport.create()) {
@@ -59,6 +61,7 @@ class FloodGateTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBlockAnAddressWhenItClosesEachConnectionInTime() throws IOException {
         try (TestNode node = new TestNode()) {
             assertTrue(isBlockedBy(node, SocketFactory.getDefault(), SETTINGS.repeat(1_000), true));
@@ -82,6 +85,7 @@ class FloodGateTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBlockAnAddressWhenItFloodsInsideTls(@TempDir final Path folder) throws Exception {
         final TestCertificate own = TestAuthority.in(folder).issue(Duration.ofDays(365), "127.0.0.1");
         final SSLContext tls = SSLContext.getInstance("TLS");
@@ -92,6 +96,7 @@ class FloodGateTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepTheConnectionWhenABusyClientCancelsEveryOtherCall() {
         try (TestNode node = new TestNode(options -> options.maxConcurrentCallsPerConnection(10));
                 GrpcTransport transport = GrpcTransport.create(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** All orders of the messages of a few operations, with the real machines. The large ones: {@code mvn -Pexhaustive}. */
+/** All orders of the messages of a few operations, with the real machines. The large ones: {@code testing/long-suite orders}. */
 class OrderSearchTest {
 
     private static final ModelVersions VALUES = new ModelVersions(0);
@@ -61,11 +61,13 @@ class OrderSearchTest {
 
     @ParameterizedTest
     @CsvSource({"2,2,ONE_VALUE", "2,2,QUORUM_VALUES", "2,2,QUORUM_ONE_VALUE", "1,3,QUORUM_ONE_VALUE", "3,1,ONE_VALUE"})
+    @Tag("slow")
     void shouldBeLinearizableWhenGetsAskForLess(final int r, final int w, final ModelReads reads) {
         report(search(r, w, VALUES, reads, GetMachine.INSTANCE, Kind.PUT, Kind.GET));
     }
 
     @Test
+    @Tag("slow")
     void shouldBeLinearizableWhenGetsAskForLessAndMeetDeletesOrFailedSends() {
         final ModelReads reads = ModelReads.QUORUM_ONE_VALUE;
         report(search(2, 2, new ModelVersions(1), reads, GetMachine.INSTANCE, Kind.PUT, Kind.GET));
@@ -120,6 +122,7 @@ class OrderSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFindTheLostWriteOfAPutThatTakesItsVersionTooEarly() {
         final Setting[] settings = settings(2, 2, VALUES, Kind.PUT, Kind.PUT, Kind.GET);
         settings[0] = new Setting(Kind.PUT, 1, OrderSearch.N, 1, 2, false, VALUES);

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * One operation against everything that replicas may answer, in every order and to the very last answer, with a tick or a cancel at any
  * moment: it is decided exactly once and retires exactly once, when nothing is under way.
  */
+@Tag("slow")
 class LateEventsTest {
 
     private static final int N = 3;

@@ -9,11 +9,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Atomic keys under every fault. {@code quorate.atomic.seeds} and {@code quorate.atomic.first} choose the seeds. */
 @ExtendWith(QuietLogs.class)
+@Tag("slow")
 final class AtomicSimulationTest {
 
     private static final long FIRST = Long.getLong("quorate.atomic.first", 0);

@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.LogManager;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Finds iteration orders that differ between JVMs (identity hashes, {@code Set.of}), which one JVM cannot show. */
 @ExtendWith(QuietLogs.class)
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
-@EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+@Tag("slow")
 class SecondJvmTest {
 
     private static final int SEEDS = 6;

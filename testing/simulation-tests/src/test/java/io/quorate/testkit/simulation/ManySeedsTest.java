@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs far more seeds than a normal build has time for: {@code mvn -Psimulation -pl :quorate-testkit -am verify}.
- * {@code -Dsimulation.seeds=N} sets their number, {@code -Dsimulation.firstSeed=N} the first one. One seed in twenty is
+ * Runs far more seeds than a normal build has time for: {@code testing/long-suite seeds}.
+ * {@code -Dquorate.firstSeed=N} sets the first one. One seed in twenty is
  * run twice, and one in a hundred also in another JVM.
  */
 @EnabledIfSystemProperty(named = "quorate.seeds", matches = "\\d+")

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(QuietLogs.class)
@@ -39,7 +39,7 @@ class SimulationSuiteTest {
                 .run();
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldAddUpWhatSingleSeedsBring() throws InterruptedException {
         final SuiteReport report = run(100, 21, THREADS, false, UnaryOperator.identity());
@@ -68,7 +68,7 @@ class SimulationSuiteTest {
         assertFalse(report.interrupted());
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldReportTheLowestFailingSeedWhateverTheThreads() throws InterruptedException {
         final UnaryOperator<SimulationOptions.Builder> broken =
@@ -85,7 +85,7 @@ class SimulationSuiteTest {
         assertTrue(several.seeds() < 200, () -> several.seeds() + " seeds");
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldTellOfEverySeedWhenItKeepsGoing() throws InterruptedException {
         final List<Long> seeds = new ArrayList<>();
@@ -118,7 +118,7 @@ class SimulationSuiteTest {
                         .toList());
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldMeasureWhatIsNotPromised() throws InterruptedException {
         final SuiteReport eventual =
@@ -138,6 +138,7 @@ class SimulationSuiteTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFindSmallerRunThatFailsInTheSameWay() throws InterruptedException {
         final UnaryOperator<SimulationOptions.Builder> settings =
                 builder -> builder.plantedBug(PlantedBug.REPAIR_OVERWRITES);
@@ -160,7 +161,7 @@ class SimulationSuiteTest {
         assertEquals(first, Minimiser.minimise(suite, first, Minimiser.DEFAULT_LIMIT_NS, () -> true), "told to stop");
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldWriteDownWhatHappenedToTheKey() throws InterruptedException {
         final SimulationFailure failure = run(
@@ -193,6 +194,7 @@ class SimulationSuiteTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFindRunsThatDiffer() {
         final SimulationReport report = Simulation.run(SimulationOptions.ofSeed(3));
         assertNull(SeedRun.differs(report));
@@ -231,7 +233,7 @@ class SimulationSuiteTest {
         assertTrue(failure.toString().contains("planted"), failure::toString);
     }
 
-    @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+    @Tag("slow")
     @Test
     void shouldStopWhenTold() throws InterruptedException {
         final SimulationSuite[] suite = new SimulationSuite[1];
@@ -261,6 +263,7 @@ class SimulationSuiteTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNameRulesInFailures() throws InterruptedException {
         final SimulationFailure failure = run(
                         0, 200, 2, false, builder -> builder.plantedBug(PlantedBug.REPAIR_OVERWRITES))

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks the checks: compiles each {@link AtomicBug} into a copy of the real classes, and runs the simulation or its
  * script on these. {@code quorate.atomic.hunt} makes the simulation try so many seeds on every bug.
  */
-@EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+@Tag("slow")
 @ExtendWith(QuietLogs.class)
 final class AtomicBugTest {
 

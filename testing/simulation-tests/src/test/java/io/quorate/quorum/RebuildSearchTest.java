@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One store is lost and rebuilt while operations are under way, in every order. The large ones: {@code mvn -Pexhaustive}. */
+/** One store is lost and rebuilt while operations are under way, in every order. The large ones: {@code testing/long-suite orders}. */
 class RebuildSearchTest {
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,8 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulationTest {
 
     private static final int SEEDS = 300;
-    /** The full number of seeds, as in {@code .ci/run}, or just enough to notice a regression. */
-    private static final int PROMISE_SEEDS = Boolean.getBoolean("quorate.thorough") ? SEEDS : SEEDS / 10;
 
     private static final int TWICE_EVERY = 20;
 
@@ -39,6 +38,7 @@ class SimulationTest {
     @EnumSource(
             value = Consistency.class,
             names = {"QUORUM", "LINEARIZABLE"})
+    @Tag("slow")
     void shouldKeepPromisesOnEverySeed(final Consistency consistency) throws InterruptedException {
         final Long single = Long.getLong("quorate.seed");
         if (single != null) {
@@ -53,11 +53,11 @@ class SimulationTest {
         final SeedRuns runs = new SeedRuns(
                 seed -> SimulationOptions.builder(seed).consistency(consistency).build(), TWICE_EVERY);
 
-        final List<String> failures = runs.run(0, PROMISE_SEEDS);
+        final List<String> failures = runs.run(0, SEEDS);
 
         System.out.println(runs.describe(consistency.name()));
         assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
-        assertTrue(runs.operations() > 100L * PROMISE_SEEDS, () -> "too little happens: " + runs.describe(""));
+        assertTrue(runs.operations() > 100L * SEEDS, () -> "too little happens: " + runs.describe(""));
         final Set<FaultClass> expected = EnumSet.allOf(FaultClass.class);
         expected.removeIf(fault -> fault.setsClientClocksApart() && consistency == Consistency.QUORUM);
         assertEquals(expected, runs.faults().keySet(), "each class of faults happens in some seed");
@@ -139,6 +139,7 @@ class SimulationTest {
 
     /** In this seed, the only member that a client knew came back in a ring of strangers. */
     @Test
+    @Tag("slow")
     void shouldKnowAMemberByItsStoreWhenAllOthersAreNew() {
         final SimulationReport report = run(SimulationOptions.builder(6750)
                 .consistency(Consistency.LINEARIZABLE)
@@ -155,6 +156,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldEndAChangeWhenARemovedNodeHasKeptRunning() {
         final SimulationReport report = run(
                 SimulationOptions.builder(4819).consistency(Consistency.QUORUM).build());
@@ -162,6 +164,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotBringBackAValueWhenALateTombstoneHasComeBeforeIt() {
         final SimulationReport report = run(SimulationOptions.builder(213)
                 .consistency(Consistency.LINEARIZABLE)
@@ -209,6 +212,7 @@ class SimulationTest {
     /** Members change under all other faults. */
     @ParameterizedTest
     @ValueSource(longs = {24, 30})
+    @Tag("slow")
     void shouldKeepPromisesWhenMembersChangeUnderAllFaults(final long seed) {
         final SimulationReport report = run(SimulationOptions.builder(seed)
                 .consistency(Consistency.LINEARIZABLE)
@@ -218,6 +222,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotBringBackWhatWasDeletedWhenTombstonesEnd() throws InterruptedException {
         final SeedRuns runs = new SeedRuns(
                 seed -> SimulationOptions.builder(seed)
@@ -226,13 +231,14 @@ class SimulationTest {
                         .build(),
                 TWICE_EVERY);
 
-        final List<String> failures = runs.run(0, PROMISE_SEEDS);
+        final List<String> failures = runs.run(0, SEEDS);
 
         System.out.println(runs.describe("tombstones end"));
         assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveSameEventsWhenSeedIsSame() {
         final Set<Long> hashes = new TreeSet<>();
         for (long seed = 0; seed < SEEDS; seed += 60) {
@@ -289,6 +295,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLoseNothingWhenConsistencyIsEventual() {
         for (long seed = 0; seed < 20; seed++) {
             final SimulationReport report = run(SimulationOptions.builder(seed)
@@ -304,6 +311,7 @@ class SimulationTest {
      * nothing.
      */
     @Test
+    @Tag("slow")
     void shouldReachEveryKindOfOutcome() {
         final Set<String> reached = new TreeSet<>();
         for (long seed = 0; seed < 20; seed++) {
