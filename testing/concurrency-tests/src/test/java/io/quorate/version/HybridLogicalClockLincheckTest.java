@@ -1,5 +1,6 @@
 package io.quorate.version;
 
+import io.quorate.concurrency.LincheckEffort;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
@@ -17,8 +18,8 @@ class HybridLogicalClockLincheckTest {
                 .actorsPerThread(3)
                 .actorsBefore(1)
                 .actorsAfter(2)
-                .iterations(40)
-                .invocationsPerIteration(1_000)
+                .iterations(LincheckEffort.MODEL_SCENARIOS)
+                .invocationsPerIteration(LincheckEffort.INTERLEAVINGS)
                 .checkObstructionFreedom(true)
                 .check(Clock.class);
     }
@@ -30,8 +31,8 @@ class HybridLogicalClockLincheckTest {
                 .actorsPerThread(3)
                 .actorsBefore(1)
                 .actorsAfter(2)
-                .iterations(20)
-                .invocationsPerIteration(300)
+                .iterations(LincheckEffort.STRESS_SCENARIOS)
+                .invocationsPerIteration(LincheckEffort.STRESS_RUNS)
                 .check(Clock.class);
     }
 

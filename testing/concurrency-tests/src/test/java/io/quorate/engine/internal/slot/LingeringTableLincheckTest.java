@@ -2,6 +2,7 @@ package io.quorate.engine.internal.slot;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.quorate.concurrency.LincheckEffort;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jetbrains.lincheck.LincheckAssertionError;
@@ -30,8 +31,8 @@ class LingeringTableLincheckTest {
                 .actorsPerThread(EACH)
                 .actorsBefore(CAPACITY)
                 .actorsAfter(EACH)
-                .iterations(40)
-                .invocationsPerIteration(1_000)
+                .iterations(LincheckEffort.MODEL_SCENARIOS)
+                .invocationsPerIteration(LincheckEffort.INTERLEAVINGS)
                 .checkObstructionFreedom(true)
                 .sequentialSpecification(Queue.class)
                 .check(Table.class);
@@ -44,8 +45,8 @@ class LingeringTableLincheckTest {
                 .actorsPerThread(EACH)
                 .actorsBefore(CAPACITY)
                 .actorsAfter(EACH)
-                .iterations(20)
-                .invocationsPerIteration(300)
+                .iterations(LincheckEffort.STRESS_SCENARIOS)
+                .invocationsPerIteration(LincheckEffort.STRESS_RUNS)
                 .sequentialSpecification(Queue.class)
                 .check(Table.class);
     }
@@ -56,8 +57,8 @@ class LingeringTableLincheckTest {
         final ModelCheckingOptions options = new ModelCheckingOptions()
                 .threads(THREADS)
                 .actorsPerThread(EACH)
-                .iterations(40)
-                .invocationsPerIteration(1_000)
+                .iterations(LincheckEffort.MODEL_SCENARIOS)
+                .invocationsPerIteration(LincheckEffort.INTERLEAVINGS)
                 .sequentialSpecification(SmallQueue.class);
         assertThrows(LincheckAssertionError.class, () -> options.check(SmallTable.class));
     }
