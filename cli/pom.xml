@@ -118,6 +118,8 @@
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <!-- Stays as it is written here where there is no repository, which the program takes for unknown. -->
                     <Git-Commit>${git.commit.id}</Git-Commit>
+                    <!-- git archive fills this in: see .gitattributes. -->
+                    <Git-Archive-Commit>$Format:%H$</Git-Archive-Commit>
                     <Multi-Release>true</Multi-Release>
                     <!-- Beside this jar if nodes are to keep their data, serve metrics or have their members in etcd, or if replicas are Redis servers; Java ignores those that are missing. -->
                     <Class-Path>quorate-rocksdb.jar quorate-metrics.jar quorate-etcd.jar quorate-redis.jar</Class-Path>

@@ -5,15 +5,22 @@ import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.RingHealth;
 import io.quorate.error.ConnectionFailedException;
+import io.quorate.internal.files.BuildCommit;
 import io.quorate.load.cli.option.ConnectionOptions;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.option.TargetOptions;
+import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.transport.grpc.NodeCommits;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,7 +44,10 @@ import picocli.CommandLine.Spec;
             "",
             "Every machine sees the same epoch, hash, token and replicas, whichever servers are listed. A"
                     + " member is shown as down if it has not answered within the dial timeout, or 2 s if that is"
-                    + " shorter."
+                    + " shorter.",
+            "",
+            "The last lines show the commit that each node was built from. It is unknown for a node that is down, is"
+                    + " embedded in an application, or runs release 1b7e5a47 or an older one."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RingCommand implements Callable<Integer> {
@@ -99,11 +109,16 @@ public final class RingCommand implements Callable<Integer> {
                 out.println("problem  " + OptionNames.in(String.valueOf(health.problem())));
             }
             out.println("members  " + health.members());
-            for (final NodeStatus node : NodeStatuses.sorted(client.nodes())) {
+            final List<NodeStatus> nodes = NodeStatuses.sorted(client.nodes());
+            for (final NodeStatus node : nodes) {
                 out.println("  " + node.name() + "  " + NodeStatuses.text(node));
             }
             if (bytes != null) {
                 placement(out, client.explain(bytes));
+            }
+            // Last, so that the other lines stay where scripts expect them.
+            if (reach.transportKind() != TransportKind.REDIS) {
+                commits(out, nodes);
             }
             out.flush();
             return mustBeHealthy && !healthy ? ExitCode.FAILED : ExitCode.OK;
@@ -112,6 +127,19 @@ public final class RingCommand implements Callable<Integer> {
                 throw e;
             }
             return LOOK_AGAIN;
+        }
+    }
+
+    private void commits(final PrintWriter out, final List<NodeStatus> nodes) throws InterruptedException {
+        final List<NodeDescriptor> asked = nodes.stream()
+                .filter(node -> node.connected() && !node.olderServer())
+                .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
+                .toList();
+        try (GrpcTransport transport = reach.grpcTransport()) {
+            final Map<String, String> commits = NodeCommits.ask(transport, asked, reach.dialTimeout());
+            for (final NodeStatus node : nodes) {
+                out.println("commit   " + node.name() + "  " + BuildCommit.abbreviated(commits.get(node.name())));
+            }
         }
     }
 

@@ -198,6 +198,12 @@ class OperationCommandsTest {
     }
 
     @Test
+    void shouldShowAnUnknownCommitWhenANodeIsEmbedded() {
+        final Cli.Result ring = Cli.run("ring", PATIENT, "--target=" + nodes.target());
+        assertTrue(ring.out().contains("\ncommit   " + nodes.address(0) + "  unknown\n"), ring.toString());
+    }
+
+    @Test
     void shouldRefuseToStartWhenTheClusterPlacesKeysOtherwise(@TempDir final Path temp) throws IOException {
         assertMismatch("--replication-factor: client 5, cluster 3", "--replication-factor=5");
         assertMismatch("--hash: client murmur3-32, cluster xxh3-64", "--hash=murmur3-32");

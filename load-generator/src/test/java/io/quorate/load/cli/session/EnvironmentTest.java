@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.files.BuildCommit;
 import io.quorate.load.Json;
 import io.quorate.load.health.HostFacts;
 import io.quorate.load.report.JsonText;
@@ -47,10 +48,22 @@ class EnvironmentTest {
     @Test
     void shouldTellTheCommitWhenTheManifestNamesOne() {
         final Attributes manifest = new Attributes();
-        assertNull(Environment.commit(manifest));
+        assertNull(BuildCommit.of(manifest));
         manifest.putValue("Git-Commit", "${git.commit.id}");
-        assertNull(Environment.commit(manifest), "built outside a repository");
+        assertNull(BuildCommit.of(manifest), "built outside a repository");
         manifest.putValue("Git-Commit", "0123456789abcdef0123456789abcdef01234567");
-        assertEquals("0123456789abcdef0123456789abcdef01234567", Environment.commit(manifest));
+        assertEquals("0123456789abcdef0123456789abcdef01234567", BuildCommit.of(manifest));
+    }
+
+    @Test
+    void shouldTellTheCommitWhenTheSourcesCameFromGitArchive() {
+        final Attributes manifest = new Attributes();
+        manifest.putValue("Git-Commit", "${git.commit.id}");
+        manifest.putValue("Git-Archive-Commit", "$Format:%H$");
+        assertNull(BuildCommit.of(manifest), "a plain copy of the files");
+        manifest.putValue("Git-Archive-Commit", "a".repeat(40));
+        assertEquals("a".repeat(40), BuildCommit.of(manifest));
+        manifest.putValue("Git-Commit", "b".repeat(40));
+        assertEquals("a".repeat(40), BuildCommit.of(manifest), "unpacked inside another repository");
     }
 }

@@ -112,6 +112,21 @@ class LauncherTest {
 
     @Test
     @Tag("slow")
+    void shouldBuildAgainWhenOnlyTheCommitChanged() throws Exception {
+        beBuilt(root);
+        Files.createDirectory(root.resolve(".git"));
+        executable(bin.resolve("git"), "#!/bin/sh\necho pulled\n");
+
+        assertSucceeds(end(start()));
+        assertSucceeds(end(start()));
+        executable(bin.resolve("git"), "#!/bin/sh\nexit 128\n");
+        assertSucceeds(end(start()));
+
+        assertEquals(1, builds());
+    }
+
+    @Test
+    @Tag("slow")
     void shouldBuildALoadTargetOnlyWhenAUrlNamesIt() throws Exception {
         for (final String name : new String[] {"one", "two"}) {
             final Path module =

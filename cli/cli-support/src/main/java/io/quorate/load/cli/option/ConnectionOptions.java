@@ -254,6 +254,11 @@ public final class ConnectionOptions {
         }
     }
 
+    /** {@return a transport for the calls that only gRPC has; a node serves it on the port of the direct transport} */
+    public GrpcTransport grpcTransport() {
+        return grpc(1, dialTimeout, tls.files());
+    }
+
     private Transport direct(final int maxInFlightPerNode, final Duration longestDial, final @Nullable GrpcTls files) {
         final DirectTransportOptions.Builder options = DirectTransportOptions.builder()
                 .dialTimeout(longestDial)
@@ -268,7 +273,8 @@ public final class ConnectionOptions {
         return DirectTransport.create(options.build());
     }
 
-    private Transport grpc(final int maxInFlightPerNode, final Duration longestDial, final @Nullable GrpcTls files) {
+    private GrpcTransport grpc(
+            final int maxInFlightPerNode, final Duration longestDial, final @Nullable GrpcTls files) {
         final GrpcTransportOptions.Builder options = GrpcTransportOptions.builder()
                 .dialTimeout(longestDial)
                 .maxInFlightPerNode(maxInFlightPerNode)

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.program;
 
+import io.quorate.internal.files.BuildCommit;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -62,6 +63,12 @@ public final class Logging {
     public static void tellOfStorageNode() {
         STORAGE_NODE.setLevel(Level.INFO);
         RING_SOURCE.setLevel(Level.INFO);
+    }
+
+    /** Logs which program a starting node runs, so that its log tells the release. */
+    public static void tellOfNodeVersion() {
+        STORAGE_NODE.info(
+                "quorate " + Version.number() + ", commit " + BuildCommit.abbreviated(BuildCommit.ofThisProgram()));
     }
 
     /** Installs the handler of all loggers. */

@@ -1,15 +1,18 @@
 package io.quorate.load.cli.program;
 
+import io.quorate.internal.files.BuildCommit;
+import java.util.Objects;
 import picocli.CommandLine.IVersionProvider;
 
-/** Reads the version from the jar's manifest. */
+/** Reads the version and the commit from the jar's manifest. */
 public final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
         return new String[] {
             "quorate " + number(),
-            "Java " + Runtime.version() + ", " + System.getProperty("os.name") + " " + System.getProperty("os.arch")
+            "Java " + Runtime.version() + ", " + System.getProperty("os.name") + " " + System.getProperty("os.arch"),
+            "commit " + Objects.requireNonNullElse(BuildCommit.ofThisProgram(), "unknown")
         };
     }
 

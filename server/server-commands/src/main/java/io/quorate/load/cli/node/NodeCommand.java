@@ -156,6 +156,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
         final NodeServerBuilder builder = builder(address);
         Logging.tellOfStorageNode();
+        Logging.tellOfNodeVersion();
         final StopSignal stop = new StopSignal(stopWithInput);
         final AtomicReference<String> diskFailure = new AtomicReference<>();
         builder.onDiskFailure(problem -> {

@@ -3,6 +3,7 @@ package io.quorate.transport.grpc.internal.server;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ServerServiceDefinition;
+import io.quorate.internal.files.BuildCommit;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.proto.kvstore.GetRequest;
@@ -29,6 +30,7 @@ import io.quorate.transport.grpc.internal.wire.BadAnswerException;
 import io.quorate.transport.grpc.internal.wire.Failure;
 import io.quorate.transport.grpc.internal.wire.RingMessages;
 import io.quorate.transport.grpc.internal.wire.RosterMessages;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -177,6 +179,7 @@ public final class KvStoreMethods {
                     .setIncarnationLow(reply.incarnationLow())
                     .setRing(ring)
                     .setNodeWallMs(reply.nodeWallMs())
+                    .setCommit(Objects.requireNonNullElse(BuildCommit.ofThisProgram(), ""))
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());
