@@ -35,6 +35,16 @@ record Release(String name) {
         return all.subList(1, all.size());
     }
 
+    /** From 1b7e5a47 on, which brought atomic keys, traces and YCSB's own distributions. */
+    static List<Release> sinceAtomicKeys() {
+        final List<Release> all = all();
+        return all.subList(all.indexOf(new Release("1b7e5a47")), all.size());
+    }
+
+    boolean isSinceAtomicKeys() {
+        return sinceAtomicKeys().contains(this);
+    }
+
     Path jar() {
         return Path.of(System.getProperty(BUILT), name, "lib", "quorate.jar");
     }

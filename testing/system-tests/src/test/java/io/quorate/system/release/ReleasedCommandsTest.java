@@ -34,7 +34,7 @@ class ReleasedCommandsTest {
     private static final String RELEASES = "io.quorate.system.release.Release#all";
     private static final List<String> RUNS = List.of("run", "closed", "shard-1", "shard-2");
     private static final List<String> FOLDERS =
-            List.of("run", "closed", "shard-1", "shard-2", "merged", "load", "sweep", "search");
+            List.of("run", "closed", "shard-1", "shard-2", "merged", "load", "sweep", "search", "traced");
 
     /** The default is 1 still, but the option has to know whether it was given. */
     private static final String EPOCH_DEFAULT = "quorate node sets --epoch to 1";
@@ -64,6 +64,7 @@ class ReleasedCommandsTest {
                     final String[] parts = line.split(" ", 3);
                     final String[] words = parts[2].replace("NODE", Commands.nodeOptions(node.target()))
                             .replace("RING", Commands.ringOptions(node.target()))
+                            .replace("trace.csv", "src/test/resources/releases/trace.csv")
                             .split(" ", -1);
                     for (int i = 1; i < words.length; i++) {
                         words[i] = FOLDERS.contains(words[i])
@@ -151,6 +152,9 @@ class ReleasedCommandsTest {
         final List<String> lost = new ArrayList<>();
 
         for (final String folder : FOLDERS) {
+            if (folder.equals("traced") && !release.isSinceAtomicKeys()) {
+                continue;
+            }
             try (Stream<Path> files = Files.list(fixture.resolve(folder))) {
                 for (final Path then : files.toList()) {
                     final String name = fixture.relativize(then).toString();
@@ -175,9 +179,10 @@ class ReleasedCommandsTest {
         final Path fixture = release.unpack(temp);
 
         for (final String run : RUNS) {
-            // This one has --workload ycsb-a, which stood for another load in the releases. compare must say so.
-            final List<String> expected =
-                    run.equals("closed") ? List.of("--key-dist: zipf:0.99", "--value-size: 128") : List.of();
+            // This one has --workload ycsb-a, which stood for another load in the first releases. compare must say so.
+            final List<String> expected = run.equals("closed") && !release.isSinceAtomicKeys()
+                    ? List.of("--key-dist: zipf:0.99", "--value-size: 128")
+                    : List.of();
             final List<String> found = differingOptions(fixture.resolve(run), today.resolve(run)).stream()
                     .map(difference -> difference.replaceFirst(" in .*", ""))
                     .toList();
@@ -185,7 +190,8 @@ class ReleasedCommandsTest {
         }
         final String others = differingOptions(fixture.resolve("closed"), today.resolve("run"))
                 .toString();
-        assertTrue(others.contains("--mix: get=50,put=50 in") && others.contains("--key-dist: zipf:0.99 in"), others);
+        final String distribution = release.isSinceAtomicKeys() ? "--key-dist: " : "--key-dist: zipf:0.99 in";
+        assertTrue(others.contains("--mix: get=50,put=50 in") && others.contains(distribution), others);
     }
 
     /** The machine that made the fixture is another one, which compare rightly objects to as well. */
@@ -195,12 +201,13 @@ class ReleasedCommandsTest {
                 .toList();
     }
 
-    /** The lines, with a mark in place of each address, version and number. */
+    /** The lines, with a mark in place of each address, commit, version and number. */
     private static List<String> shapes(final String output) {
         final String text = output.replace(today + File.separator, "");
         // The member of a fixture has a name that is not its address.
         return text.replaceAll(", (reached at|dialled as) \\S+", "")
                 .replaceAll("[\\w.]+:\\d{4,5}\\b", "ADDRESS")
+                .replaceAll("(?m)^(commit +ADDRESS +)\\w+$", "$1COMMIT")
                 .replaceAll("\\S+Z\\+\\d+@\\p{XDigit}+", "VERSION")
                 .replaceAll("\\d([\\d,.]*\\d)?", "0")
                 .lines()

@@ -1,8 +1,13 @@
 package io.quorate.system.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.AtomicKeys;
+import io.quorate.AtomicValue;
+import io.quorate.Lease;
+import io.quorate.QuorateClient;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.TestNodes;
@@ -11,8 +16,10 @@ import io.quorate.redis.TestRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +31,9 @@ class ReleasedDataIT {
 
     private static final String RELEASES = "io.quorate.system.release.Release#withStoredData";
     private static final String PATIENT = " --timeout 20s --dial-timeout 20s";
-    private static final String SET_FROM_HEX =
-            "return redis.call('SET', KEYS[1], (ARGV[1]:gsub('..', function(h) return string.char(tonumber(h, 16)) end)))";
+    private static final Duration LEASE_TTL = Duration.ofHours(1);
+    private static final String SET_FROM_HEX = "local function byte(hex) return string.char(tonumber(hex, 16)) end"
+            + " return redis.call('SET', (ARGV[1]:gsub('%%(..)', byte)), (ARGV[2]:gsub('..', byte)))";
 
     @TempDir
     private Path temp;
@@ -43,6 +51,7 @@ class ReleasedDataIT {
             node.awaitErr(" votes: ");
 
             checkKeys(fixture, address);
+            checkAtomicKeys(release, fixture.resolve("atomic"), "quorate://" + address);
             // The release was killed with this write in its log only.
             assertEquals("kept", get(ExitCode.OK, address, "after-backup"));
             node.kill();
@@ -63,6 +72,7 @@ class ReleasedDataIT {
             node.awaitErr(" votes: ");
 
             checkKeys(fixture, address);
+            checkAtomicKeys(release, fixture.resolve("atomic"), "quorate://" + address);
             get(ExitCode.FAILED, address, "after-backup");
             node.kill();
         }
@@ -81,16 +91,18 @@ class ReleasedDataIT {
                     fixture.resolve("backup"));
 
             checkKeys(fixture, node.target());
+            checkAtomicKeys(release, fixture.resolve("atomic"), "quorate://" + node.target());
         }
     }
 
     @ParameterizedTest
     @MethodSource(RELEASES)
     void shouldReadAndWriteWhenARedisServerHasTheKeysOfARelease(final Release release) throws IOException {
+        final Path fixture = release.unpack(temp);
         try (TestRedis server = TestRedis.start()) {
-            for (final String line : Files.readAllLines(release.unpack(temp).resolve("redis.txt"))) {
+            for (final String line : Files.readAllLines(fixture.resolve("redis.txt"))) {
                 final String[] keyAndHex = line.split(" ", 2);
-                assertEquals("OK", server.run("EVAL", SET_FROM_HEX, "1", keyAndHex[0], keyAndHex[1]));
+                assertEquals("OK", server.run("EVAL", SET_FROM_HEX, "0", keyAndHex[0], keyAndHex[1]));
             }
             final String options = " --transport redis " + Commands.nodeOptions(server.address()) + PATIENT;
 
@@ -103,6 +115,7 @@ class ReleasedDataIT {
             final String told = Commands.expect(ExitCode.OK, "put" + options, "gone", "back")
                     .out();
             assertTrue(told.contains("before: removed by version"), told);
+            checkAtomicKeys(release, fixture.resolve("redis-atomic"), "quorate+redis://" + server.address());
         }
     }
 
@@ -128,6 +141,39 @@ class ReleasedDataIT {
         }
         get(ExitCode.FAILED, address, "greeting");
         Commands.expect(ExitCode.OK, "verify" + PATIENT + " --target " + address, fixture.resolve("run"));
+    }
+
+    /** Reads and changes what {@code atomic_keys} of packaging/dist/make-fixtures has written. */
+    private static void checkAtomicKeys(final Release release, final Path recorded, final String url)
+            throws IOException {
+        if (!release.isSinceAtomicKeys()) {
+            return;
+        }
+        try (QuorateClient client = QuorateClient.connect(url + "?timeout=20s&dial-timeout=20s")) {
+            final AtomicKeys keys = client.atomic();
+            for (final String key : List.of("owner", "held-lease")) {
+                final AtomicValue value = keys.get(key);
+                assertEquals(
+                        Files.readAllLines(recorded.resolve(key + ".txt")),
+                        List.of(String.valueOf(value.version()), String.valueOf(value.text())));
+            }
+            assertFalse(keys.putIfAbsent("owner", "bob").applied());
+            assertTrue(keys.replace("owner", "eve", keys.get("owner").version()).applied());
+            assertEquals(2, keys.increment("counter", 1).value().number());
+            assertFalse(keys.get("deleted").found());
+            assertFalse(keys.get("expired").found());
+
+            // The release has renewed this one for a century.
+            assertEquals(Optional.empty(), keys.acquire("held-lease", LEASE_TTL, Duration.ZERO));
+            keys.delete("held-lease");
+            for (final String name : List.of("held-lease", "lapsed-lease")) {
+                final long token = Long.parseLong(
+                        Files.readString(recorded.resolve(name + ".token")).strip());
+                try (Lease next = keys.acquire(name, LEASE_TTL, Duration.ZERO).orElseThrow()) {
+                    assertTrue(next.token() > token, () -> next + " does not fence off " + token);
+                }
+            }
+        }
     }
 
     private static String get(final int exitCode, final String address, final String key) {

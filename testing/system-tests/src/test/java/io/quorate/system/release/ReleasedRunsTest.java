@@ -1,8 +1,11 @@
 package io.quorate.system.release;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonParser;
+import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.version.Version;
@@ -95,6 +98,40 @@ class ReleasedRunsTest {
                     .out();
             assertTrue(options.contains("\nkeys: 12\n"), options);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.quorate.system.release.Release#sinceAtomicKeys")
+    void shouldReportCompareAndRepeatWhenAReleaseHasReplayedATrace(final Release release) throws IOException {
+        final Path fixture = release.unpack(temp);
+        final Path run = fixture.resolve("traced");
+
+        Commands.expect(ExitCode.OK, "report", run);
+        assertTrue(Files.readString(run.resolve("report.html")).contains("trace.csv"));
+        final String compared =
+                Commands.expect(ExitCode.NOT_COMPARABLE, "compare", run, run).toString();
+        assertFalse(compared.contains("not comparable"), compared);
+        final Path again = temp.resolve("again");
+        try (TestNodes node = Commands.oneNode()) {
+            final Cli.Result repeated = Cli.run(
+                    "run",
+                    "--config=" + run.resolve("run.json"),
+                    "--trace=" + fixture.resolve("trace.csv"),
+                    "--target=" + node.target(),
+                    "--timeout=20s",
+                    "--dial-timeout=20s",
+                    "--out=" + again);
+            assertTrue(List.of(ExitCode.OK, ExitCode.RATE_NOT_HELD).contains(repeated.exitCode()), repeated::toString);
+        }
+        assertEquals(traceChecksum(run), traceChecksum(again));
+    }
+
+    private static String traceChecksum(final Path run) throws IOException {
+        return JsonParser.parseString(Files.readString(run.resolve("run.json")))
+                .getAsJsonObject()
+                .getAsJsonObject("config")
+                .get("trace-sha256")
+                .getAsString();
     }
 
     @ParameterizedTest

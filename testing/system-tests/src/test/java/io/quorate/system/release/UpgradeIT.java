@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -40,33 +42,75 @@ class UpgradeIT {
     private static final long PATIENCE_S = 120;
     private static final String VOTES = " votes: ";
     private static final String RING = "--ring=file:ring.json";
+    private static final String COLD = "--warmup=0s";
+    private static final Duration LEASE_TTL = Duration.ofHours(1);
     private static final String PATIENT = " --consistency=linearizable --dial-timeout=60s";
     private static final String[] DURABLE = {"--appendonly", "yes", "--appendfsync", "always"};
 
     private final Path today = Path.of(System.getProperty("quorate.jar"));
     private final Path first = Release.all().get(0).jar();
+    /** It has no history ID, atomic keys or direct transport. */
+    private final Path second = Release.all().get(1).jar();
+
     private final Path last = Release.all().get(Release.all().size() - 1).jar();
 
     @TempDir
     private Path temp;
 
     @Test
-    void shouldLoseNothingWhenNodesAreUpgradedOneByOneAndGoBack() throws Exception {
+    void shouldKeepKeysCountersAndLeasesWhenNodesOfTheLastReleaseAreUpgradedAndGoBack() throws Exception {
         try (MixedCluster cluster = new MixedCluster(temp)) {
             cluster.succeed(last, "cluster init " + RING + " --linearizable-puts --members=" + cluster.target());
             for (int number = 0; number < MixedCluster.COUNT; number++) {
-                cluster.start(number, last, RING, "--data=data-" + number);
+                cluster.start(number, last, RING, COLD, "--data=data-" + number);
             }
             awaitVotes(cluster);
-            try (MixedLoad load = new MixedLoad(List.of(last, today), cluster.target(), false)) {
+            final String url = "quorate://" + cluster.target() + "?timeout=60s&dial-timeout=60s";
+            try (MixedLoad load = new MixedLoad(List.of(last, today), cluster.target(), false);
+                    QuorateClient client = QuorateClient.connect(url);
+                    Lease lease = client.atomic()
+                            .acquire("leader", LEASE_TTL, Duration.ofSeconds(PATIENCE_S))
+                            .orElseThrow()) {
                 load.start();
-                cluster.succeed(last, "node backup --data=data-0 backup");
+                long count = client.atomic().increment("counter", 1).value().number();
+                for (final Path jar : List.of(today, last)) {
+                    for (int number = 0; number < MixedCluster.COUNT; number++) {
+                        cluster.stop(number);
+                        cluster.start(number, jar, RING, COLD, "--data=data-" + number)
+                                .awaitErr(VOTES + "it has its data");
+                        load.awaitProgress();
+                        assertEquals(
+                                ++count,
+                                client.atomic().increment("counter", 1).value().number());
+                        assertEquals(Optional.empty(), client.atomic().acquire(lease.name(), LEASE_TTL, Duration.ZERO));
+                    }
+                    assertEquals(
+                            String.valueOf(++count),
+                            cluster.succeed(last, "atomic increment counter --target=" + url)
+                                    .strip());
+                }
+                load.finish();
+            }
+        }
+    }
+
+    @Test
+    void shouldLoseNothingWhenNodesAreUpgradedOneByOneAndGoBack() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            cluster.succeed(second, "cluster init " + RING + " --linearizable-puts --members=" + cluster.target());
+            for (int number = 0; number < MixedCluster.COUNT; number++) {
+                cluster.start(number, second, RING, "--data=data-" + number);
+            }
+            awaitVotes(cluster);
+            try (MixedLoad load = new MixedLoad(List.of(second, today), cluster.target(), false)) {
+                load.start();
+                cluster.succeed(second, "node backup --data=data-0 backup");
 
                 restartAll(cluster, today, load);
                 assertTrue(
                         Program.eventually(PATIENCE_S, () -> Files.exists(temp.resolve("ring.json.history"))),
                         "the cluster has no history ID");
-                cluster.succeed(last, "cluster status --timeout=60s " + RING);
+                cluster.succeed(second, "cluster status --timeout=60s " + RING);
 
                 cluster.stop(0);
                 Files.move(temp.resolve("data-0"), temp.resolve("replaced"));
@@ -74,7 +118,7 @@ class UpgradeIT {
                 cluster.start(0, today, RING, "--data=data-0").awaitErr(VOTES);
                 load.awaitProgress();
 
-                restartAll(cluster, last, load);
+                restartAll(cluster, second, load);
                 cluster.succeed(today, "cluster status --timeout=60s " + RING);
                 load.finish();
             }
@@ -83,7 +127,7 @@ class UpgradeIT {
 
     @Test
     void shouldNameTheStepAndThenServeAtomicKeysWhenAClusterIsUpgraded() throws Exception {
-        final Path withoutAtomicKeys = new Release("3a2051a3").jar();
+        final Path withoutAtomicKeys = second;
         try (MixedCluster cluster = new MixedCluster(temp)) {
             final String peers = "--peers=" + cluster.target();
             for (int number = 0; number < MixedCluster.COUNT; number++) {
@@ -158,7 +202,7 @@ class UpgradeIT {
 
     @Test
     void shouldAdviseGrpcForAnOldNodeAndUseTheOthersWhenAClientIsDirect() throws Exception {
-        final Path withoutDirect = new Release("3a2051a3").jar();
+        final Path withoutDirect = second;
         try (MixedCluster cluster = new MixedCluster(temp)) {
             for (int number = 0; number < MixedCluster.COUNT; number++) {
                 cluster.start(number, number == 0 ? withoutDirect : today, "--peers=" + cluster.target());
@@ -180,6 +224,10 @@ class UpgradeIT {
             final String old = cluster.target().split(",", -1)[0];
             followAdvice(old, "get", "by");
             followAdvice(old, "load --keys=5 --seed=1", "--out=" + temp.resolve("load"));
+
+            final String ring = Commands.expect(ExitCode.OK, "ring --wait-healthy=2m --target=" + old + PATIENT)
+                    .out();
+            assertTrue(ring.contains("commit   " + old + "  unknown\n"), ring);
         }
     }
 
@@ -201,8 +249,8 @@ class UpgradeIT {
                 TestRedis three = TestRedis.start(DURABLE);
                 MixedCluster commands = new MixedCluster(temp)) {
             final String target = String.join(",", one.address(), two.address(), three.address());
-            commands.succeed(last, "redis init --linearizable-puts --target=" + target);
-            try (MixedLoad load = new MixedLoad(List.of(last, today), target, true)) {
+            commands.succeed(second, "redis init --linearizable-puts --target=" + target);
+            try (MixedLoad load = new MixedLoad(List.of(second, last, today), target, true)) {
                 load.start();
                 load.awaitProgress();
 
@@ -215,10 +263,10 @@ class UpgradeIT {
                 load.awaitProgress();
 
                 two.run("FLUSHALL");
-                commands.succeed(last, "redis rebuild --target=" + target);
+                commands.succeed(second, "redis rebuild --target=" + target);
                 load.awaitProgress();
 
-                assertEquals("2", commands.succeed(today, increment).strip());
+                assertEquals("2", commands.succeed(last, increment).strip());
                 final String rebuilt = commands.succeed(today, "redis rebuild --target=" + target);
                 assertTrue(rebuilt.contains(two.address() + ": has its vote on atomic keys again"), rebuilt);
 
