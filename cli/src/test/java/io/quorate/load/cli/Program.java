@@ -81,13 +81,14 @@ public final class Program implements AutoCloseable {
     }
 
     /** Another main class of a jar. */
-static Program startClassOf(final Path jar, final Path folder, final Class<?> program, final String argument) throws IOException {
- final List<String> command = java();
- command.addAll(List.of("-cp", jar.toString(), program.getName(), argument));
- return start(folder, program.getSimpleName(), command, Map.of());
-}
+    static Program startClassOf(final Path jar, final Path folder, final Class<?> program, final String argument)
+            throws IOException {
+        final List<String> command = java();
+        command.addAll(List.of("-cp", jar.toString(), program.getName(), argument));
+        return start(folder, program.getSimpleName(), command, Map.of());
+    }
 
-/** Another program, from the classes of the tests. */
+    /** Another program, from the classes of the tests. */
     public static Program startClass(
             final Path folder, final String jvmOption, final Class<?> program, final String... args)
             throws IOException {

@@ -163,9 +163,7 @@ public final class ConfigDefaults implements IDefaultValueProvider {
                 return null;
             }
         }
-        return option.equals(known.get(name))
-                ? config(file).values().get(name)
-                : null;
+        return option.equals(known.get(name)) ? config(file).values().get(name) : null;
     }
 
     private ConfigFile config(final String file) {

@@ -29,12 +29,12 @@ public final class NodeCommits {
      *
      * @param transport how to reach the nodes
      * @param nodes the nodes
-     * @param patience the longest wait for an answer
+     * @param timeout the longest wait for an answer
      * @return full hashes by member name, without the nodes that do not answer or name no commit
      * @throws InterruptedException if the thread is interrupted while it waits
      */
     public static Map<String, String> ask(
-            final GrpcTransport transport, final List<NodeDescriptor> nodes, final Duration patience)
+            final GrpcTransport transport, final List<NodeDescriptor> nodes, final Duration timeout)
             throws InterruptedException {
         final List<ManagedChannel> channels = new ArrayList<>();
         try {
@@ -43,7 +43,7 @@ public final class NodeCommits {
                 final ManagedChannel channel = transport.newChannel(node, false, () -> {});
                 channels.add(channel);
                 answers.add(KVStoreGrpc.newFutureStub(channel)
-                        .withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS)
+                        .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
                         .getRingState(RingStateRequest.getDefaultInstance()));
             }
             final Map<String, String> commits = new LinkedHashMap<>();

@@ -112,7 +112,8 @@ class TargetCheckIT {
     @Tag("idle") // three JVMs that find each other late on a busy machine
     @Test
     void shouldMeasureAgesWhenOneNodeOfCassandraAnswersAlone() throws Exception {
-        final String classPath = Files.readString(Project.file("load-targets/load-target-cassandra/server/target/class-path"))
+        final String classPath = Files.readString(
+                        Project.file("load-targets/load-target-cassandra/server/target/class-path"))
                 .strip();
         try (ServerGroup cassandra = CassandraServer.start(3, classPath, temp);
                 PluginRun run = PluginRun.start(
