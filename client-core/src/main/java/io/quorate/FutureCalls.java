@@ -7,13 +7,16 @@ import io.quorate.call.ResultReader;
 import io.quorate.call.Values;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.OperationKind;
+import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param calls starts the operations
  */
 record FutureCalls(Calls calls, boolean isBlocking) {
+
+    private static final String NULL_KEY = "a key of the batch is null, so nothing was sent: leave it out";
 
     long timeoutNs(final CallOptions options) {
         return options.timeoutNsOr(calls.requestTimeoutNs());
@@ -98,7 +103,7 @@ record FutureCalls(Calls calls, boolean isBlocking) {
             final Collection<String> keys, final CallOptions options, final @Nullable Executor executor) {
         final TextBatch<GetResult> text = new TextBatch<>();
         for (final String key : keys) {
-            text.add(key, null);
+            text.add(Objects.requireNonNull(key, NULL_KEY), "");
         }
         return getAll(text.keys, options, executor, text::assemble);
     }
@@ -127,7 +132,8 @@ record FutureCalls(Calls calls, boolean isBlocking) {
             final Map<String, String> entries, final CallOptions options, final @Nullable Executor executor) {
         final TextBatch<PutResult> text = new TextBatch<>();
         for (final Map.Entry<String, String> entry : entries.entrySet()) {
-            text.add(entry.getKey(), entry.getValue());
+            final String key = Objects.requireNonNull(entry.getKey(), NULL_KEY);
+            text.add(key, Objects.requireNonNull(entry.getValue(), () -> nullValue(key)));
         }
         return putAll(text.keys, text.values, options, executor, text::assemble);
     }
@@ -164,6 +170,11 @@ record FutureCalls(Calls calls, boolean isBlocking) {
         return isBlocking ? batch.startBlocking() : batch.start();
     }
 
+    private static String nullValue(final String key) {
+        return "the value of key \"" + KeyText.of(key.getBytes(StandardCharsets.UTF_8))
+                + "\" is null, so nothing was written: leave the key out, or call delete for it";
+    }
+
     /**
      * A batch with text keys: each key once, in the order given. Text that cannot be encoded fails before anything is sent.
      *
@@ -175,15 +186,13 @@ record FutureCalls(Calls calls, boolean isBlocking) {
         final List<byte[]> values = new ArrayList<>();
         private final Map<String, @Nullable KeyResult<T>> results = new LinkedHashMap<>();
 
-        void add(final String key, final @Nullable String value) {
+        void add(final String key, final String value) {
             if (results.containsKey(key)) {
                 return;
             }
             try {
                 final byte[] keyBytes = calls.encode("key", key);
-                if (value != null) {
-                    values.add(calls.encode("value", value));
-                }
+                values.add(value.isEmpty() ? Values.EMPTY : calls.encode("value", value));
                 keys.add(keyBytes);
                 results.put(key, null);
             } catch (final ValidationException invalid) {

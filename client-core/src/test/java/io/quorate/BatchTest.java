@@ -17,6 +17,7 @@ import io.quorate.metrics.OperationKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -256,6 +257,16 @@ class BatchTest {
         assertFalse(future.isDone());
         tasks.get(0).run();
         assertEquals(1, future.join().size());
+    }
+
+    @Test
+    void shouldSendNothingWhenAValueIsNull() {
+        final Map<String, String> entries = entries(4);
+        entries.put("key1", null);
+        final String message = assertThrows(NullPointerException.class, () -> client.putAll(entries)).getMessage();
+        assertTrue(message.startsWith("the value of key \"key1\" is null"), message);
+        assertThrows(NullPointerException.class, () -> client.putAll(Collections.singletonMap("k", null)));
+        assertEquals(0, engine.unseen());
     }
 
     private static List<String> keys(final int count) {

@@ -78,7 +78,7 @@ public final class Batch<T, E, R> extends CallFuture<R> {
      * @param calls starts the operations
      * @param kind get, put or delete
      * @param keys the keys
-     * @param values one per key, or empty
+     * @param values one per key for puts, otherwise unused
      * @param wantPrevious whether writes return previous values
      * @param timeoutNs timeout of the whole batch, from now
      * @param reader creates the result of an operation
@@ -233,7 +233,7 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     }
 
     private byte[] valueOf(final int index) {
-        return values.isEmpty() ? Values.EMPTY : values.get(index);
+        return kind != OperationKind.PUT ? Values.EMPTY : values.get(index);
     }
 
     private void end(final int index, final E result) {
