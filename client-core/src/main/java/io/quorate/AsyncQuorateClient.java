@@ -24,8 +24,7 @@ import java.util.function.Supplier;
  * among its causes says whether a write may have been applied. Cancelling a derived future, for example from {@code thenApply}, does not stop
  * the operation.
  *
- * <p><b>Ownership.</b> The client copies keys and values before a call returns, except the arrays given to {@code getAllBytes} and
- * {@code putAllBytes}: leave those unchanged until the future completes.
+ * <p><b>Ownership.</b> The client copies keys and values before a call returns.
  */
 public final class AsyncQuorateClient {
 
@@ -262,7 +261,7 @@ public final class AsyncQuorateClient {
      * Reads many keys, a bounded number at a time.
      *
      * @param keys text, encoded as UTF-8; duplicates are read once
-     * @param options settings for this call; the timeout covers the whole batch
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
      * @return a future of one result or error per key, in the order given; failed keys do not fail the future
      */
     public CompletableFuture<Map<String, KeyResult<GetResult>>> getAll(
@@ -274,7 +273,7 @@ public final class AsyncQuorateClient {
      * Reads many keys, a bounded number at a time.
      *
      * @param keys bytes
-     * @param options settings for this call; the timeout covers the whole batch
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
      * @return a future of one result or error per key, in the order given; failed keys do not fail the future
      */
     public CompletableFuture<List<KeyResult<GetResult>>> getAllBytes(
@@ -286,7 +285,7 @@ public final class AsyncQuorateClient {
      * Writes many keys, a bounded number at a time. Not atomic: each write succeeds or fails on its own, in any order.
      *
      * @param entries keys and values, encoded as UTF-8
-     * @param options settings for this call; the timeout covers the whole batch
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
      * @return a future of one result or error per key, in the map's order; failed keys do not fail the future
      */
     public CompletableFuture<Map<String, KeyResult<PutResult>>> putAll(
@@ -299,7 +298,7 @@ public final class AsyncQuorateClient {
      *
      * @param keys bytes; if a key appears twice, either value may win
      * @param values one per key, in the same order
-     * @param options settings for this call; the timeout covers the whole batch
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
      * @return a future of one result or error per key, in the order given; failed keys do not fail the future
      */
     public CompletableFuture<List<KeyResult<PutResult>>> putAllBytes(

@@ -6,7 +6,9 @@ import io.quorate.call.ManagedFuture;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.slot.Patient;
+import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
+import io.quorate.error.ValidationException;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
@@ -17,6 +19,7 @@ import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -46,6 +49,8 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
 
     private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
     private static final Duration LONGEST_TTL = Duration.ofDays(36_500);
+    /** What decoding puts in the place of malformed bytes. */
+    private static final int REPLACEMENT = 0xFFFD;
 
     AtomicCalls withTtl(final Duration ttl) {
         if (ttl.compareTo(SHORTEST_TTL) < 0 || ttl.compareTo(LONGEST_TTL) > 0) {
@@ -108,7 +113,16 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
     UnaryOperator<byte @Nullable []> onText(final UnaryOperator<@Nullable String> function) {
         Objects.requireNonNull(function, "function");
         return bytes -> {
-            final String text = function.apply(bytes == null ? null : new String(bytes, StandardCharsets.UTF_8));
+            final String before = bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+            final String text = function.apply(before);
+            if (before != null
+                    && text != null
+                    && text.indexOf(REPLACEMENT) >= 0
+                    && !Arrays.equals(bytes, value(before))) {
+                throw new ValidationException(
+                        "the key's value is not UTF-8, so an update as text would damage it: update it as bytes",
+                        ErrorDetails.PERMANENT);
+            }
             return text == null ? null : value(text);
         };
     }

@@ -39,7 +39,7 @@ record AtomicKeyMap<V>(AtomicKeys keys, MapFormat<V> format) implements AtomicMa
         Objects.requireNonNull(function, "function");
         final AtomicResult result = keys.updateVersioned(format.key(key), version -> bytes -> {
             final V next = function.apply(format.decode(key, bytes, version).orElse(null));
-            return next == null ? null : format.encode(next);
+            return next == null ? null : format.encodeReadable(key, next);
         });
         return decode(key, result.value());
     }

@@ -27,7 +27,7 @@ public interface AtomicMap<V> extends QuorateMap<V> {
      * @param key without the prefix
      * @param function takes the present value, or null; returns the new one, or null to delete it
      * @return the new value, if there is one
-     * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored; nothing is changed
+     * @throws io.quorate.error.UndecodableValueException if the codec cannot read what is stored, or the new value; nothing is changed
      */
     Optional<V> update(String key, UnaryOperator<@Nullable V> function);
 }

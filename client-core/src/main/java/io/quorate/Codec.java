@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -53,15 +54,17 @@ public interface Codec<V> {
      * @return the codec
      */
     static <V> Codec<V> of(final Function<V, byte[]> encoder, final Function<byte[], V> decoder) {
+        Objects.requireNonNull(encoder, "encoder");
+        Objects.requireNonNull(decoder, "decoder");
         return new Codec<>() {
             @Override
             public byte[] encode(final V value) {
-                return encoder.apply(value);
+                return encoder.apply(Objects.requireNonNull(value, "value"));
             }
 
             @Override
             public V decode(final byte[] bytes) {
-                return decoder.apply(bytes);
+                return decoder.apply(Objects.requireNonNull(bytes, "bytes"));
             }
         };
     }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,7 @@ record FutureCalls(Calls calls, boolean isBlocking) {
 
     CallFuture<List<KeyResult<GetResult>>> getAll(
             final List<byte[]> keys, final CallOptions options, final @Nullable Executor executor) {
-        return getAll(List.copyOf(keys), options, executor, Function.identity());
+        return getAll(snapshot(keys), options, executor, Function.identity());
     }
 
     CallFuture<Map<String, KeyResult<GetResult>>> getAllText(
@@ -121,11 +122,13 @@ record FutureCalls(Calls calls, boolean isBlocking) {
             final List<byte[]> values,
             final CallOptions options,
             final @Nullable Executor executor) {
-        if (keys.size() != values.size()) {
-            throw new IllegalArgumentException("keys=" + keys.size() + " and values=" + values.size()
+        final List<byte[]> ownKeys = snapshot(keys);
+        final List<byte[]> ownValues = snapshot(values);
+        if (ownKeys.size() != ownValues.size()) {
+            throw new IllegalArgumentException("keys=" + ownKeys.size() + " and values=" + ownValues.size()
                     + " must have the same size: pass one value per key, in the same order");
         }
-        return putAll(List.copyOf(keys), List.copyOf(values), options, executor, Function.identity());
+        return putAll(ownKeys, ownValues, options, executor, Function.identity());
     }
 
     CallFuture<Map<String, KeyResult<PutResult>>> putAllText(
@@ -167,7 +170,26 @@ record FutureCalls(Calls calls, boolean isBlocking) {
                 executor,
                 KeyResult::new,
                 assemble);
+        if (options.timeout() == null) {
+            batch.timeEachKey();
+        }
         return isBlocking ? batch.startBlocking() : batch.start();
+    }
+
+    /** Most keys start later. By then, a caller that is not blocked may have reused its arrays. */
+    private List<byte[]> snapshot(final List<byte[]> arrays) {
+        final List<byte[]> own = new ArrayList<>(arrays);
+        final int missing = own.indexOf(null);
+        if (missing >= 0) {
+            throw new NullPointerException(
+                    "the key or value at index " + missing + " is null, so nothing was sent: leave that key out");
+        }
+        if (!isBlocking) {
+            // One value for many keys is copied once.
+            final IdentityHashMap<byte[], byte[]> copies = new IdentityHashMap<>();
+            own.replaceAll(array -> copies.computeIfAbsent(array, byte[]::clone));
+        }
+        return own;
     }
 
     private static String nullValue(final String key) {

@@ -35,7 +35,24 @@ record MapFormat<V>(String name, Codec<V> codec) {
     }
 
     byte[] encode(final V value) {
-        return codec.encode(Objects.requireNonNull(value, "value is null: to remove a value, call delete"));
+        Objects.requireNonNull(value, "value is null: to remove a value, call delete");
+        // An update would take null for a delete.
+        return Objects.requireNonNull(codec.encode(value), "the codec has encoded a value as null: return its bytes");
+    }
+
+    /** For a write that returns what it has stored: failing to decode that afterwards would report an applied write as not applied. */
+    byte[] encodeReadable(final String key, final V value) {
+        final byte[] bytes = encode(value).clone();
+        try {
+            Objects.requireNonNull(codec.decode(bytes.clone()), "the codec has returned null");
+        } catch (final RuntimeException e) {
+            throw new UndecodableValueException(
+                    "the new value of key \"" + KeyText.of(key(key)) + "\", " + bytes.length
+                            + " bytes, was not written: use a codec that decodes what it encodes",
+                    name + SEPARATOR + key,
+                    new ErrorDetails(Outcome.NOT_APPLIED, null, false, List.of(), e));
+        }
+        return bytes;
     }
 
     /** The value of a key that has these bytes; empty if it has none. */

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A client for a replicated key-value cluster. It places each key on a consistent-hash ring, sends requests straight to the key's N replicas,
@@ -43,8 +44,7 @@ import java.util.Map;
  * <p><b>Guarantee.</b> Every operation ends by its deadline, plus the delay of a timer wake-up. {@link io.quorate.quorum.Consistency} defines
  * what reads and writes promise.
  *
- * <p><b>Ownership.</b> The client copies keys and values before a call returns, except the arrays given to {@code getAllBytes} and
- * {@code putAllBytes}. Results belong to the caller.
+ * <p><b>Ownership.</b> The client reads no key or value after a call has returned. Results belong to the caller.
  */
 public final class QuorateClient implements AutoCloseable {
 
@@ -415,6 +415,7 @@ public final class QuorateClient implements AutoCloseable {
      * @return a version that no other write has
      */
     public Version newVersion(final byte[] key) {
+        Objects.requireNonNull(key, "key");
         // Until the client is connected, its level is not known.
         final boolean mustRead = !calls.entrance().isOpen() || replication().consistency() == Consistency.LINEARIZABLE;
         final Version present =
@@ -520,7 +521,7 @@ public final class QuorateClient implements AutoCloseable {
      * Reads many keys, like {@link #getAll(Collection)}.
      *
      * @param keys text, encoded as UTF-8; duplicates are read once
-     * @param options settings for this call; the timeout covers the whole batch
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
      * @return one result or error per key, in the order given; failed keys do not make it throw
      */
     public Map<String, KeyResult<GetResult>> getAll(final Collection<String> keys, final CallOptions options) {
@@ -532,7 +533,7 @@ public final class QuorateClient implements AutoCloseable {
      * Reads many keys, like {@link #getAll(Collection)}.
      *
      * @param keys bytes
-     * @param options settings for this call; the timeout covers the whole batch
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
      * @return one result or error per key, in the order given; failed keys do not make it throw
      */
     public List<KeyResult<GetResult>> getAllBytes(final List<byte[]> keys, final CallOptions options) {
@@ -544,7 +545,7 @@ public final class QuorateClient implements AutoCloseable {
      * Writes many keys, a bounded number at a time. Not atomic: each write succeeds or fails on its own, in any order. An interrupt makes it
      * return at once: unfinished keys fail, and the thread stays interrupted.
      *
-     * @param entries keys and values, encoded as UTF-8
+     * @param entries keys and values, encoded as UTF-8; if one is null, the call throws and writes nothing
      * @return one result or error per key, in the map's order; failed keys do not make it throw
      */
     public Map<String, KeyResult<PutResult>> putAll(final Map<String, String> entries) {
@@ -554,8 +555,8 @@ public final class QuorateClient implements AutoCloseable {
     /**
      * Writes many keys, like {@link #putAll(Map)}.
      *
-     * @param entries keys and values, encoded as UTF-8
-     * @param options settings for this call; the timeout covers the whole batch
+     * @param entries keys and values, encoded as UTF-8; if one is null, the call throws and writes nothing
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
      * @return one result or error per key, in the map's order; failed keys do not make it throw
      */
     public Map<String, KeyResult<PutResult>> putAll(final Map<String, String> entries, final CallOptions options) {
@@ -568,7 +569,7 @@ public final class QuorateClient implements AutoCloseable {
      *
      * @param keys bytes; if a key appears twice, either value may win
      * @param values one per key, in the same order
-     * @param options settings for this call; the timeout covers the whole batch
+     * @param options settings for this call; a timeout covers the whole batch, and without one each key has the request timeout
      * @return one result or error per key, in the order given; failed keys do not make it throw
      */
     public List<KeyResult<PutResult>> putAllBytes(

@@ -11,6 +11,7 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.OverloadedException;
+import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.OperationKind;
@@ -263,10 +264,55 @@ class BatchTest {
     void shouldSendNothingWhenAValueIsNull() {
         final Map<String, String> entries = entries(4);
         entries.put("key1", null);
-        final String message = assertThrows(NullPointerException.class, () -> client.putAll(entries)).getMessage();
+        final String message = assertThrows(NullPointerException.class, () -> client.putAll(entries))
+                .getMessage();
         assertTrue(message.startsWith("the value of key \"key1\" is null"), message);
         assertThrows(NullPointerException.class, () -> client.putAll(Collections.singletonMap("k", null)));
         assertEquals(0, engine.unseen());
+    }
+
+    @Test
+    void shouldGiveEachKeyTheRequestTimeoutWhenTheCallerGaveNone() {
+        engine.answer = begun -> {
+            assertEquals(ClientFixture.TIMEOUT_NS, begun.timeoutNs());
+            fixture.env.advanceNs(ClientFixture.TIMEOUT_NS / 2);
+            return FakeEngine.absent();
+        };
+        assertTrue(client.putAll(entries(20)).values().stream().allMatch(KeyResult::isOk));
+        assertTrue(async.getAll(keys(20), CallOptions.DEFAULT).join().values().stream()
+                .allMatch(KeyResult::isOk));
+    }
+
+    @Test
+    void shouldEndEarlyOnlyWhenKeysHaveAllFailedForAWholeTimeout() throws InterruptedException {
+        final QuorumNotMetException silence = new QuorumNotMetException(
+                "silence", QuorumNotMetException.Reason.DEADLINE, 2, 0, ErrorDetails.TRANSIENT);
+        final CompletableFuture<Map<String, KeyResult<PutResult>>> future =
+                async.putAll(entries(100), CallOptions.DEFAULT);
+        for (final boolean answers : List.of(false, true, false, false)) {
+            fixture.env.advanceNs(ClientFixture.TIMEOUT_NS);
+            assertEquals(ClientFixture.CONCURRENCY, engine.unseen());
+            for (int i = 0; i < ClientFixture.CONCURRENCY; i++) {
+                engine.next().decide(answers ? FakeEngine.absent() : FakeEngine.failed(silence));
+            }
+        }
+        assertEquals(0, engine.unseen());
+        final QuorateException last = future.join().get("key99").error();
+        assertEquals(Outcome.NOT_APPLIED, last.outcome());
+        assertSame(silence, last.getCause());
+    }
+
+    @Test
+    void shouldWriteWhatItWasGivenWhenTheCallerReusesItsArrays() throws InterruptedException {
+        final byte[] array = bytes("a");
+        final List<byte[]> arrays = Collections.nCopies(10, array);
+        final CompletableFuture<?> future = async.putAllBytes(arrays, arrays, CallOptions.DEFAULT);
+        array[0] = 'b';
+        while (!future.isDone()) {
+            final FakeEngine.Begun begun = engine.next();
+            assertEquals("a=a", begun.key() + "=" + begun.value());
+            begun.decide(FakeEngine.absent());
+        }
     }
 
     private static List<String> keys(final int count) {

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Starts on the caller's thread. The thread that decides an operation starts the next one.
  *
  * <p><b>Guarantee.</b> Ends by the deadline. Each operation gets the time that is left; once none is left, the rest fail without being started.
+ * See {@link #timeEachKey} for a batch without a deadline.
  *
  * @param <T> result of one operation
  * @param <E> entry of one key: a result or an error
@@ -50,8 +52,15 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     private final ResultReader<T> reader;
     private final BiFunction<@Nullable T, @Nullable QuorateException, E> entry;
     private final Function<List<E>, R> assemble;
-    private final long deadlineNs;
     private final long timeoutNs;
+    private volatile boolean timesEachKey;
+    /** Of the batch, or of the key that began last. */
+    private volatile long deadlineNs;
+
+    /** When the first key failed that no success has followed. */
+    private final AtomicReference<@Nullable Long> failingSinceNs = new AtomicReference<>();
+    /** The failure after which no more keys are started. */
+    private volatile @Nullable QuorateException outage;
 
     private final AtomicReferenceArray<@Nullable E> results;
     private final AtomicLongArray tokens;
@@ -113,6 +122,14 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         this.undecided = new AtomicInteger(keys.size());
     }
 
+    /**
+     * Gives each key the whole timeout from its own start; call it before the batch starts. The batch then ends early only if keys have failed for
+     * a whole timeout and none has succeeded. The first timeouts prove nothing: keys of a few lost replicas soon fill all places.
+     */
+    public void timeEachKey() {
+        timesEachKey = true;
+    }
+
     /** {@return this, started for a caller that awaits it by {@link BlockingCalls}} */
     public Batch<T, E, R> startBlocking() {
         nextTurn = Turn.FIRST;
@@ -136,11 +153,19 @@ public final class Batch<T, E, R> extends CallFuture<R> {
 
     /** Returns false at the end of the batch, or once it is overdue. */
     private boolean awaitStall() throws InterruptedException {
-        try {
-            anyOf(this, stall).get(deadlineNs - calls.env().nowNs() + BlockingCalls.MARGIN_NS, TimeUnit.NANOSECONDS);
-            return !isDone() && !aborted;
-        } catch (final ExecutionException | TimeoutException e) {
-            return false;
+        final CompletableFuture<Object> event = anyOf(this, stall);
+        while (true) {
+            final long untilNs = deadlineNs;
+            try {
+                event.get(untilNs - calls.env().nowNs() + BlockingCalls.MARGIN_NS, TimeUnit.NANOSECONDS);
+                return !isDone() && !aborted;
+            } catch (final ExecutionException e) {
+                return false;
+            } catch (final TimeoutException e) {
+                if (untilNs == deadlineNs) {
+                    return false;
+                }
+            }
         }
     }
 
@@ -200,8 +225,12 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     }
 
     private void begin(final int index) {
-        final long leftNs = deadlineNs - calls.env().nowNs();
-        if (aborted || leftNs <= 0) {
+        final long nowNs = calls.env().nowNs();
+        if (timesEachKey) {
+            deadlineNs = nowNs + timeoutNs;
+        }
+        final long leftNs = deadlineNs - nowNs;
+        if (aborted || leftNs <= 0 || outage != null) {
             begun = index + 1;
             end(index, failed(unbegun(index)));
             return;
@@ -273,13 +302,30 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         if (aborted) {
             return new OperationCancelledException(what + "its batch was cancelled", ErrorDetails.TRANSIENT);
         }
+        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(timeoutNs);
+        final QuorateException cause = outage;
+        final String why = cause == null
+                ? "the " + timeoutMs + " ms deadline of its batch of " + keys.size() + " keys had passed"
+                : "the keys before it had all failed for " + timeoutMs + " ms; repeat it when the cluster answers";
         return new QuorumNotMetException(
-                what + "the " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms deadline of its batch of " + keys.size()
-                        + " keys had passed",
+                what + why,
                 QuorumNotMetException.Reason.DEADLINE,
                 calls.quorumOf(kind),
                 0,
-                ErrorDetails.TRANSIENT);
+                new ErrorDetails(Outcome.NOT_APPLIED, null, true, List.of(), cause));
+    }
+
+    /** An invalid key says nothing about the cluster, so only retryable errors count. */
+    private void watchForOutage(final @Nullable QuorateException error) {
+        if (error == null) {
+            failingSinceNs.set(null);
+        } else if (error.retryable()) {
+            final long nowNs = calls.env().nowNs();
+            final Long sinceNs = failingSinceNs.compareAndExchange(null, nowNs);
+            if (sinceNs != null && nowNs - sinceNs >= timeoutNs) {
+                outage = error;
+            }
+        }
     }
 
     private E succeeded(final T result) {
@@ -327,6 +373,9 @@ public final class Batch<T, E, R> extends CallFuture<R> {
             final E result;
             try {
                 final QuorateException error = view.error();
+                if (timesEachKey) {
+                    watchForOutage(error);
+                }
                 result = error == null ? succeeded(reader.read(view)) : failed(error);
             } catch (final Throwable fault) {
                 fail(fault);

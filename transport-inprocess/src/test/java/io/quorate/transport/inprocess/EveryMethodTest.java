@@ -1,0 +1,326 @@
+package io.quorate.transport.inprocess;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.AsyncAtomicKeys;
+import io.quorate.AsyncQuorateClient;
+import io.quorate.AtomicKeys;
+import io.quorate.AtomicMap;
+import io.quorate.AtomicResult;
+import io.quorate.AtomicValue;
+import io.quorate.CallbackQuorateClient;
+import io.quorate.Codec;
+import io.quorate.GetResult;
+import io.quorate.KeyResult;
+import io.quorate.Lease;
+import io.quorate.PutResult;
+import io.quorate.QuorateClient;
+import io.quorate.QuorateMap;
+import io.quorate.error.UndecodableValueException;
+import io.quorate.error.ValidationException;
+import io.quorate.version.Version;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+
+/** The store holds what the results say, and nothing else. Methods are found by reflection, so a new one fails here until the model knows it. */
+@Timeout(120)
+class EveryMethodTest {
+    private static final long SEED = Long.getLong("quorate.seed", System.nanoTime());
+    private static final int ROUNDS = Integer.getInteger("quorate.rounds", 12);
+    private static final Set<String> WITHOUT_KEY = Set.of(
+            "async",
+            "callbacks",
+            "atomic",
+            "map",
+            "with",
+            "withTtl",
+            "cancel",
+            "close",
+            "nodes",
+            "replication",
+            "ringHealth",
+            "metrics");
+
+    private final Random random = new Random(SEED);
+    private final EmbeddedCluster cluster = EmbeddedCluster.builder()
+            .limits(ModelCall.MAX_BYTES, ModelCall.MAX_BYTES)
+            .start();
+    private final QuorateClient client = cluster.clientBuilder()
+            .requestTimeout(Duration.ofSeconds(60))
+            .batchConcurrency(2)
+            .connect();
+    private final Map<String, String> plain = new HashMap<>();
+    private final Map<String, String> atomic = new HashMap<>();
+
+    private record Target(Object view, Method method, boolean isAtomic) {}
+
+    @BeforeAll
+    static void printSeed() {
+        System.out.println("-Dquorate.seed=" + SEED);
+    }
+
+    @AfterEach
+    void close() {
+        client.close(Duration.ZERO);
+        cluster.close();
+    }
+
+    @Test
+    void shouldHoldWhatTheResultsSayWhenArgumentsAreOddOrChange() throws Exception {
+        final List<Target> targets = new ArrayList<>();
+        add(targets, QuorateClient.class, client);
+        add(targets, AsyncQuorateClient.class, client.async());
+        add(targets, CallbackQuorateClient.class, client.callbacks());
+        add(targets, QuorateMap.class, client.map("m", Codec.TEXT));
+        add(targets, AtomicKeys.class, client.atomic());
+        add(targets, AsyncAtomicKeys.class, client.atomic().async().withTtl(Duration.ofDays(1)));
+        add(targets, AtomicMap.class, client.atomic().map("m", Codec.TEXT));
+        for (int round = 0; round < ROUNDS; round++) {
+            Collections.shuffle(targets, random);
+            for (final Target target : targets) {
+                final String prefix = target.view instanceof QuorateMap ? "m/" : "";
+                final ModelCall call = new ModelCall(target.method, prefix, random, key -> versionFor(target, key));
+                final String arguments = Arrays.deepToString(call.arguments);
+                try {
+                    check(target, call);
+                    assertStored(target.isAtomic, prefix);
+                } catch (final AssertionError | RuntimeException e) {
+                    throw new AssertionError("seed " + SEED + ": " + target.method + " with " + arguments, e);
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldThrowAtOnceWhenAViewOrCodecIsGivenNull() {
+        for (final Executable misuse : List.<Executable>of(
+                () -> client.map(null, Codec.TEXT),
+                () -> client.map("m", null),
+                () -> client.close(null),
+                () -> client.atomic().map(null, Codec.TEXT),
+                () -> client.atomic().map("m", null),
+                () -> client.atomic().with(null),
+                () -> client.atomic().withTtl(null),
+                () -> client.atomic().async().with(null),
+                () -> client.atomic().async().withTtl(null),
+                () -> Codec.of(null, Codec.TEXT::decode),
+                () -> Codec.of(Codec.TEXT::encode, null))) {
+            assertThrows(NullPointerException.class, misuse);
+        }
+        for (final Codec<?> codec : List.of(Codec.TEXT, Codec.BYTES, Codec.LONG, Codec.DOUBLE)) {
+            assertThrows(NullPointerException.class, () -> codec.encode(null));
+            assertThrows(NullPointerException.class, () -> codec.decode(null));
+        }
+    }
+
+    @Test
+    void shouldDecodeAnEqualValueWhenACodecHasEncodedIt() {
+        for (int i = 0; i < 1_000; i++) {
+            final long whole = random.nextLong() << random.nextInt(64);
+            final double real = Double.longBitsToDouble(whole);
+            final String text =
+                    Character.toString(random.nextInt(0xD800)) + Character.toString(random.nextInt(0xE000, 0x110000));
+            assertEquals(whole, Codec.LONG.decode(Codec.LONG.encode(whole)));
+            assertEquals(real, Codec.DOUBLE.decode(Codec.DOUBLE.encode(real)));
+            assertEquals(text, Codec.TEXT.decode(Codec.TEXT.encode(text)));
+        }
+    }
+
+    @Test
+    void shouldChangeNothingWhenTheCodecOfAnUpdateFails() {
+        client.atomic().put("m/a", "1");
+        final AtomicMap<Long> losing = client.atomic().map("m", Codec.of(number -> null, Codec.LONG::decode));
+        final AtomicMap<Long> garbling = client.atomic().map("m", Codec.of(number -> new byte[1], Codec.LONG::decode));
+
+        assertThrows(NullPointerException.class, () -> losing.update("a", number -> 2L));
+        assertThrows(UndecodableValueException.class, () -> garbling.update("a", number -> 2L));
+
+        assertEquals("1", client.atomic().get("m/a").text());
+    }
+
+    @Test
+    void shouldKeepTheBytesWhenAnUpdateAsTextWouldDamageThem() {
+        final byte[] binary = {'x', (byte) 0xff};
+        client.atomic().put(bytes("a"), binary);
+
+        assertThrows(ValidationException.class, () -> client.atomic().update("a", text -> text + "y"));
+
+        assertArrayEquals(binary, client.atomic().get("a").bytes());
+        assertTrue(client.atomic().update("a", text -> "new").applied());
+    }
+
+    private static void add(final List<Target> targets, final Class<?> type, final Object view) {
+        Arrays.stream(type.getMethods())
+                .filter(method -> method.getDeclaringClass() != Object.class
+                        && !Modifier.isStatic(method.getModifiers())
+                        && !WITHOUT_KEY.contains(method.getName()))
+                .sorted(Comparator.comparing(Method::toString))
+                .forEach(method -> targets.add(
+                        new Target(view, method, type.getSimpleName().contains("Atomic"))));
+    }
+
+    private Version versionFor(final Target target, final String key) {
+        return target.isAtomic && atomic.get(key) != null && random.nextBoolean()
+                ? client.atomic().get(bytes(key)).version()
+                : client.newVersion("a");
+    }
+
+    private void check(final Target target, final ModelCall call) throws Exception {
+        final String name = target.method.getName();
+        final Map<String, String> model = target.isAtomic ? atomic : plain;
+        final String key = call.keys.isEmpty() ? null : call.keys.get(0);
+        final String before = model.get(key);
+        final boolean applies = name.equals("putIfAbsent")
+                ? before == null
+                : !target.isAtomic
+                        || call.version == null
+                        || (before != null
+                                && call.version.equals(
+                                        client.atomic().get(bytes(key)).version()));
+        if (name.equals("increment")) {
+            call.values.add(sum(before, call.delta));
+        } else if (name.equals("acquire") && !call.isMisuse) {
+            call.arguments[2] = Duration.ZERO;
+        }
+        final Object result = invoke(target, call);
+        if (call.isMisuse) {
+            assertInstanceOf(RuntimeException.class, result);
+        } else if (name.contains("All")) {
+            checkBatch(name, call, result);
+        } else if (key == null || call.values.contains(null) || name.equals("purge")) {
+            // Nodes purge only versions from the future. The other two send nothing, so the policy has no say.
+            assertTrue(result instanceof ValidationException || name.equals("explain") || name.equals("newVersion"));
+        } else if (result instanceof RuntimeException refusal) {
+            throw refusal;
+        } else {
+            final String after =
+                    switch (name) {
+                        case "put", "putIfAbsent", "replace", "resume", "increment" -> call.values.get(0);
+                        case "update" -> call.updateDeletes ? null : call.values.get(0);
+                        case "delete", "resumeDelete" -> null;
+                        case "get", "fateOf", "explain", "newVersion", "acquire" -> before;
+                        default -> throw new AssertionError("teach the model " + name);
+                    };
+            model.put(key, applies ? after : before);
+            checkResult(name, result, applies, before, model.get(key));
+        }
+    }
+
+    private static void checkResult(
+            final String name, final Object result, final boolean applies, final String before, final String after) {
+        if (result instanceof AtomicResult change) {
+            assertEquals(applies && (before != null || after != null), change.applied());
+            assertEquals(before, valueOf(change.previous()));
+            assertEquals(after, valueOf(change.value()));
+        } else if (result instanceof Boolean applied) {
+            assertEquals(applies, applied);
+        } else if (name.equals("get") || name.equals("update")) {
+            assertEquals(after, valueOf(result));
+        } else if (result instanceof Optional<?> lease) {
+            assertEquals(before == null, lease.isPresent());
+            lease.map(Lease.class::cast).ifPresent(Lease::close);
+        }
+    }
+
+    private void checkBatch(final String name, final ModelCall call, final Object result) {
+        final List<?> results = result instanceof Map<?, ?> byKey
+                ? call.textKeys.stream().map(byKey::get).toList()
+                : (List<?>) result;
+        assertEquals(call.keys.size(), results.size());
+        final Map<String, Version> newest = new HashMap<>();
+        for (int i = 0; i < results.size(); i++) {
+            final String key = call.keys.get(i);
+            final KeyResult<?> one = (KeyResult<?>) results.get(i);
+            if (key == null || (name.startsWith("put") && call.values.get(i) == null)) {
+                assertInstanceOf(ValidationException.class, one.error());
+            } else if (one.orElseThrow() instanceof PutResult put) {
+                if (put.version().compareTo(newest.getOrDefault(key, Version.NONE)) > 0) {
+                    newest.put(key, put.version());
+                    plain.put(key, call.values.get(i));
+                }
+            } else {
+                assertEquals(plain.get(key), valueOf(one.result()));
+            }
+        }
+    }
+
+    /** Returns the result or the exception. No node answers a call that does not block before its arguments have changed. */
+    private Object invoke(final Target target, final ModelCall call) throws Exception {
+        final boolean waits = call.hasCallback || target.method.getReturnType() == CompletableFuture.class;
+        final List<EmbeddedNode> paused = waits ? cluster.nodes() : List.of();
+        final Object returned;
+        paused.forEach(EmbeddedNode::pause);
+        try {
+            returned = target.method.invoke(target.view, call.arguments);
+            call.changeArguments();
+        } catch (final InvocationTargetException e) {
+            return e.getCause();
+        } finally {
+            paused.forEach(EmbeddedNode::resume);
+        }
+        try {
+            return waits
+                    ? (call.hasCallback ? call.calledBack : (CompletableFuture<?>) returned).get(90, TimeUnit.SECONDS)
+                    : returned;
+        } catch (final ExecutionException e) {
+            return e.getCause();
+        }
+    }
+
+    private void assertStored(final boolean isAtomic, final String prefix) {
+        final List<String> names = new ArrayList<>(ModelCall.KEYS);
+        // What a key could be mistaken for.
+        names.addAll(List.of("null", "?", prefix.isEmpty() ? "cc" : ""));
+        for (final String name : names) {
+            final String key = prefix + name;
+            assertEquals(
+                    (isAtomic ? atomic : plain).get(ModelCall.raw(key)),
+                    valueOf(isAtomic ? client.atomic().get(key) : client.get(key)),
+                    key);
+        }
+    }
+
+    private static String sum(final String before, final long delta) {
+        try {
+            return Long.toString(Math.addExact(before == null ? 0 : Long.parseLong(before), delta));
+        } catch (final NumberFormatException | ArithmeticException e) {
+            return null;
+        }
+    }
+
+    private static String valueOf(final Object result) {
+        if (result instanceof Optional<?> typed) {
+            return ModelCall.raw((String) typed.orElse(null));
+        }
+        return ModelCall.raw(result instanceof GetResult got ? got.value() : ((AtomicValue) result).bytes());
+    }
+
+    private static byte[] bytes(final String raw) {
+        return raw.getBytes(StandardCharsets.ISO_8859_1);
+    }
+}
