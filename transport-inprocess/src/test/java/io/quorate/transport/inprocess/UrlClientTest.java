@@ -23,6 +23,7 @@ import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -232,6 +233,23 @@ class UrlClientTest {
 
             assertEquals(version, client.get("k").version());
             assertEquals("new", client.get("k").text());
+        }
+    }
+
+    @Test
+    void shouldBlameNoTimeoutWhenTheHandshakeIsStillUnderWay() {
+        try (EmbeddedCluster paused = EmbeddedCluster.start(3)) {
+            paused.nodes().forEach(EmbeddedNode::pause);
+            try (QuorateClient client = paused.clientBuilder()
+                    .dialTimeout(Duration.ofHours(1))
+                    .connectInBackground(true)
+                    .connect()) {
+                final String said = assertThrows(
+                                CompletionException.class, client.async().get("k")::join)
+                        .getMessage();
+
+                assertTrue(said.contains("still connecting") && !said.contains("dialTimeout"), said);
+            }
         }
     }
 }

@@ -60,6 +60,7 @@ public final class Node {
 
     private final AtomicLong refusedEpoch = new AtomicLong();
     private final AtomicBoolean isRingWanted = new AtomicBoolean();
+    private final AtomicBoolean isRedialWanted = new AtomicBoolean();
 
     private volatile @Nullable String lastProblem = "not connected yet";
     /** Whether the first ring request on this connection has ended, and why it failed, if it did. */
@@ -273,13 +274,16 @@ public final class Node {
         }
     }
 
-    /** Why this node could not provide a ring at startup. */
-    public String startProblem() {
+    /** Why this node could not provide a ring at startup. {@code isOverdue} says whether the dial timeout has passed. */
+    public String startProblem(final boolean isOverdue) {
         final String told = ringProblem;
         if (connected && told != null) {
             return "connected, but sent no usable ring: " + told;
         }
         if (connected || !dialFailed) {
+            if (!isOverdue) {
+                return connected ? "connected, and waiting for its ring" : "still connecting";
+            }
             return (connected ? "connected, but sent no ring within" : "no answer to the handshake within")
                     + " dialTimeout ("
                     + TimeUnit.NANOSECONDS.toMillis(timing.dialTimeoutNs()) + " ms)";
@@ -376,13 +380,23 @@ public final class Node {
         return connected ? ringAnswered && trust.problem() != null : !probes.isDialling() && probes.failures() > 1;
     }
 
-    /** Replaces the connection by one to the member's other address, if it has one. */
+    /** Replaces the connection by one to the member's other address, if it has one, or else by a new one if that is wanted. */
     private void tryOtherAddress() {
+        final boolean redials = isRedialWanted.getAndSet(false) && connected;
         final String other = addresses.otherThan(descriptor.address(), rings.memberCount());
-        if (other == null) {
-            return;
+        if (other != null) {
+            reroute(other, isAtSeedAddress());
+        } else if (redials) {
+            reroute(descriptor.address(), !isAtSeedAddress());
         }
-        final boolean toOwn = isAtSeedAddress();
+    }
+
+    /** Leaves a peer of another cluster at the next probe. Only a dial resolves the address, which may lead elsewhere by now. */
+    public void redialIfAtStranger() {
+        isRedialWanted.set(connected && trust.isStranger() && hasLedNowhere());
+    }
+
+    private void reroute(final String other, final boolean toOwn) {
         final NodeDescriptor next = descriptor.withAddress(other);
         final Route before = route;
         // As at the start, a certificate at the user's address has to name that address.

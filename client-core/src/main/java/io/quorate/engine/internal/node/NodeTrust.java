@@ -47,6 +47,8 @@ public final class NodeTrust {
     private volatile boolean refuted;
     private long pinnedEpoch;
 
+    private volatile boolean isStranger;
+
     NodeTrust(final BooleanSupplier isPinned) {
         this.isPinned = isPinned;
     }
@@ -186,5 +188,14 @@ public final class NodeTrust {
     public void distrust(final @Nullable String why) {
         problem = why;
         open = false;
+    }
+
+    /** Records whether the peer has last answered as a node of another cluster. */
+    public void noteStranger(final boolean newIsStranger) {
+        isStranger = newIsStranger;
+    }
+
+    boolean isStranger() {
+        return isStranger;
     }
 }

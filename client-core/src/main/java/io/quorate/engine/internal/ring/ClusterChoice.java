@@ -79,6 +79,13 @@ final class ClusterChoice {
         return history != null && history.equals(historyOf(state));
     }
 
+    /** Whether a member with a vote reports a later ring of this very cluster, even if the client knows none of its members. */
+    boolean continues(final RingState state, final Topology current) {
+        return isOfSameHistory(state)
+                && vouches(state)
+                && state.epoch() > current.ring().epoch();
+    }
+
     /** Whether this node's ring replaces the one in use in such a way that every node has to prove again that it is a member. */
     boolean startsOver(final RingState state, final Topology current) {
         final RingSnapshot ring = current.ring();

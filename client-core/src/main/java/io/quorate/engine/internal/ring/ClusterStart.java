@@ -63,7 +63,7 @@ final class ClusterStart {
     String problem(final Collection<Node> nodes) {
         return settling
                 ? "it waits for the cluster's members"
-                : String.valueOf((refusal == null ? unreachable(nodes) : refusal).getMessage());
+                : String.valueOf((refusal == null ? unreachable(nodes, false) : refusal).getMessage());
     }
 
     /** The latest end of the start. */
@@ -97,7 +97,7 @@ final class ClusterStart {
         if (refusal != null) {
             return end(handler, refusal);
         }
-        return deadlineNs - nowNs <= 0 || noneIsLeft(nodes) ? end(handler, unreachable(nodes)) : null;
+        return deadlineNs - nowNs <= 0 || noneIsLeft(nodes) ? end(handler, unreachable(nodes, true)) : null;
     }
 
     private End end(final StartHandler told, final @Nullable QuorateException error) {
@@ -156,13 +156,17 @@ final class ClusterStart {
         return nodes.stream().allMatch(Node::isSettled);
     }
 
-    private static ConnectionFailedException unreachable(final Collection<Node> nodes) {
-        final StringBuilder text = new StringBuilder(128).append("no server could be reached:");
+    private static ConnectionFailedException unreachable(final Collection<Node> nodes, final boolean hasEnded) {
+        final StringBuilder text = new StringBuilder(128)
+                .append(
+                        hasEnded || noneIsLeft(nodes)
+                                ? "no server could be reached:"
+                                : "no server has answered so far:");
         for (final Node node : nodes) {
             text.append(' ')
                     .append(node.descriptor().address())
                     .append(" (")
-                    .append(node.startProblem())
+                    .append(node.startProblem(hasEnded))
                     .append(");");
         }
         text.setLength(text.length() - 1);

@@ -163,6 +163,7 @@ final class RingAdoption {
             final @Nullable RingSnapshot prepared,
             final List<Runnable> afterwards) {
         final Topology current = topology.get();
+        node.trust().noteStranger(choice.isOfOtherHistory(state));
         final String difference = RingClaims.differenceOf(state, replication.get());
         if (difference != null) {
             return refuteSettings(node, difference, afterwards);
@@ -224,9 +225,16 @@ final class RingAdoption {
             final @Nullable RingSnapshot prepared,
             final List<Runnable> afterwards) {
         final Topology current = topology.get();
-        final String wrong = RingClaims.contradiction(node, state, store, current, members);
+        final boolean continues = current != null && choice.continues(state, current);
+        final String wrong = RingClaims.contradiction(node, state, store, current, members, continues);
         if (wrong != null) {
             node.trust().refute(wrong);
+            if (continues && trust.isFailing()) {
+                // The address of a lost member leads to its successor. That gets no operations here, but nobody else
+                // tells the ring.
+                publish(RingSnapshot.of(state, replication.get().ring()), true, afterwards);
+                return wrong;
+            }
             return contradiction(node, wrong, afterwards);
         }
         members.identify(node, state, afterwards);

@@ -64,6 +64,7 @@ final class RingClaims {
      * @param store the store that answered
      * @param current the current ring
      * @param members the known nodes
+     * @param isSameCluster whether its history has proved that already
      * @return the contradiction, or null
      */
     static @Nullable String contradiction(
@@ -71,7 +72,8 @@ final class RingClaims {
             final RingState state,
             final StoreId store,
             final @Nullable Topology current,
-            final Members members) {
+            final Members members,
+            final boolean isSameCluster) {
         if (current == null || !current.quorate()) {
             return null;
         }
@@ -87,7 +89,10 @@ final class RingClaims {
         }
         // Every member of the present ring may have left while none could be reached. Those from before tell the
         // cluster, and so does the node itself if it has its store: its address may belong to another cluster by now.
-        if (state.epoch() > ring.epoch() && !current.includes(node) && !members.haveEverIncluded(state, store)) {
+        if (state.epoch() > ring.epoch()
+                && !isSameCluster
+                && !current.includes(node)
+                && !members.haveEverIncluded(state, store)) {
             return "node " + node.name() + " belongs to another cluster: its members are " + names(state.nodes())
                     + ", none of which is among " + names(ring.nodes()) + "; pass the client the servers of one"
                     + " cluster";

@@ -251,6 +251,7 @@ public final class RingManager implements RingWatcher {
             // others.
             toDial.addAll(members.addMissingSeeds());
         }
+        members.all().forEach(Node::redialIfAtStranger);
     }
 
     @Override
@@ -339,6 +340,12 @@ public final class RingManager implements RingWatcher {
             toForget = problem == null && current != null && current.includes(node)
                     ? members.takeExtraSeeds(current)
                     : List.of();
+            for (final Node seed : toForget) {
+                if (members.named(seed.name()) == null) {
+                    // It is not asked again, so nothing else would clear what it has contradicted.
+                    trust.agrees(seed.name());
+                }
+            }
         }
         toForget.forEach(Node::forget);
         node.ringAnswered(problem);
