@@ -35,6 +35,11 @@
       <artifactId>jackson-datatype-jsr310</artifactId>
       <version>${jackson2.version}</version>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+      <version>${jackson2.version}</version>
+    </dependency>
     <!-- Not by default: it needs newer annotations than applications on Jackson 2 may have. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.quorate.Codec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 
 /**
  * Codecs for JSON in UTF-8, by Jackson 2: {@code client.map("users", JacksonCodec.of(User.class))}.
@@ -21,7 +23,10 @@ public final class JacksonCodec {
 
     private static final ObjectMapper DEFAULT = JsonMapper.builder()
             .addModule(new JavaTimeModule())
+            .addModule(new Jdk8Module())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+            .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             // While an application is upgraded, its old version reads what the new one has written.
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -29,7 +34,8 @@ public final class JacksonCodec {
     private JacksonCodec() {}
 
     /**
-     * Creates a codec that writes times in ISO 8601, and skips properties that it does not know.
+     * Creates a codec that writes times in ISO 8601 with their offsets and zones, and an empty {@code Optional} as null. It skips properties that
+     * it does not know, so an {@code update} with an older class drops the fields of a newer one.
      *
      * @param <V> the values
      * @param type their class
@@ -68,6 +74,7 @@ public final class JacksonCodec {
         return new Codec<>() {
             @Override
             public byte[] encode(final V value) {
+                Objects.requireNonNull(value, "value");
                 try {
                     return writer.writeValueAsBytes(value);
                 } catch (final IOException e) {

@@ -11,9 +11,19 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateMap;
 import io.quorate.error.UndecodableValueException;
 import io.quorate.version.Version;
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,5 +85,55 @@ class JacksonCodecTest {
 
         assertEquals(List.of(1L), two.decode(three.encode(List.of(1L))));
         assertEquals(List.of(1L), three.decode(two.encode(List.of(1L))));
+    }
+
+    record Booking(OffsetDateTime made, ZonedDateTime begins, Optional<String> note) {}
+
+    record Mixed(
+            Booking booking,
+            Map<ZonedDateTime, OffsetTime> byZoned,
+            Map<OffsetDateTime, LocalDateTime> byOffset,
+            Instant instant,
+            Duration duration,
+            BigDecimal decimal,
+            double number,
+            OptionalInt count) {}
+
+    @Test
+    void shouldReadBackAnEqualValueWhenItHasTimesAndOptionals() {
+        final long seed = Long.getLong("quorate.seed", System.nanoTime());
+        System.out.println("seed " + seed);
+        final Random random = new Random(seed);
+        final Codec<Mixed> codec = JacksonCodec.of(Mixed.class);
+        final List<String> zones = List.of("Z", "UTC", "+02:00", "Europe/Berlin", "Asia/Kathmandu", "America/St_Johns");
+        for (int i = 0; i < 200; i++) {
+            // Berlin has the hour of these two twice.
+            final Instant instant = i < 12
+                    ? Instant.parse("2026-10-25T00:30:00Z").plusSeconds(i / 6 * 3_600L)
+                    : Instant.ofEpochSecond(random.nextInt(), random.nextInt(1_000_000_000));
+            final ZonedDateTime zoned = instant.atZone(ZoneId.of(zones.get(i % zones.size())));
+            final OffsetDateTime offset = zoned.toOffsetDateTime();
+            final Mixed written = new Mixed(
+                    new Booking(offset, zoned, random.nextBoolean() ? Optional.empty() : Optional.of("")),
+                    Map.of(zoned, offset.toOffsetTime()),
+                    Map.of(offset, offset.toLocalDateTime()),
+                    instant,
+                    Duration.ofNanos(random.nextLong() >> random.nextInt(64)),
+                    BigDecimal.valueOf(random.nextLong(), random.nextInt(-5, 30)),
+                    Double.longBitsToDouble(random.nextLong()),
+                    random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(i));
+
+            assertEquals(written, codec.decode(codec.encode(written)), "seed " + seed);
+        }
+    }
+
+    @Test
+    void shouldReadAValueWhenItWasStoredWithoutZoneAndOptional() {
+        final OffsetDateTime time = OffsetDateTime.parse("2026-07-01T00:30+02:00");
+        final String stored = "{\"made\":\"2026-07-01T00:30:00+02:00\",\"begins\":\"2026-07-01T00:30:00+02:00\"}";
+
+        assertEquals(
+                new Booking(time, time.toZonedDateTime(), Optional.empty()),
+                JacksonCodec.of(Booking.class).decode(Codec.TEXT.encode(stored)));
     }
 }
