@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.util.StringUtils;
 
 /**
@@ -23,6 +24,7 @@ import org.springframework.util.StringUtils;
 @AutoConfiguration
 @ConditionalOnMissingBean(QuorateClient.class)
 @EnableConfigurationProperties(QuorateProperties.class)
+@Import(PackagedFiles.class)
 public class QuorateAutoConfiguration {
 
     QuorateAutoConfiguration() {}

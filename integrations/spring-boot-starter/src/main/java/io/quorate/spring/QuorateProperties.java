@@ -7,6 +7,7 @@ import io.quorate.transport.IdleStrategy;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.DurationText;
 import io.quorate.url.internal.Parameter;
+import io.quorate.url.internal.Scheme;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,11 +124,19 @@ public record QuorateProperties(
             final Parameter parameter = Parameter.named(DataObjectPropertyName.toDashedForm(property.getName()));
             final Object value = ReflectionUtils.invokeMethod(property.getAccessor(), this);
             // An empty value is how a placeholder or a profile says "none".
-            if (parameter != null && value != null && !value.toString().isEmpty()) {
+            if (parameter != null
+                    && value != null
+                    && !value.toString().isEmpty()
+                    && !isIgnored(parameter, complete.scheme())) {
                 complete = complete.with(parameter, text(value));
             }
         }
         return complete;
+    }
+
+    /** A test replaces only the URL, and inherits the properties for the application's real connections. */
+    private static boolean isIgnored(final Parameter parameter, final Scheme scheme) {
+        return scheme == Scheme.EMBEDDED && !parameter.schemes().contains(scheme);
     }
 
     private static String text(final Object value) {

@@ -1,6 +1,7 @@
 package io.quorate.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,9 @@ import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
 import io.quorate.url.internal.Parameter;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,9 +31,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -209,5 +218,49 @@ class StarterTest {
                             Status.UP,
                             context.getBean(HealthIndicator.class).health().getStatus());
                 });
+    }
+
+    @Test
+    void shouldIgnorePropertiesOfConnectionsWhenTheClusterIsEmbedded() {
+        final ApplicationContextRunner withBean =
+                runner.withBean(EmbeddedCluster.class, () -> EmbeddedCluster.start(3));
+        for (final ApplicationContextRunner test : List.of(
+                embedded, withBean, withBean.withPropertyValues("quorate.url=quorate://production.invalid:7001"))) {
+            test.withPropertyValues(
+                            "quorate.tls-ca=missing.pem",
+                            "quorate.token-file=missing",
+                            "quorate.idle=poll",
+                            "quorate.timeout=60s")
+                    .run(context -> context.getBean(QuorateClient.class).put("k", "v"));
+        }
+    }
+
+    @Test
+    void shouldHaveNoHealthIndicatorWhenDefaultsAreOffUnlessItIsNamed() {
+        final ApplicationContextRunner off = embedded.withPropertyValues("management.health.defaults.enabled=false");
+        off.run(context -> assertFalse(context.containsBean("quorateHealthIndicator")));
+        off.withPropertyValues("management.health.quorate.enabled=true")
+                .run(context -> assertTrue(context.containsBean("quorateHealthIndicator")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classpath:keys/hash.txt", "keys/hash.txt"})
+    void shouldReadAFileAndLeaveNoCopyWhenItIsInsideAJar(final String location, @TempDir final Path folder)
+            throws IOException {
+        final Path jar = folder.resolve("application.jar");
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new JarEntry("keys/hash.txt"));
+            out.write("0123456789abcdef".repeat(2).getBytes(StandardCharsets.US_ASCII));
+        }
+        final List<Path> copies = new ArrayList<>();
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, new FilteredClassLoader(HEALTH_4))) {
+            embedded.withClassLoader(loader)
+                    .withPropertyValues("quorate.hash=siphash-2-4", "quorate.hash-key-file=" + location)
+                    .run(context ->
+                            copies.add(context.getBean(QuorateProperties.class).hashKeyFile()));
+        }
+
+        assertFalse(Files.exists(copies.get(0)));
     }
 }
