@@ -1,5 +1,7 @@
 package io.quorate.time;
 
+import io.quorate.thread.internal.LoopFaults;
+import io.quorate.thread.internal.Pauses;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
@@ -37,6 +39,7 @@ public final class SystemEnv implements Env {
     private final long secret = new SecureRandom().nextLong();
 
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final LoopFaults faults = new LoopFaults(SystemEnv.class);
     private final String threadName;
     private volatile @Nullable Thread thread;
 
@@ -116,7 +119,7 @@ public final class SystemEnv implements Env {
             final long due = dueNs.get();
             final long waitNs = due == NOTHING_DUE ? LONGEST_PARK_NS : due - (System.nanoTime() - originNs);
             if (waitNs > 0) {
-                LockSupport.parkNanos(this, Math.min(waitNs, LONGEST_PARK_NS));
+                Pauses.onOwnThread(Math.min(waitNs, LONGEST_PARK_NS));
             } else if (dueNs.compareAndSet(due, NOTHING_DUE)) {
                 wake(onWake);
             }
@@ -128,6 +131,7 @@ public final class SystemEnv implements Env {
         try {
             onWake.run();
         } catch (final Throwable fault) {
+            faults.report("the timer goes on after a fault", fault, System.nanoTime());
             wakeAt(System.nanoTime() + AFTER_FAULT_NS);
         }
     }

@@ -3,9 +3,11 @@ package io.quorate.time;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -135,5 +137,43 @@ class SystemEnvTest {
             assertNotEquals(env.random(), other.random());
         }
         assertNotEquals(env.random(), env.random());
+    }
+
+    @Test
+    void shouldSleepAgainWhenTheHandlerLeavesAnInterrupt() throws Exception {
+        final CompletableFuture<Thread> woken = new CompletableFuture<>();
+        env.start(() -> {
+            Thread.currentThread().interrupt();
+            woken.complete(Thread.currentThread());
+        });
+        env.wakeAt(env.nowNs());
+        final Thread timer = woken.get(20, TimeUnit.SECONDS);
+        final long deadlineNs = env.nowNs() + TimeUnit.SECONDS.toNanos(20);
+        while (timer.isInterrupted()) {
+            assertTrue(deadlineNs - env.nowNs() > 0, "an interrupted thread cannot park");
+            Thread.onSpinWait();
+        }
+    }
+
+    @Test
+    void shouldTellTheApplicationAndGoOnWhenTheHandlerThrowsAnError() throws InterruptedException {
+        final Error planted = new OutOfMemoryError("planted");
+        final CountDownLatch told = new CountDownLatch(2);
+        final Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+        Thread.setDefaultUncaughtExceptionHandler((thread, fault) -> {
+            assertSame(planted, fault);
+            told.countDown();
+            throw new IllegalStateException("the application's handler fails too");
+        });
+        try {
+            env.start(() -> {
+                throw planted;
+            });
+            env.wakeAt(env.nowNs());
+            assertTrue(told.await(20, TimeUnit.SECONDS));
+        } finally {
+            env.close();
+            Thread.setDefaultUncaughtExceptionHandler(before);
+        }
     }
 }

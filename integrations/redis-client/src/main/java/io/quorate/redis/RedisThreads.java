@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.quorate.internal.net.Hosts;
+import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -56,7 +57,11 @@ public final class RedisThreads implements AutoCloseable {
 
     @SuppressWarnings("deprecation") // Netty 4.1, which many applications have, lacks the replacement
     private static EventLoopGroup newLoops(final int count, final ThreadFactory threads) {
-        return new io.netty.channel.nio.NioEventLoopGroup(count, threads);
+        final boolean isNetty42 = Arrays.stream(EventLoopGroup.class.getMethods())
+                .anyMatch(method -> method.getName().equals("ticker"));
+        return isNetty42
+                ? LastingLoops.create(count, threads)
+                : new io.netty.channel.nio.NioEventLoopGroup(count, threads);
     }
 
     private static Thread daemon(final Thread thread) {

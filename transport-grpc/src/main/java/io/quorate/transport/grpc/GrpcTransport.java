@@ -3,6 +3,7 @@ package io.quorate.transport.grpc;
 import io.grpc.ManagedChannel;
 import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.thread.internal.Pauses;
 import io.quorate.transport.DialTimeout;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
@@ -17,7 +18,6 @@ import io.quorate.transport.grpc.internal.netty.TransportThreads;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -136,7 +136,7 @@ public final class GrpcTransport implements Transport {
         }
         for (final GrpcConnection connection : open) {
             while (mayWait && !connection.isQuiet() && deadlineNs - System.nanoTime() > 0) {
-                LockSupport.parkNanos(POLL_NS);
+                Pauses.keepingInterrupt(POLL_NS);
             }
         }
         channels.close(mayWait, deadlineNs);

@@ -1,7 +1,7 @@
 package io.quorate.transport.inprocess;
 
+import io.quorate.thread.internal.Pauses;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Tracks which threads are inside a callback of a transport, so that closing can wait for them.
@@ -61,7 +61,7 @@ final class CallbackGuard {
             if (insideCount() == own.entered) {
                 return true;
             }
-            LockSupport.parkNanos(this, POLL_NS);
+            Pauses.keepingInterrupt(POLL_NS);
         }
         return false;
     }

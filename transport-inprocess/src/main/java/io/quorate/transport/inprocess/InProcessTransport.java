@@ -1,6 +1,7 @@
 package io.quorate.transport.inprocess;
 
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.thread.internal.PerThread;
 import io.quorate.transport.DialTimeout;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
@@ -32,7 +33,7 @@ public final class InProcessTransport implements Transport {
     private final EmbeddedCluster cluster;
     private final Scheduler scheduler;
     private final CallbackGuard guard = new CallbackGuard();
-    private final ThreadLocal<CallStack> stacks = ThreadLocal.withInitial(CallStack::new);
+    private final PerThread<CallStack> stacks = new PerThread<>(CallStack::new);
     private final Set<InProcessConnection> connections = new LinkedHashSet<>();
 
     private final DialTimeout dialTimeout;

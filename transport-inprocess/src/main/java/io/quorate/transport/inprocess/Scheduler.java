@@ -1,11 +1,9 @@
 package io.quorate.transport.inprocess;
 
+import io.quorate.thread.internal.LoopFaults;
 import io.quorate.time.Env;
-import io.quorate.transport.FaultLog;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs tasks at their due times, one at a time, on the thread of an {@link Env}. Tasks with the same due time run in the order in which they
@@ -15,10 +13,10 @@ import org.slf4j.LoggerFactory;
  * has grown.
  */
 final class Scheduler {
-    private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
     private static final int INITIAL_ROOM = 64;
 
     private final Env env;
+    private final LoopFaults faults = new LoopFaults(Scheduler.class);
     private final Object lock = new Object();
     /** A binary heap. Each task knows its index, so that it can be removed from the middle. */
     private @Nullable TimedTask[] heap = new TimedTask[INITIAL_ROOM];
@@ -84,11 +82,11 @@ final class Scheduler {
         }
     }
 
-    private static void runSafely(final TimedTask task) {
+    private void runSafely(final TimedTask task) {
         try {
             task.run();
         } catch (final Throwable e) {
-            FaultLog.error(LOG, "a task of the in-process network failed", e);
+            faults.report("a task of the in-process network failed", e, env.nowNs());
         }
     }
 

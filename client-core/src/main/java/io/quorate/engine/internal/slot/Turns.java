@@ -1,8 +1,10 @@
 package io.quorate.engine.internal.slot;
 
+import io.quorate.thread.internal.Pauses;
+import io.quorate.thread.internal.PerThread;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe; each thread has its own turn. After {@value #MAX_IN_A_ROW} pieces of work in a row, a thread hands the rest
  * to the timer thread, so that a chain of instant answers cannot monopolise an event loop or a caller.
  *
- * <p><b>Allocation.</b> One small object per thread. Work items are linked directly, without wrappers.
+ * <p><b>Allocation.</b> Two small objects per thread. Work items are linked directly, without wrappers.
  *
  * <p><b>Guarantee.</b> All submitted work runs exactly once, even after {@link #close}.
  */
@@ -67,7 +69,7 @@ public final class Turns {
     private static final int MAX_IN_A_ROW = 100;
     private static final long PAUSE_AFTER_CLOSE_NS = 1_000_000;
 
-    private final ThreadLocal<Turn> turns;
+    private final PerThread<Turn> turns;
     private final Runnable wakeTimer;
     /** Work handed over by other threads: a stack, latest on top. */
     private final AtomicReference<@Nullable Work> handedOver = new AtomicReference<>();
@@ -83,13 +85,13 @@ public final class Turns {
 
     /** {@code wakeTimer} must make the timer thread call {@link #runHandedOver} soon. */
     public Turns(final Runnable wakeTimer) {
-        this(wakeTimer, ThreadLocal.withInitial(Turn::new));
+        this(wakeTimer, Turn::new);
     }
 
-    /** Also takes the thread-local that stores each thread's turn. */
-    Turns(final Runnable wakeTimer, final ThreadLocal<Turn> turns) {
+    /** Also takes what creates each thread's turn. */
+    Turns(final Runnable wakeTimer, final Supplier<Turn> newTurn) {
         this.wakeTimer = wakeTimer;
-        this.turns = turns;
+        this.turns = new PerThread<>(newTurn);
     }
 
     /** Whether the current thread is inside a piece of work, so that other work has to wait for it to return. */
@@ -289,7 +291,7 @@ public final class Turns {
     private void runUntilNothingIsLeft() {
         do {
             while (runHandedOver()) {
-                LockSupport.parkNanos(this, PAUSE_AFTER_CLOSE_NS);
+                Pauses.onOwnThread(PAUSE_AFTER_CLOSE_NS);
             }
             ownThread.set(false);
         } while (isAnythingLeft() && ownThread.compareAndSet(false, true));

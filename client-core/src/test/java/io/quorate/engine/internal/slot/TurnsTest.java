@@ -61,12 +61,12 @@ class TurnsTest {
     void shouldHandWorkOverWhenThereIsNoMemoryForTheTurnOfItsThread() {
         final AtomicInteger wakes = new AtomicInteger();
         final AtomicInteger refusals = new AtomicInteger(2);
-        final Turns turns = new Turns(wakes::incrementAndGet, ThreadLocal.withInitial(() -> {
+        final Turns turns = new Turns(wakes::incrementAndGet, () -> {
             if (refusals.getAndDecrement() > 0) {
                 throw new OutOfMemoryError("for the test");
             }
             return new Turns.Turn();
-        }));
+        });
         final AtomicInteger runs = new AtomicInteger();
         assertNull(turns.begin(work(() -> {})));
         turns.run(work(runs::incrementAndGet));

@@ -47,6 +47,7 @@ class ModuleRulesTest {
 
     /** Each may depend only on those before it; the root package, which comes last, on all. */
     private static final List<String> CORE_ORDER = List.of(
+            "thread.internal",
             "version",
             "time",
             "ring",
@@ -261,6 +262,7 @@ class ModuleRulesTest {
      * listed. Each of these looks things up in it, and never walks it.
      */
     private static final List<String> MAY_LOOK_UP = List.of(
+            "io.quorate.FutureCalls",
             "io.quorate.engine.internal.operation.RepairQueue",
             "io.quorate.engine.internal.ring.RingAsks",
             "io.quorate.node.DefaultFacts",

@@ -4,6 +4,7 @@ import io.quorate.transport.internal.packet.PacketReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import org.jspecify.annotations.Nullable;
 
 /** A wire without encryption. Allocates nothing once its reads have found their size. */
 final class PlainWire implements Wire {
@@ -28,8 +29,16 @@ final class PlainWire implements Wire {
     }
 
     @Override
-    public boolean write(final ByteBuffer bytes) throws IOException {
-        channel.write(bytes);
+    public boolean write(final ByteBuffer bytes, final @Nullable ByteBuffer staging) throws IOException {
+        if (staging == null) {
+            channel.write(bytes);
+        } else {
+            do {
+                final int length = Math.min(bytes.remaining(), staging.capacity());
+                staging.clear().put(0, bytes, bytes.position(), length).limit(length);
+                bytes.position(bytes.position() + channel.write(staging));
+            } while (bytes.hasRemaining() && !staging.hasRemaining());
+        }
         return !bytes.hasRemaining();
     }
 }

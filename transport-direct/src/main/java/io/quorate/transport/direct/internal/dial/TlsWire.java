@@ -10,6 +10,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A wire that the JDK's TLS encrypts.
@@ -25,6 +26,7 @@ final class TlsWire implements Wire {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final SocketChannel channel;
+    private final PlainWire records;
     private final SSLEngine engine;
     private final int recordBytes;
     private final int plainBytes;
@@ -35,6 +37,7 @@ final class TlsWire implements Wire {
 
     TlsWire(final SocketChannel channel, final SSLEngine engine) {
         this.channel = channel;
+        this.records = new PlainWire(channel);
         this.engine = engine;
         this.recordBytes = engine.getSession().getPacketBufferSize();
         this.plainBytes = engine.getSession().getApplicationBufferSize();
@@ -99,7 +102,7 @@ final class TlsWire implements Wire {
                 makeRoomForAnswer();
                 wrap(NOTHING);
             } else {
-                flush();
+                flush(null);
                 return;
             }
         }
@@ -116,9 +119,9 @@ final class TlsWire implements Wire {
     }
 
     @Override
-    public synchronized boolean write(final ByteBuffer bytes) throws IOException {
+    public synchronized boolean write(final ByteBuffer bytes, final @Nullable ByteBuffer staging) throws IOException {
         while (bytes.hasRemaining()) {
-            if (unsent.remaining() < recordBytes && !flush()) {
+            if (unsent.remaining() < recordBytes && !flush(staging)) {
                 return false;
             }
             if (wrap(bytes).bytesProduced() == 0) {
@@ -126,7 +129,7 @@ final class TlsWire implements Wire {
                 throw new SSLException("the peer has begun another handshake");
             }
         }
-        return flush();
+        return flush(staging);
     }
 
     private SSLEngineResult wrap(final ByteBuffer bytes) throws SSLException {
@@ -137,10 +140,10 @@ final class TlsWire implements Wire {
         return result;
     }
 
-    private boolean flush() throws IOException {
+    private boolean flush(final @Nullable ByteBuffer staging) throws IOException {
         if (unsent.position() > 0) {
             try {
-                channel.write(unsent.flip());
+                records.write(unsent.flip(), staging);
             } finally {
                 unsent.compact();
             }

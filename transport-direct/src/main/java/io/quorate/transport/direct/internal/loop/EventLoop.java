@@ -1,11 +1,13 @@
 package io.quorate.transport.direct.internal.loop;
 
-import io.quorate.transport.FaultLog;
+import io.quorate.thread.internal.LoopFaults;
+import io.quorate.thread.internal.Pauses;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.internal.Idler;
 import io.quorate.transport.internal.packet.LargeBuffers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +50,12 @@ public final class EventLoop {
     /** So that a fault that stays does not use up a processor. */
     private static final long PAUSE_AFTER_FAULT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private static final int STAGING_BYTES = 32 << 10;
+
+    /** Null while a caller has it. */
+    private final AtomicReference<@Nullable ByteBuffer> staging =
+            new AtomicReference<>(ByteBuffer.allocateDirect(STAGING_BYTES));
+
     private final Selector selector;
     private final Idler idler;
     private final Thread thread;
@@ -65,20 +72,21 @@ public final class EventLoop {
 
     // Only for the loop's thread.
     private final List<DirectConnection> connections = new ArrayList<>();
+    private final LoopFaults faults = new LoopFaults(EventLoop.class);
     private final LargeBuffers buffers = new LargeBuffers();
     private final Consumer<SelectionKey> onReady = this::onReady;
     private long sweptNs = System.nanoTime();
     private long trimmedNs = sweptNs;
 
-    private EventLoop(final String name, final IdleStrategy strategy, final Selector selector) {
-        this.selector = selector;
+    private EventLoop(final String name, final IdleStrategy strategy) throws IOException {
+        this.selector = Selector.open();
         this.idler = new Idler(strategy, System::nanoTime);
         this.thread = new Thread(this::run, name);
     }
 
     public static EventLoop start(final String name, final IdleStrategy strategy) {
         try {
-            final EventLoop loop = new EventLoop(name, strategy, Selector.open());
+            final EventLoop loop = new EventLoop(name, strategy);
             loop.thread.setDaemon(true);
             loop.thread.start();
             return loop;
@@ -150,6 +158,16 @@ public final class EventLoop {
         wake();
     }
 
+    /** Lends the direct buffer through which callers write, until {@link #returnStaging}. Null if another caller has it. */
+    @Nullable
+    ByteBuffer borrowStaging() {
+        return staging.getAndSet(null);
+    }
+
+    void returnStaging(final ByteBuffer borrowed) {
+        staging.setRelease(borrowed);
+    }
+
     boolean isAsleep() {
         return isAsleep;
     }
@@ -181,13 +199,17 @@ public final class EventLoop {
         return buffers;
     }
 
+    void onFault(final String message, final Throwable fault) {
+        faults.report(message, fault, System.nanoTime());
+    }
+
     private void run() {
         while (!isStopping || !end()) {
             try {
                 pass();
             } catch (final Throwable e) {
-                FaultLog.error(LOG, "an event loop goes on after a fault", e);
-                LockSupport.parkNanos(PAUSE_AFTER_FAULT_NS);
+                onFault("an event loop goes on after a fault", e);
+                Pauses.onOwnThread(PAUSE_AFTER_FAULT_NS);
             }
         }
         try {
@@ -308,7 +330,7 @@ public final class EventLoop {
                 connections.get(connections.size() - 1).closeNow();
             }
         } catch (final Throwable e) {
-            FaultLog.error(LOG, "a connection could not be closed yet", e);
+            onFault("a connection could not be closed yet", e);
             return false;
         }
         synchronized (tasks) {

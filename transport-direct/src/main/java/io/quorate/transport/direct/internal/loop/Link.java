@@ -1,7 +1,6 @@
 package io.quorate.transport.direct.internal.loop;
 
 import io.quorate.internal.net.PeerText;
-import io.quorate.transport.FaultLog;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
@@ -22,8 +21,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One socket to a node, from its greeting to its end: writes requests, reads answers, and notices silence.
@@ -41,7 +38,6 @@ final class Link {
         void onLost(Link link, String cause);
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(Link.class);
     /** So many requests are worth a write of their own: the node works on them while the loop makes more. */
     private static final int EARLY_WRITE_COUNT = 64;
 
@@ -107,12 +103,25 @@ final class Link {
     }
 
     void flush() {
-        final boolean writesNow =
-                loop.isCurrent() ? calls.queuedCount() >= EARLY_WRITE_COUNT : loop.isAsleep() && calls.isQuiet();
-        if (writesNow) {
-            write();
+        if (!loop.isCurrent()) {
+            flushAsCaller();
+        } else if (calls.queuedCount() >= EARLY_WRITE_COUNT) {
+            write(null);
         } else {
             flushSoon();
+        }
+    }
+
+    private void flushAsCaller() {
+        final ByteBuffer staging = loop.isAsleep() && calls.isQuiet() ? loop.borrowStaging() : null;
+        if (staging == null) {
+            flushSoon();
+            return;
+        }
+        try {
+            write(staging);
+        } finally {
+            loop.returnStaging(staging);
         }
     }
 
@@ -126,14 +135,14 @@ final class Link {
     void onFlush() {
         // First, so that a later send asks for a flush of its own.
         willFlush.set(false);
-        write();
+        write(null);
     }
 
-    private void write() {
+    private void write(final @Nullable ByteBuffer staging) {
         try {
             final ByteBuffer bytes = calls.beginWrite(System.nanoTime());
             if (bytes != null) {
-                write(bytes);
+                write(bytes, staging);
             }
         } catch (final Throwable e) {
             writeFault = e;
@@ -141,8 +150,8 @@ final class Link {
         }
     }
 
-    private void write(final ByteBuffer bytes) throws IOException {
-        if (!socket.wire().write(bytes)) {
+    private void write(final ByteBuffer bytes, final @Nullable ByteBuffer staging) throws IOException {
+        if (!socket.wire().write(bytes, staging)) {
             // The loop takes the write over.
             key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
             key.selector().wakeup();
@@ -165,7 +174,7 @@ final class Link {
             }
             if ((ready & SelectionKey.OP_WRITE) != 0 && !isClosed) {
                 key.interestOps(SelectionKey.OP_READ);
-                write(calls.resumeWrite());
+                write(calls.resumeWrite(), null);
             }
         } catch (final Throwable e) {
             breakOff(e);
@@ -302,7 +311,7 @@ final class Link {
 
     private void breakOff(final Throwable cause) {
         if (!(cause instanceof IOException || cause instanceof FrameFormatException || isClosed)) {
-            FaultLog.error(LOG, "a connection is given up after a fault", cause);
+            loop.onFault("a connection is given up after a fault", cause);
         }
         close(
                 cause instanceof FrameFormatException

@@ -9,14 +9,12 @@ import io.grpc.netty.shaded.io.netty.channel.SelectStrategyFactory;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.quorate.transport.FaultLog;
+import io.quorate.thread.internal.LoopFaults;
+import io.quorate.thread.internal.Pauses;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Event loops that survive every exception.
@@ -26,7 +24,6 @@ import org.slf4j.LoggerFactory;
  * detects that.
  */
 final class LastingLoops extends MultiThreadIoEventLoopGroup {
-    private static final Logger LOG = LoggerFactory.getLogger(LastingLoops.class);
     /** Pause after a fault, so that a persistent one does not use up a CPU. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -54,6 +51,8 @@ final class LastingLoops extends MultiThreadIoEventLoopGroup {
     }
 
     private static final class Loop extends SingleThreadIoEventLoop {
+        private final LoopFaults faults = new LoopFaults(LastingLoops.class);
+
         Loop(final IoEventLoopGroup parent, final Executor executor, final IoHandlerFactory handlers) {
             super(parent, executor, handlers);
         }
@@ -66,8 +65,8 @@ final class LastingLoops extends MultiThreadIoEventLoopGroup {
                     super.run();
                     ended = true;
                 } catch (final Throwable e) {
-                    FaultLog.error(LOG, "an event loop goes on after a fault", e);
-                    LockSupport.parkNanos(PAUSE_NS);
+                    faults.report("an event loop goes on after a fault", e, System.nanoTime());
+                    Pauses.onOwnThread(PAUSE_NS);
                 }
             }
         }
