@@ -261,7 +261,8 @@ class OperationCommandsTest {
         http.start();
         try {
             final String address = "127.0.0.1:" + http.getAddress().getPort();
-            final Cli.Result result = Cli.run("get", "--dial-timeout=10s", "--target=" + address, "key");
+            final Cli.Result result =
+                    Cli.run("get", "--transport=grpc", "--dial-timeout=10s", "--target=" + address, "key");
             assertEquals(ExitCode.CANNOT_CONNECT, result.exitCode(), result.toString());
             assertTrue(result.err().contains(address + " ("), result.err());
             assertTrue(result.err().contains("HTTP"), result.err());

@@ -222,12 +222,37 @@ class UpgradeIT {
                             .strip());
 
             final String old = cluster.target().split(",", -1)[0];
+            // Without --transport, a command reaches the old node too, whichever node it is told of.
+            for (final String seed : cluster.target().split(",", -1)) {
+                Commands.expect(ExitCode.OK, "get by --read-quorum=3 --timeout=30s --target=" + seed + PATIENT);
+            }
             followAdvice(old, "get", "by");
             followAdvice(old, "load --keys=5 --seed=1", "--out=" + temp.resolve("load"));
 
             final String ring = Commands.expect(ExitCode.OK, "ring --wait-healthy=2m --target=" + old + PATIENT)
                     .out();
             assertTrue(ring.contains("commit   " + old + "  unknown\n"), ring);
+        }
+    }
+
+    @Test
+    void shouldFallBackToGrpcWhenAnOldNodeHasTls() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            final String old = cluster.target().split(",", -1)[0];
+            final String host = old.substring(0, old.indexOf(':'));
+            Commands.expect(ExitCode.OK, "certs", "--out=" + temp.resolve("tls"), host);
+            cluster.start(
+                            0,
+                            second,
+                            "--replication-factor=1",
+                            "--tls-cert=tls/" + host + ".crt",
+                            "--tls-key=tls/" + host + ".key")
+                    .awaitOut("listening on ");
+            final String put = "put key value --timeout=30s " + Commands.nodeOptions(old) + PATIENT;
+
+            Commands.expect(ExitCode.OK, put, "--tls-ca=" + temp.resolve("tls/ca.crt"));
+            final String error = Commands.expect(ExitCode.CANNOT_CONNECT, put).err();
+            assertTrue(error.contains("the server requires TLS"), error);
         }
     }
 

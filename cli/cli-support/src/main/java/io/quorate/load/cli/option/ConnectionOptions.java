@@ -80,7 +80,8 @@ public final class ConnectionOptions {
             defaultValue = "grpc",
             description = "How to reach the servers. direct: Quorate nodes, over plain TCP or TLS, the fastest; grpc:"
                     + " Quorate nodes of any release, or older servers; redis: Redis or Valkey servers set up by"
-                    + " 'quorate redis init' (default: ${DEFAULT-VALUE}; direct for nodes that the command starts).")
+                    + " 'quorate redis init' (default: ${DEFAULT-VALUE}; direct for nodes that the command starts, and"
+                    + " for operations on one key if the nodes have it).")
     private TransportKind transport;
 
     @Option(
@@ -198,7 +199,7 @@ public final class ConnectionOptions {
         }
     }
 
-    private boolean needsGrpc() {
+    boolean needsGrpc() {
         return legacy != LegacyServers.PROBE;
     }
 
@@ -245,8 +246,21 @@ public final class ConnectionOptions {
             return RedisServers.of(redis, files, maxInFlightPerNode, longestDial)
                     .transport();
         }
+        return toNodes(transport, maxInFlightPerNode, longestDial, files);
+    }
+
+    /** The direct transport, whatever {@code --transport} says. */
+    Transport directTransport(final int maxInFlightPerNode) {
+        return toNodes(TransportKind.DIRECT, maxInFlightPerNode, dialTimeout, tls.files());
+    }
+
+    private Transport toNodes(
+            final TransportKind kind,
+            final int maxInFlightPerNode,
+            final Duration longestDial,
+            final @Nullable GrpcTls files) {
         try {
-            return transport == TransportKind.DIRECT
+            return kind == TransportKind.DIRECT
                     ? direct(maxInFlightPerNode, longestDial, files)
                     : grpc(maxInFlightPerNode, longestDial, files);
         } catch (final IllegalArgumentException e) {

@@ -2,9 +2,15 @@ package io.quorate.load.cli.option;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
+import io.quorate.engine.NodeStatus;
+import io.quorate.error.ConnectionFailedException;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.Logging;
+import io.quorate.transport.Transport;
 import io.quorate.validation.KeyValuePolicy;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -27,7 +33,7 @@ public final class TargetOptions {
                             + " Or a client's URL, such as quorate://a:7001?timeout=500ms.")
     private String target;
 
-    /** Connects for operations; fails with {@link CommandFailure} or a usage error. */
+    /** Connects for operations, by the direct transport if the nodes have it and no option says otherwise; fails with {@link CommandFailure} or a usage error. */
     public QuorateClient connect(final ClientOptions options) {
         return connect(options, options.reach().policy());
     }
@@ -35,22 +41,59 @@ public final class TargetOptions {
     /** The same, with other rules for keys and values than the options have. */
     public QuorateClient connect(final ClientOptions options, final KeyValuePolicy policy) {
         options.check();
-        return connect(options.client().policy(policy), options.reach());
+        final Supplier<QuorateClientBuilder> builder = () -> options.client().policy(policy);
+        final ConnectionOptions reach = options.reach();
+        // A URL as the target has become --transport by now.
+        final boolean isTold = spec.commandLine().getParseResult().hasMatchedOption("--transport") || reach.needsGrpc();
+        final QuorateClient direct = isTold ? null : tryDirect(builder, reach);
+        return direct == null ? connect(builder, reach) : direct;
     }
 
     /** Connects without quorums, to inspect the cluster; fails in the same ways. */
     public QuorateClient connect(final ConnectionOptions options) {
         options.check();
-        return connect(options.client(), options);
+        return connect(options::client, options);
     }
 
-    private QuorateClient connect(final QuorateClientBuilder options, final ConnectionOptions reach) {
+    /**
+     * Returns null if gRPC may reach more. Every node serves gRPC, so one transport does for a mixed cluster. Nothing
+     * has been written by then.
+     */
+    private @Nullable QuorateClient tryDirect(
+            final Supplier<QuorateClientBuilder> options, final ConnectionOptions reach) {
+        final QuorateClient client;
+        try {
+            client = connect(options, reach, () -> reach.directTransport(IN_FLIGHT_PER_NODE));
+        } catch (final ConnectionFailedException e) {
+            // Also after a timeout: a server or proxy of HTTP/2 may wait in silence for the rest of its preface.
+            LoggerFactory.getLogger(TargetOptions.class)
+                    .info("trying gRPC, since the direct transport failed: {}", e.getMessage());
+            return null;
+        }
+        if (client.nodes().stream().noneMatch(TargetOptions::lacksDirect)) {
+            return client;
+        }
+        client.close();
+        return null;
+    }
+
+    private static boolean lacksDirect(final NodeStatus node) {
+        final String problem = String.valueOf(node.lastProblem());
+        return problem.contains("has no direct transport") || problem.contains("answers in another protocol");
+    }
+
+    private QuorateClient connect(final Supplier<QuorateClientBuilder> options, final ConnectionOptions reach) {
+        return connect(options, reach, () -> reach.transport(IN_FLIGHT_PER_NODE, reach.dialTimeout()));
+    }
+
+    private QuorateClient connect(
+            final Supplier<QuorateClientBuilder> options,
+            final ConnectionOptions reach,
+            final Supplier<Transport> transport) {
         ServerList.parse(spec, "--target", target);
         Logging.leaveNodesToTheCommand();
-        return Connector.connect(
-                builder -> builder.target(target),
-                options,
-                reach.transport(IN_FLIGHT_PER_NODE, reach.dialTimeout()),
-                spec);
+        return ColdStart.connect(
+                reach.dialTimeout(),
+                () -> Connector.connect(builder -> builder.target(target), options.get(), transport.get(), spec));
     }
 }
