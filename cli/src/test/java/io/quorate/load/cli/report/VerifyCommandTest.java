@@ -40,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(180)
+@Tag("slow")
 class VerifyCommandTest {
 
     private static final int RUN = 5;
@@ -228,7 +229,6 @@ class VerifyCommandTest {
 
     @ParameterizedTest
     @CsvSource({"--key-size=64, 50", "--key-size=7, 50", "--workload=ycsb-d, 53"})
-    @Tag("slow")
     void shouldReadTheKeysOfTheRunWhateverTheyLookLike(final String option, final int leastKeys) throws IOException {
         final Path run = temp.resolve("run");
         final Cli.Result made = Cli.run(

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Today's commands read the run folders and load checkpoints that each release has written. */
+@Tag("slow")
 class ReleasedRunsTest {
 
     private static final String RELEASES = "io.quorate.system.release.Release#all";
@@ -47,7 +48,6 @@ class ReleasedRunsTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldExcuseNoForeignValueWhenTheRunRecordedNoVersions() throws IOException {
         final Path fixture = Release.all().get(0).unpack(temp);
         final Path other = Release.all().get(1).unpack(temp);
@@ -75,7 +75,6 @@ class ReleasedRunsTest {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    @Tag("slow")
     void shouldReportMergeCompareAndRepeatWhenTheRunsAreOfARelease(final Release release) throws IOException {
         final Path fixture = release.unpack(temp);
         final Path run = fixture.resolve("run");
