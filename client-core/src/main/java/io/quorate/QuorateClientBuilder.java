@@ -325,9 +325,10 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets how long a replica may be silent before the client retries it. Default: a quarter of the request timeout, at most 500 ms;
+     * Sets the time without an answer after which a replica counts as silent. Default: a quarter of the request timeout, at most 500 ms;
      * without a URL, 500 ms if the request timeout is that long.
-     * A node that is busy sending other replies does not count as silent, if the transport can tell. The last attempt may use all the time that the operation has left.
+     * A node that is busy sending other replies does not count as silent, if the transport can tell. A late answer still counts.
+     * Silence makes a node sick, but causes a retry only if the transport can lose messages.
      *
      * @param timeout at most the request timeout
      * @return this

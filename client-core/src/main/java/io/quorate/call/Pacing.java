@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Lets blocking callers start in turn when there are very many. A node takes about a thousand requests of a connection at a time; further ones
- * would only wait in the transport, where they time out and are sent anew. A parked thread costs nothing.
+ * would only wait for the send window, each in a slot. A parked thread costs nothing.
  *
  * <p><b>Threads.</b> Thread-safe; pins no virtual thread. <b>Allocation.</b> Only for a wait.
  */

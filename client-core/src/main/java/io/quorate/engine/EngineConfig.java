@@ -137,7 +137,7 @@ public record EngineConfig(
      *
      * @param dialTimeoutNs longest wait for the first server at startup
      * @param requestTimeoutNs deadline of a whole operation
-     * @param attemptTimeoutNs limit of one send
+     * @param attemptTimeoutNs time after which a replica counts as silent
      * @param maxRetries retries per replica and phase
      * @param backoffBaseNs upper bound of the first retry's backoff; doubles with each retry
      * @param backoffCapNs largest upper bound of the backoff

@@ -27,6 +27,7 @@ import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.Lingering;
 import io.quorate.engine.internal.slot.LingeringTable;
+import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.Turns;
 import io.quorate.error.ErrorDetails;
@@ -41,6 +42,7 @@ import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -69,6 +71,12 @@ public final class QuorumEngine implements Engine {
     public static final byte DELETE = OperationCodes.DELETE;
 
     private static final int REPAIR_SLOTS = 64;
+
+    private static final int IN_FLIGHT_PER_PERMIT = 10;
+
+    /** Keeps the send window below the 16,384 requests that a connection takes. */
+    private static final int MAX_WINDOW_FACTOR = 8;
+
     private static final byte[] NO_BYTES = {};
     private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -88,6 +96,7 @@ public final class QuorumEngine implements Engine {
     private final CurrentTopology topology = new CurrentTopology();
     private final CurrentReplication replication;
     private final Entrance entrance;
+    private final SendWindow window;
     private final Stamps stamps;
     private final GuardedListener listener;
     private final boolean adoptsReplicationFactor;
@@ -132,6 +141,7 @@ public final class QuorumEngine implements Engine {
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
         this.turns = new Turns(() -> env.wakeAt(env.nowNs()));
         this.inFlight = new InFlight(limits.maxInFlight(), limits.maxInFlightBytes());
+        this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
         this.slots = new SlotPool<>(limits.maxInFlight() + lingeringTable.capacity() + REPAIR_SLOTS);
         this.lingering = new Lingering(lingeringTable, slots);
         this.metrics = new ClientMetrics(new EngineGauges(inFlight, lingering, repairQueue));
@@ -168,7 +178,7 @@ public final class QuorumEngine implements Engine {
                 turns,
                 listener);
 
-        final PhaseStart phases = new PhaseStart(env, topology, admission, slots, setup);
+        final PhaseStart phases = new PhaseStart(env, topology, admission, slots, setup, window);
         this.atomic = new AtomicEngine(
                 config.policy(),
                 env,
@@ -203,6 +213,7 @@ public final class QuorumEngine implements Engine {
                 turns,
                 slots,
                 inFlight,
+                window,
                 lingering,
                 topology,
                 setup,
@@ -226,6 +237,12 @@ public final class QuorumEngine implements Engine {
             entrance.open();
             handler.onStarted(error);
         });
+    }
+
+    /** Whoever raises the limit of operations in flight may have distant nodes, which need more to stay busy. */
+    private int windowCapacity(final int maxInFlight) {
+        final int usual = Objects.requireNonNull(topology.get()).capacity();
+        return Math.max(usual, Math.min(maxInFlight / IN_FLIGHT_PER_PERMIT, usual * MAX_WINDOW_FACTOR));
     }
 
     private void warnOfQuorums() {
@@ -416,6 +433,7 @@ public final class QuorumEngine implements Engine {
             return;
         }
         awaitIdle(drainNs);
+        window.close();
         atomic.close();
         slots.forEach(OperationSlot::closeClient);
         repairer.close();

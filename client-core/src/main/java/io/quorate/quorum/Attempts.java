@@ -13,7 +13,7 @@ final class Attempts {
     // Each has a byte for each of the sends that a replica may have outstanding, with a bit per replica.
     private long outstandingMasks;
     private long storeMasks;
-    /** Sends from before the operation moved to another ring. */
+    /** Sends that cannot vote: the operation has moved to another ring, or another copy of the request was answered. */
     private long formerMasks;
     /** Stores that may be applied. Others are known not to be, although their end is not processed yet. */
     private long openStoreMasks;
@@ -60,12 +60,33 @@ final class Attempts {
         openStoreMasks &= others;
     }
 
+    /** Removes a send that was answered. A replica votes once per request, so its other copies no longer count. */
+    void answered(final int replica, final int attempt) {
+        if (!isFormer(replica, attempt)) {
+            formerMasks |= placesOf(replica, isStore(replica, attempt));
+        }
+        end(replica, attempt);
+    }
+
+    /** Whether an outstanding send of a round can still bring the replica's vote. */
+    boolean isAnyVoteOpen(final Round round, final int replica) {
+        return (placesOf(replica, round.stores) & ~formerMasks) != 0;
+    }
+
+    private long placesOf(final int replica, final boolean stores) {
+        return outstandingMasks & IN_EVERY_BYTE << replica & (stores ? storeMasks : ~storeMasks);
+    }
+
+    int countOutstanding(final int replica) {
+        return Long.bitCount(outstandingMasks & IN_EVERY_BYTE << replica);
+    }
+
     /** Whether an outstanding send is a store. */
     boolean isStore(final int replica, final int attempt) {
         return (storeMasks & placeOf(replica, attempt)) != 0;
     }
 
-    /** Whether an outstanding send is from before {@link #leaveRing}. */
+    /** Whether an outstanding send has lost its vote by {@link #leaveRing} or {@link #answered}. */
     boolean isFormer(final int replica, final int attempt) {
         return (formerMasks & placeOf(replica, attempt)) != 0;
     }
@@ -95,6 +116,11 @@ final class Attempts {
     /** Whether any outstanding store may still be applied. */
     boolean isAnyStoreOpen() {
         return openStoreMasks != 0;
+    }
+
+    /** The same for a bit mask of replicas. */
+    boolean isStoreOpenAt(final int replicas) {
+        return (openStoreMasks & IN_EVERY_BYTE * replicas) != 0;
     }
 
     private static long placeOf(final int replica, final int attempt) {

@@ -28,6 +28,49 @@ public interface Effects {
     }
 
     /**
+     * Whether a retry may exceed the budget, because its node has stopped failing. Otherwise the retries that one fault
+     * has left would wait for first sends, which blocked callers never make.
+     *
+     * @param replica index in the preference list
+     * @return true if the retry is sent now
+     */
+    default boolean hasRecovered(final int replica) {
+        return false;
+    }
+
+    /**
+     * {@return whether a request or its answer can be lost while the connection lasts}
+     *
+     * @param replica index in the preference list
+     */
+    default boolean mayLose(final int replica) {
+        return true;
+    }
+
+    /**
+     * {@return false if a replica whose answer is an attempt timeout late is known to be only busy}
+     *
+     * @param replica index in the preference list
+     */
+    default boolean isSilent(final int replica) {
+        return true;
+    }
+
+    /**
+     * Counts a replica's silence against its node's health. Its sends continue.
+     *
+     * @param replica index in the preference list
+     */
+    default void noteSilence(final int replica) {}
+
+    /**
+     * Asks for the failure events of a silent replica's sends now, instead of at their deadlines.
+     *
+     * @param replica index in the preference list
+     */
+    default void endSends(final int replica) {}
+
+    /**
      * Tells that the replicas which a get has asked are late, and asks whether it may hedge: ask the others too. A
      * budget limits the hedges of all gets together, because replicas are also late when all of them are overloaded.
      *

@@ -76,7 +76,7 @@ public final class GetMachine implements QuorumMachine {
                 onRead(op, replica, reply);
             }
         }
-        attempts.end(replica, attempt);
+        attempts.answered(replica, attempt);
         proceed(op, out);
     }
 
@@ -210,7 +210,7 @@ public final class GetMachine implements QuorumMachine {
                 op.store.settle(i);
                 continue;
             }
-            final boolean silent = op.read.is(i, Round.ASKED);
+            final boolean silent = op.sender.attempts.isAnyVoteOpen(op.read, i);
             if (op.store.isIdle(i) && (!silent || patienceOver)) {
                 op.sender.ask(op.store, i, ReplicaRequest.REPAIR, out);
             }

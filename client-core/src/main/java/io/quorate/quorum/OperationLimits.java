@@ -1,6 +1,6 @@
 package io.quorate.quorum;
 
-/** Size limits of one operation, for attempt numbers and table sizes. */
+/** The fixed limits of one operation. */
 public final class OperationLimits {
 
     /** Highest number of replicas per key. Bit masks of replicas must fit a byte. */
@@ -13,4 +13,15 @@ public final class OperationLimits {
     public static final int ATTEMPT_NUMBERS = 256;
 
     private OperationLimits() {}
+
+    /**
+     * {@return the latest instant at which an operation that waits in the client may begin} With less than a quarter of
+     * its time, it would probably end in doubt, and delay those that still have time.
+     *
+     * @param calledNs when it was called
+     * @param deadlineNs its deadline
+     */
+    public static long latestBeginNs(final long calledNs, final long deadlineNs) {
+        return deadlineNs - (deadlineNs - calledNs) / 4;
+    }
 }

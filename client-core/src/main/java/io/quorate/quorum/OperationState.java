@@ -109,7 +109,7 @@ public final class OperationState {
      * Sets the time limits.
      *
      * @param operationDeadlineNs instant at which the operation fails
-     * @param attemptNs limit of one send, except for the last one to a replica
+     * @param attemptNs time after which a replica counts as silent
      * @param sendsPerReplica how often the same request may be sent to one replica, 1 to 255
      * @param baseNs bound of the first retry's backoff
      * @param capNs largest bound of the backoff
@@ -285,6 +285,32 @@ public final class OperationState {
         retireIfDone(out);
     }
 
+    /**
+     * {@return the latest instant at which an operation that has waited in the client may begin} Call it before the wait.
+     */
+    public long latestBeginNs() {
+        return OperationLimits.latestBeginNs(sender.nowNs, sender.deadlineNs);
+    }
+
+    /**
+     * Keeps a wait in the client from making a get's replicas look late.
+     *
+     * @param waitedNs time from the call until the machine begins
+     */
+    public void postponeHedge(final long waitedNs) {
+        plan.postpone(waitedNs);
+    }
+
+    /**
+     * Handles a tick of an operation that has not begun. It has sent nothing, so at its deadline it is not applied.
+     *
+     * @param out receives the effects
+     */
+    public void awaitBegin(final Effects out) {
+        checkDeadline(Decision.DEADLINE, out);
+        retireIfDone(out);
+    }
+
     /** {@return one of {@link Decision}, {@link Decision#NONE} while it is undecided} */
     public int decision() {
         return decision;
@@ -389,7 +415,7 @@ public final class OperationState {
     public boolean isRepeated(final int replica, final byte kind) {
         final boolean reads =
                 kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION || kind == ReplicaRequest.READ_PAIR;
-        return (reads ? read : store).sends(replica) > 1;
+        return (reads ? read : store).mayHaveReceived(replica);
     }
 
     /**
@@ -430,7 +456,7 @@ public final class OperationState {
 
     /**
      * Whether a refused write, so far applied nowhere, is still outstanding at other replicas. If they refuse it too, the caller can be told
-     * that it was surely not applied. Their sends end soon, by their own deadlines.
+     * that it was surely not applied. The wait ends when one of them is silent.
      */
     boolean awaitsOtherRefusals() {
         return sender.mayOnlyBeApplied() && store.mask(Round.REFUSED) != 0;
@@ -460,6 +486,7 @@ public final class OperationState {
         if (decision == Decision.NONE && sender.isOverdue()) {
             decide(reason, out);
         }
+        sender.checkSilence(read, store, out);
         if (decision != Decision.NONE) {
             return;
         }

@@ -82,7 +82,7 @@ public final class PhaseMachine implements QuorumMachine {
             }
             roundOf(op).set(replica, Round.ANSWERED);
         }
-        attempts.end(replica, attempt);
+        attempts.answered(replica, attempt);
         proceed(op, out);
     }
 

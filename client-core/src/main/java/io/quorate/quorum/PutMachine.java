@@ -65,7 +65,7 @@ public final class PutMachine implements QuorumMachine {
                 onVersion(op, replica, reply);
             }
         }
-        attempts.end(replica, attempt);
+        attempts.answered(replica, attempt);
         proceed(op, out);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.quorum;
 
+import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 
 /**
@@ -20,6 +21,19 @@ public interface QuorumMachine {
      * the node is still connecting. Does not count as a send; retried until the deadline.
      */
     int NOT_YET = -1;
+
+    /**
+     * {@return the fate of a failed send for {@link #onFailure}} Waiting uses no attempt: neither in a connection's
+     * queue, nor for a node that lacks data.
+     *
+     * @param fate as the transport reported it
+     * @param code as the transport reported it
+     */
+    static int fateOf(final int fate, final int code) {
+        final boolean lacksData = code == ReplicaListener.CODE_NO_VOTE && fate != ReplicaListener.MAYBE_APPLIED;
+        final boolean wasQueued = code == ReplicaListener.CODE_OVERLOADED && fate == ReplicaListener.NOT_SENT;
+        return lacksData || wasQueued ? NOT_YET : fate;
+    }
 
     /**
      * Starts the operation.

@@ -69,6 +69,10 @@ public final class ReadPlan {
         pauseNs = firstPauseNs;
     }
 
+    void postpone(final long delayNs) {
+        hedgeAtNs += delayNs;
+    }
+
     /** Sends the first requests. */
     void begin(final OperationState op, final Effects out) {
         final Sender sender = op.sender;

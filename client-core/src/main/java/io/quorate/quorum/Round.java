@@ -10,7 +10,7 @@ final class Round {
     /** A send is outstanding. */
     static final int ASKED = 0;
 
-    /** The last send failed; a retry is due at {@link #retryAtNs}. */
+    /** The last send failed, or may be lost; a retry is due at {@link #retryAtNs}. */
     static final int WAITING = 1;
 
     /** Answered. */
@@ -43,6 +43,9 @@ final class Round {
     /** Replicas with a send that failed or was held back. */
     private int troubledMask;
 
+    /** Replicas that may have received the request, so that another send is a retry. */
+    private int receivedMask;
+
     /** Replicas that a get asks for their version alone. A bit never changes while its send is outstanding. */
     int versionMask;
 
@@ -59,6 +62,7 @@ final class Round {
         sendBytes = 0;
         begunMask = 0;
         troubledMask = 0;
+        receivedMask = 0;
         versionMask = 0;
     }
 
@@ -69,6 +73,7 @@ final class Round {
         sendBytes &= ~((long) ONE_BYTE << (replica * Byte.SIZE));
         begunMask &= others;
         troubledMask &= others;
+        receivedMask &= others;
         versionMask &= others;
     }
 
@@ -133,6 +138,14 @@ final class Round {
             troubledMask |= 1 << replica;
             heldBack[replica] = 0;
         }
+    }
+
+    void noteReceived(final int replica) {
+        receivedMask |= 1 << replica;
+    }
+
+    boolean mayHaveReceived(final int replica) {
+        return (receivedMask & 1 << replica) != 0;
     }
 
     /** Cancels retries to a replica that needs none. */

@@ -6,11 +6,18 @@ import io.quorate.transport.ReplicaRequest;
 /**
  * Sends an operation's requests, and retries failed ones: decides how often, with which backoff, and until when.
  *
+ * <p><b>Slow is not dead.</b> Silence ends no send of an undecided operation, so a late answer still counts. A request is
+ * repeated only after a failure, or beside the silent one if the connection can lose messages. Only a request that the
+ * node may receive twice needs the retry budget.
+ *
  * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}.
  */
 final class Sender {
 
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
+
+    /** Further sends to a silent replica end at their attempt timeout, or they would leave no place for the next phase. */
+    private static final int MAX_AWAITED_SENDS = 3;
 
     final Attempts attempts = new Attempts();
     final Quorums quorums = new Quorums();
@@ -25,6 +32,14 @@ final class Sender {
     private int stampsItselfMask;
     private int sickMask;
     private int noVoteMask;
+
+    /** Replicas that are checked for silence at their {@link #checkAtNs}. */
+    private int watchedMask;
+
+    private final long[] checkAtNs = new long[OperationLimits.MAX_REPLICAS];
+
+    /** Replicas that were found silent since their latest send. */
+    private int silentMask;
     /** Whether the operation is decided, so that failures are no longer retried. */
     private boolean stopped;
     /** Whether a store has been applied or is in doubt. */
@@ -37,6 +52,7 @@ final class Sender {
         randomState = randomSeed;
         stopped = false;
         applied = false;
+        watchedMask = 0;
         clearReplicas();
     }
 
@@ -45,6 +61,7 @@ final class Sender {
         stampsItselfMask = 0;
         sickMask = 0;
         noVoteMask = 0;
+        silentMask = 0;
         quorums.clear();
         refusedForEpoch = false;
     }
@@ -79,9 +96,9 @@ final class Sender {
         return applied || attempts.isAnyStoreOpen();
     }
 
-    /** Whether nothing has been applied yet, but an outstanding store may be. */
+    /** Whether nothing has been applied yet, but a store may be, at a replica that is expected to tell soon. */
     boolean mayOnlyBeApplied() {
-        return !applied && attempts.isAnyStoreOpen();
+        return !applied && attempts.isAnyStoreOpen() && !attempts.isStoreOpenAt(silentMask);
     }
 
     boolean awaitsRing() {
@@ -95,17 +112,65 @@ final class Sender {
     /** Sends one request of a round to a replica. */
     void ask(final Round round, final int replica, final byte kind, final Effects out) {
         if (!attempts.hasRoom(replica)) {
-            round.set(replica, Round.EXHAUSTED);
+            stopRetrying(round, replica);
             return;
         }
         final int attempt = attempts.begin(round, replica);
         round.set(replica, Round.ASKED);
         round.addSends(replica, 1);
-        final long attemptEndNs = nowNs + attemptTimeoutNs;
-        // No retry follows the last attempt, so it may use all the time that is left.
-        final boolean isCut = round.sends(replica) < maxSends && attemptEndNs - deadlineNs < 0;
+        silentMask &= ~(1 << replica);
+        final boolean isCut = watch(replica, out)
+                && attempts.countOutstanding(replica) > MAX_AWAITED_SENDS
+                && round.sends(replica) < maxSends
+                && out.mayLose(replica);
         final byte asked = round.asksVersion(replica) ? ReplicaRequest.READ_VERSION : kind;
-        out.send(replica, attempt, asked, isCut ? attemptEndNs : deadlineNs);
+        out.send(replica, attempt, asked, isCut ? checkAtNs[replica] : deadlineNs);
+    }
+
+    /** Plans the next check of a replica for silence. Returns false if the deadline comes first. */
+    private boolean watch(final int replica, final Effects out) {
+        final long atNs = nowNs + attemptTimeoutNs;
+        if (atNs - deadlineNs >= 0) {
+            watchedMask &= ~(1 << replica);
+            return false;
+        }
+        watchedMask |= 1 << replica;
+        checkAtNs[replica] = atNs;
+        out.wakeAt(atNs);
+        return true;
+    }
+
+    /** Handles the replicas that have been silent for an attempt timeout; {@link #resend} must follow. */
+    void checkSilence(final Round read, final Round store, final Effects out) {
+        for (int rest = watchedMask; rest != 0; rest &= rest - 1) {
+            final int replica = Integer.numberOfTrailingZeros(rest);
+            if (!attempts.isAnyOutstanding(replica)) {
+                continue;
+            }
+            if (checkAtNs[replica] - nowNs > 0) {
+                out.wakeAt(checkAtNs[replica]);
+            } else if (!out.isSilent(replica)) {
+                watch(replica, out);
+            } else if (stopped) {
+                // Read repair and a client's close wait for the last send to end.
+                out.endSends(replica);
+            } else {
+                silentMask |= 1 << replica;
+                out.noteSilence(replica);
+                onSilence(read, replica, out);
+                onSilence(store, replica, out);
+                watch(replica, out);
+            }
+        }
+    }
+
+    private void onSilence(final Round round, final int replica, final Effects out) {
+        if (round.is(replica, Round.ASKED)) {
+            round.noteTrouble(replica);
+            if (out.mayLose(replica)) {
+                planRetry(round, replica, ReplicaListener.MAYBE_APPLIED);
+            }
+        }
     }
 
     /** Handles a failed send of a round, and plans a retry if that can help; {@link #resend} must follow. */
@@ -115,7 +180,8 @@ final class Sender {
         if (round.stores && fate == ReplicaListener.MAYBE_APPLIED) {
             applied = true;
         }
-        if (isFormer || !round.is(replica, Round.ASKED)) {
+        // A silent send may be refused while its retry is waiting.
+        if (isFormer || !(round.is(replica, Round.ASKED) || round.is(replica, Round.WAITING))) {
             return;
         }
         round.noteTrouble(replica);
@@ -133,13 +199,26 @@ final class Sender {
             holdBack(round, replica);
             return;
         }
-        final boolean secondStoreHarms = round.stores && stampsItself(replica) && fate != ReplicaListener.NOT_SENT;
+        planRetry(round, replica, fate);
+    }
+
+    private void planRetry(final Round round, final int replica, final int fate) {
+        final boolean hasLeft = fate != ReplicaListener.NOT_SENT;
+        final boolean secondStoreHarms = round.stores && stampsItself(replica) && hasLeft;
         if (secondStoreHarms || round.sends(replica) >= maxSends) {
-            round.set(replica, Round.EXHAUSTED);
+            stopRetrying(round, replica);
             return;
+        }
+        if (hasLeft) {
+            round.noteReceived(replica);
         }
         round.heldBack[replica] = 0;
         waitFor(round, replica, round.sends(replica), backoffCapNs);
+    }
+
+    /** The replica can still vote while one of its sends is outstanding. */
+    private void stopRetrying(final Round round, final int replica) {
+        round.set(replica, attempts.isAnyVoteOpen(round, replica) ? Round.ASKED : Round.EXHAUSTED);
     }
 
     /** Postpones a send that backpressure or the retry budget does not allow now. */
@@ -154,7 +233,7 @@ final class Sender {
     private void waitFor(final Round round, final int replica, final int failures, final long capNs) {
         final long atNs = nowNs + Backoff.fullJitterNs(failures, backoffBaseNs, capNs, nextRandom());
         if (stopped || atNs - deadlineNs >= 0) {
-            round.set(replica, Round.EXHAUSTED);
+            stopRetrying(round, replica);
             return;
         }
         round.set(replica, Round.WAITING);
@@ -187,7 +266,7 @@ final class Sender {
         for (int rest = worthARetry(round, counted, size); rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
             if (round.retryAtNs[replica] - nowNs <= 0) {
-                if (round.sends(replica) == 0 || out.mayRepeat()) {
+                if (!round.mayHaveReceived(replica) || out.mayRepeat() || out.hasRecovered(replica)) {
                     ask(round, replica, kind, out);
                 } else {
                     holdBack(round, replica);
@@ -211,7 +290,7 @@ final class Sender {
             return waiting & ~(sickMask | noVoteMask);
         }
         final int healthy = waiting & ~sickMask;
-        return quorums.areMet(counted | round.mask(Round.ASKED) | healthy, size) ? healthy : waiting;
+        return quorums.areMet(counted | (round.mask(Round.ASKED) & ~silentMask) | healthy, size) ? healthy : waiting;
     }
 
     boolean stampsItself(final int replica) {

@@ -58,6 +58,29 @@ public interface ReplicaConnection {
      */
     long capabilities();
 
+    /**
+     * Whether every request that has left is answered unless the connection breaks, as on one TCP stream. The engine
+     * then never repeats a request because of silence. It asks once per {@link ReplicaListener#CONNECTED}.
+     *
+     * <p>Such a connection must await an answer as long as {@link ReplicaRequest#silenceNs()} allows. The deadline of
+     * the send itself only limits how long a request may wait in a full queue.
+     *
+     * @return false if a message can be lost
+     */
+    default boolean isReliable() {
+        return false;
+    }
+
+    /**
+     * Whether any bytes have arrived lately. Such a node is busy, not silent.
+     *
+     * @param periodNs how far to look back, in nanoseconds
+     * @return false if none have, or if the transport cannot tell
+     */
+    default boolean wasHeardWithin(final long periodNs) {
+        return false;
+    }
+
     /** Closes this connection: pending sends fail, later sends return {@link #CLOSED}. Idempotent; does not block. */
     void close();
 }

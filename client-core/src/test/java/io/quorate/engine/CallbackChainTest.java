@@ -93,6 +93,7 @@ class CallbackChainTest {
                 peer.dial = FakePeer.Dial.REFUSE;
                 peer.breakDown("gone");
             });
+            rig.env.advance(rig.timing().probeBaseNs());
             final Chain chain = new Chain(rig, KEY.length, LENGTH / 10);
             chain.assertEnds();
             assertEquals(List.of(QuorumNotMetException.class, QuorumNotMetException.class), chain.errors);

@@ -188,6 +188,7 @@ class CheapReadsTest {
 
     @Test
     void shouldHedgeWithinTheBudgetWhenAllReplicasAreLate() {
+        rig.limits(30_000, 1 << 20, 4_096);
         start(ReadFanOut.QUORUM, "");
         for (int i = 0; i < 3_000; i++) {
             rig.get(KEY);

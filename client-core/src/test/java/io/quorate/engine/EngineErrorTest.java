@@ -93,7 +93,7 @@ class EngineErrorTest {
 
     @Test
     void shouldCallAReplicaSilentThatIsBeingAskedAgain() {
-        final Rig patient = new Rig().start();
+        final Rig patient = new Rig().reliable().start();
         final List<FakePeer> peers = patient.replicas(KEY);
         final Outcome outcome = patient.get(KEY);
         peers.get(0).next().fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "busy");
@@ -305,11 +305,15 @@ class EngineErrorTest {
 
     @Test
     void shouldSayWhatIsWrongWithANodeThatIsNotConnected() {
+        first.dial = FakePeer.Dial.REFUSE;
+        second.dial = FakePeer.Dial.REFUSE;
         first.breakDown("connection reset by peer");
         second.breakDown("connection reset by peer");
+        rig.env.advance(rig.timing().probeBaseNs());
         final Outcome outcome = rig.get(KEY);
         final QuorumNotMetException error = outcome.failure(QuorumNotMetException.class);
-        assertEquals("connection reset by peer", error.answers().get(0).detail());
+        assertEquals(
+                "connection refused: " + first.name(), error.answers().get(0).detail());
         assertEquals(NodeAnswer.Kind.FAILED, error.answers().get(0).kind());
         assertEquals(2, rig.count(Counter.NOT_CONNECTED));
     }

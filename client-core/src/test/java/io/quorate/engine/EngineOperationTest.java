@@ -63,7 +63,7 @@ class EngineOperationTest {
             assertEquals(1, sent.epoch);
             assertEquals(0, sent.timestamp);
             assertNotEquals(0, sent.writerId);
-            assertEquals(rig.env.nowNs() + rig.timing().attemptTimeoutNs(), sent.deadlineNs);
+            assertEquals(rig.env.nowNs() + rig.timing().requestTimeoutNs(), sent.deadlineNs);
             requestIds.add(sent.requestId);
             assertEquals(2, peer.flushes.get(), "one for the question for the ring, one for this");
             sent.reply(absent());
@@ -85,7 +85,7 @@ class EngineOperationTest {
         assertEquals(ReplicaRequest.FLAG_WANT_PREVIOUS, sent.flags);
         assertEquals(ManualEnv.WALL_MS, HybridLogicalClock.wallMsOf(sent.timestamp));
         final FakePeer.Sent other = second.next();
-        sent.fail(ReplicaListener.NOT_SENT, ReplicaListener.CODE_UNKNOWN, "x");
+        sent.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, "x");
         rig.env.advance(10 * MS);
         final FakePeer.Sent retry = first.next();
         for (final FakePeer.Sent same : List.of(other, retry)) {
@@ -321,8 +321,10 @@ class EngineOperationTest {
         assertEquals(1, rig.count(Counter.FAILED_DEADLINE));
         assertEquals(0, rig.gauges().inFlight());
         assertEquals(1, rig.gauges().lingering());
-        second.next().fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, null);
-        third.next().fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, null);
+        for (final FakePeer silent : List.of(second, third)) {
+            silent.pending.forEach(
+                    sent -> sent.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, null));
+        }
         rig.assertIdle();
         assertEquals(1, rig.engine().metrics().failures(OperationKind.GET).count());
     }

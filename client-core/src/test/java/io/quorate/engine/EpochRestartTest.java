@@ -136,7 +136,7 @@ class EpochRestartTest {
 
     @Test
     void shouldSurviveSeveralRingsInOneOperation() {
-        rig.start();
+        rig.reliable().start();
         final List<FakePeer> replicas = rig.replicas(KEY);
         final Outcome outcome = rig.begin(QuorumEngine.PUT, KEY, "v", true, 60_000 * MS);
         for (int epoch = 2; epoch < 12; epoch++) {

@@ -120,6 +120,7 @@ final class FakePeer implements ReplicaConnection {
     volatile Dial dial = Dial.ACCEPT;
     volatile long capabilities = Capabilities.QUORATE_NODE;
     volatile int sendResult = ACCEPTED;
+    volatile boolean isReliable;
     /** What it answers to a question for the ring, at once; null keeps the question for the test. */
     volatile @Nullable RingState ring;
     /** First half of its store's UUID, whose second half is 1; 0 for a node that names no store. */
@@ -236,6 +237,11 @@ final class FakePeer implements ReplicaConnection {
         } else {
             listener.onState(node, ReplicaListener.DISCONNECTED, "connection refused: " + node.address());
         }
+    }
+
+    @Override
+    public boolean isReliable() {
+        return isReliable;
     }
 
     @Override

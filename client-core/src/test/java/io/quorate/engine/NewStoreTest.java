@@ -79,7 +79,7 @@ class NewStoreTest {
         final FakePeer joining = rig.replicas(KEY).get(0);
         final Outcome outcome = rig.put(KEY, "v");
         joining.next().fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NO_VOTE, "it joins");
-        rig.env.advance(500 * MS);
+        rig.env.advance(rig.timing().attemptTimeoutNs() - 1);
 
         outcome.assertUndecided();
         assertTrue(joining.pending.isEmpty());

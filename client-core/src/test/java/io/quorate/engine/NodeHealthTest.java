@@ -96,8 +96,7 @@ class NodeHealthTest {
         assertEquals(0, rig.status(first.name()).failuresInRow(), "the caller was in a hurry");
         rig.get(KEY);
         rig.env.advance(rig.timing().attemptTimeoutNs());
-        second.pending.clear();
-        first.next().fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, null);
+
         assertEquals(1, rig.status(first.name()).failuresInRow());
     }
 
@@ -124,6 +123,7 @@ class NodeHealthTest {
         try (Rig busy = new Rig().limits(1_000, 1 << 20, 2)) {
             busy.start();
             final List<FakePeer> peers = busy.replicas(KEY);
+            peers.get(2).ring = null;
             for (int i = 0; i < 20; i++) {
                 final Outcome outcome = busy.get(KEY);
                 unanswered.add(peers.get(2).next());

@@ -39,6 +39,7 @@ final class Rig implements AutoCloseable {
     volatile @Nullable QuorateException startError;
     private @Nullable QuorumEngine engine;
     private boolean scripted;
+    private boolean isReliable;
 
     private List<String> seeds = List.of("a:1", "b:1", "c:1");
     private RingConfig ring = RingConfig.DEFAULT.withVnodesPerWeight(16);
@@ -86,6 +87,12 @@ final class Rig implements AutoCloseable {
 
     Rig reads(final EngineConfig.Reads newReads) {
         reads = newReads;
+        return this;
+    }
+
+    /** Connections deliver or break, as over TCP. */
+    Rig reliable() {
+        isReliable = true;
         return this;
     }
 
@@ -150,6 +157,7 @@ final class Rig implements AutoCloseable {
         transport.setUp = peer -> {
             peer.capabilities = capabilities;
             peer.ring = state;
+            peer.isReliable = isReliable;
         };
         return this;
     }

@@ -25,8 +25,8 @@ class GetMachineTest {
     void shouldAskAllReplicasAtOnceWhenItBegins() {
         final MachineRun run = MachineRun.get(3, 2).begin();
         run.sent("READ 0", "READ 1", "READ 2").undecided();
-        assertEquals(MachineRun.TIMEOUT_NS, run.wakeAfterNs());
-        assertEquals(MachineRun.BEGIN_NS + MachineRun.ATTEMPT_NS, run.oldest(0).deadlineNs());
+        assertEquals(MachineRun.ATTEMPT_NS, run.wakeAfterNs());
+        assertEquals(MachineRun.BEGIN_NS + MachineRun.TIMEOUT_NS, run.oldest(0).deadlineNs());
     }
 
     @Test
@@ -142,7 +142,7 @@ class GetMachineTest {
     void shouldDecideOnAReplyThatOvertakesTheTickOfTheDeadline() {
         final MachineRun run = MachineRun.get(1, 1).begin();
         run.tick().undecided().sent("READ 0");
-        assertEquals(MachineRun.TIMEOUT_NS, run.wakeAfterNs(), "a tick that came for nothing keeps the deadline");
+        assertEquals(MachineRun.ATTEMPT_NS, run.wakeAfterNs(), "a tick that came for nothing keeps the next one");
         run.reply(0, absent()).decided(Decision.OK).retired(true);
     }
 

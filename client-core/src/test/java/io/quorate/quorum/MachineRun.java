@@ -67,6 +67,11 @@ final class MachineRun implements Effects {
     private long timeoutNs = TIMEOUT_NS;
     boolean mayRepeat = true;
     boolean mayHedge = true;
+    boolean mayLose;
+    boolean hasRecovered;
+    boolean isSilent = true;
+    final List<Integer> silent = new ArrayList<>();
+    final List<Integer> ended = new ArrayList<>();
     private final long seed = 42;
     private long nowNs = BEGIN_NS;
     private long wakeNs;
@@ -373,6 +378,31 @@ final class MachineRun implements Effects {
     }
 
     @Override
+    public boolean hasRecovered(final int replica) {
+        return hasRecovered;
+    }
+
+    @Override
+    public boolean mayLose(final int replica) {
+        return mayLose;
+    }
+
+    @Override
+    public boolean isSilent(final int replica) {
+        return isSilent;
+    }
+
+    @Override
+    public void noteSilence(final int replica) {
+        silent.add(replica);
+    }
+
+    @Override
+    public void endSends(final int replica) {
+        ended.add(replica);
+    }
+
+    @Override
     public boolean mayHedge(final boolean isLastChance) {
         return mayHedge;
     }
@@ -383,11 +413,13 @@ final class MachineRun implements Effects {
         assertTrue(decision == Decision.NONE || machine == RepairMachine.INSTANCE, "sent after the decision");
         assertFalse(retired, "sent after the end");
         assertTrue(deadlineNs - (BEGIN_NS + timeoutNs) <= 0, "a send outlasts the operation");
-        final int sends = (kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION ? op.read : op.store)
-                .sends(replica);
-        final long endNs =
-                sends < op.sender.maxSends ? Math.min(nowNs + ATTEMPT_NS, BEGIN_NS + timeoutNs) : BEGIN_NS + timeoutNs;
-        assertEquals(endNs, deadlineNs, "a send ends after the attempt timeout, the last one with the operation");
+        if (!mayLose
+                || outstanding.stream()
+                                .filter(other -> other.replica() == replica)
+                                .count()
+                        < 3) {
+            assertEquals(BEGIN_NS + timeoutNs, deadlineNs, "an answer counts until the operation's deadline");
+        }
         assertTrue(attempt >= 0 && attempt < OperationLimits.ATTEMPT_NUMBERS, "attempt " + attempt);
         final int mask = OperationLimits.MAX_OUTSTANDING - 1;
         for (final Send other : outstanding) {

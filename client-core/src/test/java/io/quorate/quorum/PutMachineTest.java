@@ -24,7 +24,7 @@ class PutMachineTest {
     void shouldSendToAllReplicasAtOnceAndSucceedAtTheLastNeededAck() {
         final MachineRun run = put(3, 2);
         run.sent("STORE 0", "STORE 1", "STORE 2").undecided();
-        assertEquals(MachineRun.TIMEOUT_NS, run.wakeAfterNs());
+        assertEquals(MachineRun.ATTEMPT_NS, run.wakeAfterNs());
         run.reply(2, stored(T, ME).overAbsent()).undecided();
         run.reply(0, stored(T, ME).overAbsent()).decided(Decision.OK).retired(false);
         run.reply(1, stored(T, ME).overAbsent()).retired(true).sent();
@@ -262,7 +262,7 @@ class PutMachineTest {
     void shouldDoNothingOnATickThatComesAfterTheDecision() {
         final MachineRun run = put(3, 1);
         run.reply(0, stored(T, ME).overAbsent()).tick().decided(Decision.OK).retired(false);
-        assertFalse(run.isWakeWanted());
+        assertEquals(MachineRun.ATTEMPT_NS, run.wakeAfterNs(), "only the check for silence is left");
     }
 
     private static MachineRun put(final int n, final int w) {

@@ -37,7 +37,8 @@ class RepairMachineTest {
 
     @Test
     void shouldEndEachSendAtItsOwnDeadline() {
-        final MachineRun run = MachineRun.repair(2, 0b01).begin();
+        final MachineRun run =
+                MachineRun.repair(2, 0b01).timeoutNs(MachineRun.ATTEMPT_NS).begin();
         assertEquals(MachineRun.BEGIN_NS + MachineRun.ATTEMPT_NS, run.oldest(0).deadlineNs());
     }
 }

@@ -136,7 +136,7 @@ class RetryTest {
         assertEquals(putPauseNs, put.wakeAfterNs());
         put.pass(putPauseNs).sent("STORE 0");
         put.tick().sent();
-        assertEquals(MachineRun.TIMEOUT_NS, put.wakeAfterNs());
+        assertEquals(putPauseNs + MachineRun.ATTEMPT_NS, put.wakeAfterNs());
     }
 
     @Test
@@ -213,7 +213,7 @@ class RetryTest {
                 .pass(MachineRun.BACKOFF_CAP_NS)
                 .sent()
                 .undecided();
-        run.fail(1, ReplicaListener.NOT_SENT).pass(MachineRun.BACKOFF_CAP_NS).sent("READ 1");
+        run.fail(1, ReplicaListener.NOT_SENT).pass(MachineRun.BACKOFF_BASE_NS).sent("READ 1");
         run.reply(1, absent()).reply(2, absent()).decided(Decision.OK).retired(true);
     }
 

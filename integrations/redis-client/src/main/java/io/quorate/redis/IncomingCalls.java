@@ -71,7 +71,7 @@ final class IncomingCalls {
         }
         long firstNs = Deadlines.NONE;
         while (oldest != null) {
-            firstNs = Deadlines.earlier(firstNs, oldest.deadlineNs);
+            firstNs = Deadlines.earlier(firstNs, oldest.queueDeadlineNs);
             final RedisCall after = oldest.next;
             oldest.next = null;
             queue.addLast(oldest);

@@ -22,6 +22,9 @@ public abstract class RedisCall {
     int replies;
     long deadlineNs;
 
+    /** When it leaves a queue that the server does not drain; at most {@link #deadlineNs}. */
+    long queueDeadlineNs;
+
     /** Whether it has joined the {@link SentCalls} since it was last given to a connection. */
     boolean isSent;
 

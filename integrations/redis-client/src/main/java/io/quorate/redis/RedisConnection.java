@@ -80,6 +80,20 @@ public final class RedisConnection {
      * @return false if the connection has ended: nothing was sent, and no callback follows
      */
     public boolean send(final RedisCall call, final int replies, final long deadlineNs) {
+        return send(call, replies, deadlineNs, deadlineNs);
+    }
+
+    /**
+     * Sends a command that may wait longer for its reply than for space in the socket.
+     *
+     * @param call holds the encoded command; belongs to the connection until its last callback
+     * @param replies number of replies that the server will send
+     * @param queueDeadlineNs the call fails unsent if it still waits then; not after {@code deadlineNs}
+     * @param deadlineNs latest instant for the last callback
+     * @return false if the connection has ended: nothing was sent, and no callback follows
+     */
+    public boolean send(final RedisCall call, final int replies, final long queueDeadlineNs, final long deadlineNs) {
+        call.queueDeadlineNs = queueDeadlineNs;
         call.replies = replies;
         call.isSent = false;
         call.deadlineNs = deadlineNs;
@@ -234,11 +248,11 @@ public final class RedisConnection {
         long firstNs = sent.expire(nowNs);
         for (int i = waiting.size(); i > 0; i--) {
             final RedisCall call = waiting.removeFirst();
-            if (call.deadlineNs - nowNs <= 0) {
+            if (call.queueDeadlineNs - nowNs <= 0) {
                 failLate(call);
             } else {
                 waiting.addLast(call);
-                firstNs = Deadlines.earlier(firstNs, call.deadlineNs);
+                firstNs = Deadlines.earlier(firstNs, call.queueDeadlineNs);
             }
         }
         if (sent.orphaned() > limits.maxOrphans()) {

@@ -38,7 +38,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxKeyBytes Longest key. Default: 256B.
  * @param maxValueBytes Longest value. Default: 1MB.
  * @param timeout Deadline of an operation, retries included. Default: 2s.
- * @param attemptTimeout How long a replica may be silent before it is asked again. Default: a quarter of the timeout, at most 500ms.
+ * @param attemptTimeout Time without an answer after which a replica counts as silent. Default: a quarter of the timeout, at most 500ms.
  * @param maxRetries Retries per replica and phase. Default: 3.
  * @param retryBackoff Bound of the pause before the first retry. Default: 10ms.
  * @param maxRetryBackoff Bound of the pause before any retry. Default: 250ms.

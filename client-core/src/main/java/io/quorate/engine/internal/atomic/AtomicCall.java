@@ -4,6 +4,7 @@ import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.slot.Patient;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.OperationLimits;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Verdict;
@@ -29,6 +30,7 @@ public final class AtomicCall extends Proposal {
     final byte[] key;
     final long bytes;
     final long beginNs;
+    final long latestBeginNs;
     final Handler handler;
 
     @Nullable
@@ -51,6 +53,7 @@ public final class AtomicCall extends Proposal {
         this.key = key;
         this.bytes = bytes;
         this.beginNs = beginNs;
+        this.latestBeginNs = OperationLimits.latestBeginNs(beginNs, beginNs + timeoutNs);
         this.handler = handler;
     }
 }

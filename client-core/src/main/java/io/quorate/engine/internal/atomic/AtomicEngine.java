@@ -150,6 +150,8 @@ public final class AtomicEngine {
         lanes.mailbox.post(() -> {
             if (call.lane != null) {
                 call.lane.abandon(call, AtomicErrors.cancelled(call));
+            } else {
+                lanes.backlog.fail(call, AtomicErrors.cancelled(call));
             }
         });
     }

@@ -66,6 +66,17 @@ final class AtomicErrors {
         return new OperationCancelledException(describe(call) + " was cancelled", ErrorDetails.TRANSIENT);
     }
 
+    static QuorateException notBegun(final AtomicCall call) {
+        return new QuorumNotMetException(
+                describe(call) + " was not sent within "
+                        + TimeUnit.NANOSECONDS.toMillis(call.latestBeginNs - call.beginNs)
+                        + " ms, since too many other operations awaited answers: start fewer, or raise the timeout",
+                QuorumNotMetException.Reason.DEADLINE,
+                0,
+                0,
+                ErrorDetails.TRANSIENT);
+    }
+
     static QuorateException closed() {
         return new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
     }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machines of a client's atomic keys, and what they share. It keeps the proposers of recently written keys,
@@ -42,6 +43,7 @@ final class Lanes {
     final PhaseStart phases;
     final BallotSource ballots;
     final Answers answers;
+    final Backlog backlog;
     final ClientMetrics metrics;
 
     private final Burst burst;
@@ -71,12 +73,42 @@ final class Lanes {
         this.burst = burst;
         this.metrics = metrics;
         this.mailbox = new Mailbox(env, this::proceed, onFault);
+        this.backlog = new Backlog(mailbox, answers);
     }
 
     void begin(final AtomicCall call) {
         if (isClosed) {
             answers.fail(call, AtomicErrors.closed());
-        } else if (call.kind == OperationKind.ATOMIC_GET) {
+        } else if (call.handler.patient() == null && !(backlog.isEmpty() && hasCapacity())) {
+            // Only futures wait here. The renewal of a lease must not, and blocking callers are limited by their
+            // threads.
+            backlog.add(call);
+        } else {
+            start(call);
+        }
+    }
+
+    private boolean hasCapacity() {
+        return phases.hasCapacityBeside(reading.size() + writing.size());
+    }
+
+    /** The next lane to proceed. Once none is due, those that have retired make way for the backlog. */
+    private @Nullable Lane nextDue() {
+        if (due.isEmpty()) {
+            while (!backlog.isEmpty() && hasCapacity()) {
+                final AtomicCall call = backlog.take();
+                if (env.nowNs() - call.latestBeginNs > 0) {
+                    answers.fail(call, AtomicErrors.notBegun(call));
+                } else {
+                    start(call);
+                }
+            }
+        }
+        return due.poll();
+    }
+
+    private void start(final AtomicCall call) {
+        if (call.kind == OperationKind.ATOMIC_GET) {
             final Lane lane = new Lane(call.key, new Reader(call), this);
             reading.add(lane);
             call.lane = lane;
@@ -105,7 +137,7 @@ final class Lanes {
     private void proceed() {
         final boolean hasBurst = due.size() > 1 && burst.begin();
         try {
-            for (Lane lane = due.poll(); lane != null; lane = due.poll()) {
+            for (Lane lane = nextDue(); lane != null; lane = nextDue()) {
                 lane.isDue = false;
                 lane.proceed();
                 if (lane.machine().isIdle()) {
@@ -164,6 +196,9 @@ final class Lanes {
 
     void close() {
         isClosed = true;
+        while (!backlog.isEmpty()) {
+            answers.fail(backlog.take(), AtomicErrors.closed());
+        }
         mailbox.close();
         final List<Lane> all = new ArrayList<>(reading);
         all.addAll(writing.values());

@@ -37,6 +37,7 @@ public final class Node {
     private final ReplyReceiver replies;
 
     private final NodeHealth health;
+    private final NodeRecovery recovery;
     private final NodeTrust trust;
     private final ReadSpeed readSpeed = new ReadSpeed();
     private final ReadSpeed largeValueSpeed = new ReadSpeed();
@@ -55,6 +56,10 @@ public final class Node {
 
     private volatile boolean everConnected;
     private volatile boolean dialFailed;
+    private volatile boolean isReliable;
+
+    /** Whether the connection has broken, and no dial was refused since. */
+    private volatile boolean isReconnecting;
     /** How often its roster was wanted since it was last asked for it. */
     private final AtomicInteger rosterWishes = new AtomicInteger();
 
@@ -92,6 +97,7 @@ public final class Node {
         this.rings = rings;
         this.replies = replies;
         this.health = new NodeHealth(config.limits().failuresUntilSick());
+        this.recovery = new NodeRecovery(health, timing.attemptTimeoutNs() / 2, env.nowNs());
         this.latency = metrics.node(descriptor.name());
         this.trust = new NodeTrust(replication::isLinearizable);
         this.probes = new ProbeSchedule(timing, env);
@@ -242,9 +248,9 @@ public final class Node {
         return connected;
     }
 
-    /** Whether it may take requests at any moment: it is being dialled for the first time, or has yet to prove that it is this member. */
+    /** Whether it may take requests at any moment: it is being dialled and not known to be down, or it has yet to prove that it is this member. */
     public boolean mayTakeSoon() {
-        return connected ? !trust.isOpen() && !trust.isRefuted() : !dialFailed;
+        return connected ? !trust.isOpen() && !trust.isRefuted() : !dialFailed || isReconnecting;
     }
 
     /** Whether the node is known to be unreachable, or has answered the ring request. */
@@ -289,6 +295,22 @@ public final class Node {
                     + TimeUnit.NANOSECONDS.toMillis(timing.dialTimeoutNs()) + " ms)";
         }
         return String.valueOf(lastProblem);
+    }
+
+    /** See {@link ReplicaConnection#isReliable()}. */
+    public boolean isReliable() {
+        return isReliable;
+    }
+
+    /** Whether nothing shows that a late answer is still to come. Where messages get lost, other answers do not. */
+    public boolean isSilent(final long nowNs) {
+        final long periodNs = timing.attemptTimeoutNs();
+        return !(isReliable && health.hasSucceededSince(nowNs - periodNs))
+                && !connection().wasHeardWithin(periodNs);
+    }
+
+    public NodeRecovery recovery() {
+        return recovery;
     }
 
     public boolean isSick() {
@@ -484,6 +506,7 @@ public final class Node {
             }
             trust.connected();
             lastCapabilities = by.connection.capabilities();
+            isReliable = by.connection.isReliable();
             everConnected = true;
             ringAnswered = false;
             connected = true;
@@ -506,6 +529,9 @@ public final class Node {
                 return;
             }
             was = connected;
+            // A dial that met silence does not show that the node is down: it may be paused.
+            final boolean metSilence = probes.dialAgeNs() >= timing.attemptTimeoutNs();
+            isReconnecting = state == ReplicaListener.DISCONNECTED && (was || (isReconnecting && metSilence));
             connected = false;
         }
         dialFailed = true;

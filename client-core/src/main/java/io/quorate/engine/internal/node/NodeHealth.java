@@ -84,6 +84,10 @@ final class NodeHealth {
         return everSucceeded;
     }
 
+    boolean hasSucceededSince(final long instantNs) {
+        return everSucceeded && lastSuccessNs - instantNs > 0;
+    }
+
     long lastSuccessNs() {
         return lastSuccessNs;
     }

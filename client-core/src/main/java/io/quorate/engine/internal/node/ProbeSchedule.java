@@ -37,6 +37,11 @@ final class ProbeSchedule {
         plan(newFailures);
     }
 
+    /** The time since the latest dial began. */
+    long dialAgeNs() {
+        return env.nowNs() - (dialEndsNs - timing.dialTimeoutNs());
+    }
+
     void dialEnded() {
         dialling = false;
     }

@@ -5,15 +5,20 @@ import io.quorate.ring.RingSnapshot;
 /** A ring and the nodes behind its indices. Immutable and published as one reference; an operation keeps it to its end. */
 public final class Topology {
 
+    /** What a node takes of one connection at a time, by default. */
+    private static final int REQUESTS_PER_NODE = 1_024;
+
     private final RingSnapshot ring;
     private final Node[] nodes;
     private final boolean quorate;
+    private final int capacity;
 
     /** Takes ownership of {@code nodes}, which is ordered by the ring's node indices. */
     public Topology(final RingSnapshot ring, final Node[] nodes, final boolean quorate) {
         this.ring = ring;
         this.nodes = nodes;
         this.quorate = quorate;
+        this.capacity = REQUESTS_PER_NODE * nodes.length / Math.max(1, ring.replicaCount());
     }
 
     public RingSnapshot ring() {
@@ -22,6 +27,20 @@ public final class Topology {
 
     public Node node(final int nodeIndex) {
         return nodes[nodeIndex];
+    }
+
+    /** How many operations the nodes work on at a time. */
+    public int capacity() {
+        return capacity;
+    }
+
+    /** Whether so many nodes are sick that some keys may lack a quorum of this size. */
+    public boolean mayLackQuorum(final int quorum) {
+        int count = 0;
+        for (final Node node : nodes) {
+            count += node.isSick() ? 1 : 0;
+        }
+        return ring.replicaCount() - count < quorum;
     }
 
     public boolean includes(final Node node) {

@@ -234,6 +234,9 @@ final class Failures {
     }
 
     private static @Nullable String detail(final OperationFacts facts, final OperationState state, final int replica) {
+        if (facts.isQueued()) {
+            return "not asked, since too many other operations of this client awaited answers";
+        }
         final String failure = facts.failures().detail(replica);
         if (failure != null || !state.isPlanned()) {
             return failure;

@@ -176,6 +176,9 @@ public final class OperationAccounting {
             // The node has not been tried yet.
             return;
         }
+        if (fate == ReplicaListener.OVERLOADED || fate == ReplicaListener.MAYBE_APPLIED) {
+            node.recovery().failed(nowNs);
+        }
         switch (code) {
             case ReplicaListener.CODE_DEADLINE -> node.unanswered(sentNs, nowNs);
             case ReplicaListener.CODE_DISCONNECTED,

@@ -12,6 +12,9 @@ interface OperationFacts {
 
     int replicaCount();
 
+    /** Whether it has only waited for the send window. */
+    boolean isQueued();
+
     Node node(int replica);
 
     LastFailures failures();

@@ -68,6 +68,14 @@ public final class OperationSetup {
         request.limits(timing.attemptTimeoutNs(), deadlineNs);
     }
 
+    int largestQuorum() {
+        return Math.max(replication.get().readQuorum(), replication.get().writeQuorum());
+    }
+
+    long attemptTimeoutNs() {
+        return config.timing().attemptTimeoutNs();
+    }
+
     /** Sets the request fields that identify the operation and its sender. */
     void identify(final OutgoingRequest request, final long ringEpoch) {
         final long next = request.nextOwnId();

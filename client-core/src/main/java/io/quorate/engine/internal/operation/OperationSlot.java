@@ -12,7 +12,7 @@ import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.Lingering;
-import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.SlotEvents;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.engine.internal.slot.Turns;
@@ -80,11 +80,15 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     private static final long NOTHING_EXPECTED = 0;
     private static final String NOT_TAKEN = "this client could not take its answer, for example for lack of memory";
     private static final String STALE_ROSTER = "the replicas' stores have changed since the operation began";
+    private static final String SILENT = "no answer within the attempt timeout";
     private static final String EVENT = "an event of an operation";
     private static final String FOREIGN_STORE = "its answer came from a store that is not known to be this member's";
     private static final String SHARED_STORE = "its answer came from the store of another replica, which has one vote";
     /** Delay before an operation is checked again after an exception in the middle of its events. */
     private static final long LOOK_AGAIN_NS = 10_000_000;
+
+    /** Decided operations share one tick every 17 ms, since a silent node keeps thousands of them waiting. */
+    private static final long COARSE_TICK_MASK_NS = (1L << 24) - 1;
 
     /** The outcome of every send that memory ran out for. */
     private static final ReplyCell UNMADE = new ReplyCell();
@@ -98,6 +102,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     private final SlotPool<OperationSlot> slots;
     private final InFlight inFlight;
+    private final SendWindow.Ticket ticket;
     private final Lingering lingering;
     private final CurrentTopology topology;
     private final OperationSetup setup;
@@ -149,8 +154,13 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     private boolean active;
     private boolean isLingering;
+
+    /** Whether the machine has not begun, because the send window was full. */
+    private boolean isQueued;
+
     private QuorumMachine machine = GetMachine.INSTANCE;
     private long beginNs;
+    private long queuedNs;
     private long accountedBytes;
     /** The hash of a get's key. */
     private long keyHash;
@@ -167,6 +177,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             final Turns turns,
             final SlotPool<OperationSlot> slots,
             final InFlight inFlight,
+            final SendWindow window,
             final Lingering lingering,
             final CurrentTopology topology,
             final OperationSetup setup,
@@ -181,6 +192,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         super(index, turns);
         this.slots = slots;
         this.inFlight = inFlight;
+        this.ticket = window.newTicket(this::tick);
         this.lingering = lingering;
         this.topology = topology;
         this.setup = setup;
@@ -207,11 +219,11 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     }
 
     /** Like {@link #occupy()}, and requests a wake-up. The atomic step of occupying is the fence that this needs. */
-    long occupyUntil(final long deadlineNs) {
-        WAKE_NS.setRelease(this, deadlineNs);
+    long occupyUntil(final long firstTickNs) {
+        WAKE_NS.setRelease(this, firstTickNs);
         WAKE_WANTED.setRelease(this, true);
         final long operationId = occupy();
-        env.wakeAt(deadlineNs);
+        env.wakeAt(firstTickNs);
         return operationId;
     }
 
@@ -282,14 +294,43 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             machine = newMachine;
         }
         beginNs = nowNs;
+        queuedNs = 0;
         state.nowNs(nowNs);
         try {
-            machine.begin(state, this);
+            // Repairs have their own rate, and a phase of an atomic key belongs to an operation that has begun.
+            isQueued = operation <= OperationCodes.DELETE && !ticket.tryEnter() && !isBesideAnOutage();
+            if (isQueued) {
+                ticket.enqueue(nowNs, state.latestBeginNs());
+            } else {
+                machine.begin(state, this);
+            }
             afterEvent();
         } catch (final Throwable fault) {
             lookAgainAfter(fault);
         }
         drain();
+    }
+
+    private void tickInQueue() {
+        if (ticket.isTooLate(state.nowNs())) {
+            ticket.leave(state.nowNs());
+        } else if (ticket.isAdmitted() || isBesideAnOutage()) {
+            isQueued = false;
+            queuedNs = elapsedNs();
+            state.postponeHedge(queuedNs);
+            machine.begin(state, this);
+            return;
+        } else {
+            // Ever more rarely, since a burst may queue very many.
+            wakeAt((state.nowNs() + elapsedNs()) | COARSE_TICK_MASK_NS);
+        }
+        state.awaitBegin(this);
+    }
+
+    /** Whether other operations may lack their quorum while this one has it. They then fill the send window. */
+    private boolean isBesideAnOutage() {
+        return Objects.requireNonNull(topology.get()).mayLackQuorum(setup.largestQuorum())
+                && replicas.count() - replicas.countSick() >= state.needed();
     }
 
     /** Releases the slot without an operation, if preparing it between {@link #occupy()} and {@link #begin} failed. */
@@ -338,7 +379,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         }
         SENDING.setRelease(this, true);
         try {
-            result = node.send(correlationId, request, deadlineNs);
+            result = node.send(correlationId, request, request.deadlineOn(node, state.nowNs(), deadlineNs));
         } catch (final Throwable fault) {
             listener.onTransportFault("a send", fault);
             if (EXPECTED.compareAndSet(expected, cell, correlationId, NOTHING_EXPECTED)) {
@@ -415,6 +456,47 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     }
 
     @Override
+    public boolean hasRecovered(final int replica) {
+        return node(replica).recovery().admitRetry(state.nowNs());
+    }
+
+    @Override
+    public boolean mayLose(final int replica) {
+        return !node(replica).isReliable();
+    }
+
+    @Override
+    public boolean isSilent(final int replica) {
+        // After a move to a ring with fewer replicas, only former sends are left at this index.
+        return replica >= replicas.count() || node(replica).isSilent(state.nowNs());
+    }
+
+    @Override
+    public void noteSilence(final int replica) {
+        for (long rest = usedCells; rest != 0; rest &= rest - 1) {
+            final int cell = Long.numberOfTrailingZeros(rest);
+            if (SendCells.replicaOf(cell) == replica
+                    && state.isAwaited(replica, attemptOf[cell])
+                    && !formerNodes.isFormer(cell)) {
+                node(replica).unanswered(sentNs[cell], state.nowNs());
+                node(replica).recovery().failed(state.nowNs());
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void endSends(final int replica) {
+        for (long rest = usedCells; rest != 0; rest &= rest - 1) {
+            final int cell = Long.numberOfTrailingZeros(rest);
+            if (SendCells.replicaOf(cell) == replica && claimAnyEnd(cell)) {
+                park(cell, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, SILENT);
+                postToSelf(1L << cell);
+            }
+        }
+    }
+
+    @Override
     public boolean mayHedge(final boolean isLastChance) {
         for (int i = 0; i < replicas.count(); i++) {
             if (state.isOutstanding(i)) {
@@ -430,7 +512,8 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     }
 
     @Override
-    public void wakeAt(final long atNs) {
+    public void wakeAt(final long wantedNs) {
+        final long atNs = state.decision() == Decision.NONE ? wantedNs : wantedNs | COARSE_TICK_MASK_NS;
         if (!wakeWanted || atNs - wakeNs < 0) {
             WAKE_NS.setRelease(this, atNs);
             wakeWanted = true;
@@ -669,13 +752,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     private void takeFailure(final int cell, final int fate, final int code, final @Nullable String detail) {
         final int replica = SendCells.replicaOf(cell);
-        // A node that lacks data may have it before the deadline. But a send that is in doubt stays so.
-        final boolean isEarly = code == ReplicaListener.CODE_NO_VOTE && fate != ReplicaListener.MAYBE_APPLIED;
-        // A blocked caller waits for room at the node too. That costs no attempt, and none of the retry budget.
-        final boolean waitsForRoom = code == ReplicaListener.CODE_OVERLOADED
-                && fate == ReplicaListener.NOT_SENT
-                && attachment instanceof Patient;
-        final int end = isEarly || waitsForRoom ? QuorumMachine.NOT_YET : fate;
+        final int end = QuorumMachine.fateOf(fate, code);
         if (!formerNodes.isFormer(cell)) {
             failures.note(replica, end == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : end, code, detail);
             node(replica).failedInEpoch(request.ringEpoch(), code);
@@ -719,7 +796,11 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
         }
         if (!state.isRetired() && (taken & TICK) != 0) {
             forgetWakeUp();
-            machine.onTick(state, this);
+            if (isQueued) {
+                tickInQueue();
+            } else {
+                machine.onTick(state, this);
+            }
         }
         if (state.awaitsRing()) {
             moveToNewerRing();
@@ -734,6 +815,11 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
                 any = true;
                 machine.onFailure(
                         state, SendCells.replicaOf(cell), attemptOf[cell], ReplicaListener.MAYBE_APPLIED, this);
+                final Node node = formerNodes.of(cell, replicas);
+                // At high rates no operation lingers for an attempt timeout. The silence still counts.
+                if (node.isSilent(state.nowNs())) {
+                    node.unanswered(sentNs[cell], state.nowNs());
+                }
             }
         }
         if (any) {
@@ -803,7 +889,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
 
     @Override
     public void decide(final int decision) {
-        forgetWakeUp();
+        WAKE_NS.setRelease(this, wakeNs | COARSE_TICK_MASK_NS);
         // Before it leaves the count of undecided operations, so that a drain never misses it in both counts.
         markDecided();
         final DecisionHandler answered = handler;
@@ -811,6 +897,10 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
             inFlight.leave(accountedBytes);
         }
         try {
+            // Whoever cancels a burst in order must not thereby send the rest of it.
+            if (decision != Decision.CANCELLED) {
+                ticket.leave(state.nowNs());
+            }
             if (trace != null) {
                 trace.decided(decision, view);
             }
@@ -818,7 +908,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
                 accounting.decided(operation, state, view, elapsedNs());
             }
             if (state.isPlanned() && decision == Decision.OK) {
-                reads.succeeded(keyHash, elapsedNs());
+                reads.succeeded(keyHash, elapsedNs() - queuedNs);
             }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
@@ -835,6 +925,7 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     @Override
     protected void finish() {
         try {
+            ticket.leave(state.nowNs());
             if (trace != null) {
                 // Before it leaves the lingering count, so that all events are out once a client has drained.
                 trace.ended();
@@ -926,6 +1017,11 @@ public final class OperationSlot extends SlotEvents implements Effects, Operatio
     @Override
     public byte operation() {
         return operation;
+    }
+
+    @Override
+    public boolean isQueued() {
+        return isQueued;
     }
 
     @Override

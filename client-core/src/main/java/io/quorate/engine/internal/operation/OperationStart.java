@@ -166,7 +166,7 @@ public final class OperationStart {
             return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
         }
         final long nowNs = env.nowNs();
-        final long operationId = slot.occupyUntil(nowNs + timeoutNs);
+        final long operationId = slot.occupyUntil(nowNs + Math.min(timeoutNs, setup.attemptTimeoutNs()));
         try {
             final OperationState state = slot.state();
             setup.prepare(

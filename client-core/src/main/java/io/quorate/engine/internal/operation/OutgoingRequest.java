@@ -1,9 +1,11 @@
 package io.quorate.engine.internal.operation;
 
+import io.quorate.engine.internal.node.Node;
 import io.quorate.quorum.OperationState;
 import io.quorate.quorum.ValueBuffer;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.SoftDeadline;
 import java.nio.ByteBuffer;
 
 /**
@@ -28,6 +30,7 @@ final class OutgoingRequest implements ReplicaRequest {
     private long readerId;
     private int keyLength;
     private int valueLength;
+    private long attemptTimeoutNs;
     private long silenceNs;
     private long finalDeadlineNs;
 
@@ -36,9 +39,20 @@ final class OutgoingRequest implements ReplicaRequest {
     }
 
     /** Sets how long a node may be silent before a retry, and the final deadline. */
-    void limits(final long newSilenceNs, final long newFinalDeadlineNs) {
-        silenceNs = newSilenceNs;
+    void limits(final long newAttemptTimeoutNs, final long newFinalDeadlineNs) {
+        attemptTimeoutNs = newAttemptTimeoutNs;
         finalDeadlineNs = newFinalDeadlineNs;
+    }
+
+    /** Prepares a send that the machine awaits until {@code endNs}, and returns the deadline for its connection. */
+    long deadlineOn(final Node node, final long nowNs, final long endNs) {
+        if (!node.isReliable()) {
+            silenceNs = attemptTimeoutNs;
+            return endNs;
+        }
+        // A slow node's queue stays short: what leaves it unsent returns only if the operation still needs it.
+        silenceNs = SoftDeadline.ANY_SILENCE_NS;
+        return nowNs + Math.min(attemptTimeoutNs, endNs - nowNs);
     }
 
     void key(final byte[] key, final int offset, final int length) {

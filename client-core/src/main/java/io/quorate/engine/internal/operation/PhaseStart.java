@@ -6,6 +6,7 @@ import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
@@ -31,6 +32,9 @@ public final class PhaseStart {
         void onEnd(PhaseResult result);
     }
 
+    /** Each of its two phases touches two records, where a plain operation touches one. */
+    private static final int RECORDS_PER_ROUND = 4;
+
     private static final byte[] NO_BYTES = {};
     private static final DecisionHandler HANDLER = (view, listener) -> ((Listener) listener).onEnd(resultOf(view));
 
@@ -39,18 +43,21 @@ public final class PhaseStart {
     private final Admission admission;
     private final SlotPool<OperationSlot> slots;
     private final OperationSetup setup;
+    private final SendWindow window;
 
     public PhaseStart(
             final Env env,
             final CurrentTopology topology,
             final Admission admission,
             final SlotPool<OperationSlot> slots,
-            final OperationSetup setup) {
+            final OperationSetup setup,
+            final SendWindow window) {
         this.env = env;
         this.topology = topology;
         this.admission = admission;
         this.slots = slots;
         this.setup = setup;
+        this.window = window;
     }
 
     /** Starts or refuses a phase. If this throws, nothing was sent, and the listener is not called. */
@@ -92,6 +99,14 @@ public final class PhaseStart {
         slot.answerTo(operation, HANDLER, listener, 0);
         slot.begin(PhaseMachine.INSTANCE, nowNs);
         return operationId;
+    }
+
+    /** Whether a further round may begin. In an outage it always may, or keys without a majority would block the others. */
+    public boolean hasCapacityBeside(final int rounds) {
+        final Topology current = topology.get();
+        return current == null
+                || rounds < window.capacity() / RECORDS_PER_ROUND
+                || current.mayLackQuorum(setup.confirmCount(OperationCodes.ATOMIC_WRITE, current.ring()));
     }
 
     /** Ends a phase whose result nobody needs. */

@@ -71,4 +71,12 @@ final class Replicas {
         }
         return false;
     }
+
+    int countSick() {
+        int sick = 0;
+        for (int i = 0; i < count(); i++) {
+            sick += node(i).isSick() ? 1 : 0;
+        }
+        return sick;
+    }
 }

@@ -120,6 +120,11 @@ final class RedisReplica implements ReplicaConnection {
     }
 
     @Override
+    public boolean isReliable() {
+        return true;
+    }
+
+    @Override
     public long capabilities() {
         return session == null ? 0 : Capabilities.QUORATE_NODE;
     }

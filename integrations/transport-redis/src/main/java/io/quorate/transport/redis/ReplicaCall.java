@@ -12,6 +12,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplyFields;
+import io.quorate.transport.internal.SoftDeadline;
 import io.quorate.version.Versions;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -96,7 +97,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
         epoch = request.ringEpoch();
         timestamp = request.timestamp();
         writerId = request.writerId();
-        deadlineNs = newDeadlineNs;
+        deadlineNs = SoftDeadline.endIfSilentNs(request, newDeadlineNs);
         resends = 0;
         hasHeader = false;
         headerError = null;
@@ -106,7 +107,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
         }
         final RedisConnection chosen = on.connection(lastCommand().length());
         connection = chosen;
-        return chosen.send(this, replies, newDeadlineNs);
+        return chosen.send(this, replies, newDeadlineNs, deadlineNs);
     }
 
     /** Encodes a request; returns the number of replies to it, or 0 if it was refused. */
@@ -414,7 +415,14 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
 
     @Override
     protected void onFailure(final RedisFailure failure, final boolean sent, final String detail) {
-        fail(sent ? ReplicaListener.MAYBE_APPLIED : ReplicaListener.NOT_SENT, code(failure), detail);
+        if (!sent && failure == RedisFailure.DEADLINE && deadlineNs - System.nanoTime() > 0) {
+            fail(
+                    ReplicaListener.NOT_SENT,
+                    ReplicaListener.CODE_OVERLOADED,
+                    "the server did not read the request within the attempt timeout");
+        } else {
+            fail(sent ? ReplicaListener.MAYBE_APPLIED : ReplicaListener.NOT_SENT, code(failure), detail);
+        }
     }
 
     private static int code(final RedisFailure failure) {

@@ -71,10 +71,7 @@ class ChangingClusterIT {
 
     private void change(final RingProcesses cluster, final @Nullable ServerGroup etcd) throws Exception {
         cluster.init(3, NODE);
-        // Cold nodes get the first keys all at once. If those attempts time out, the retry budget is too small for
-        // them.
-        try (QuorateClient client =
-                        cluster.client().attemptTimeout(Duration.ofSeconds(5)).connect();
+        try (QuorateClient client = cluster.client().connect();
                 QuorateClient paused = cluster.client()
                         .ringRefreshInterval(Duration.ofHours(1))
                         .connect()) {

@@ -63,7 +63,7 @@ public final class ClientOptions {
             paramLabel = "TIME",
             defaultValue = "500ms",
             converter = Durations.class,
-            description = "Time to wait for a replica before asking it again (default: ${DEFAULT-VALUE}).")
+            description = "Time after which a replica counts as silent (default: ${DEFAULT-VALUE}).")
     private Duration attemptTimeout;
 
     /** {@return the options for connecting} */

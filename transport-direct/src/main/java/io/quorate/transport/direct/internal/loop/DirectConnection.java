@@ -119,6 +119,17 @@ public final class DirectConnection implements ReplicaConnection {
     }
 
     @Override
+    public boolean isReliable() {
+        return true;
+    }
+
+    @Override
+    public boolean wasHeardWithin(final long periodNs) {
+        final Link link = current;
+        return link != null && System.nanoTime() - link.heardNs() < periodNs;
+    }
+
+    @Override
     public long capabilities() {
         return current == null ? 0 : Capabilities.QUORATE_NODE;
     }

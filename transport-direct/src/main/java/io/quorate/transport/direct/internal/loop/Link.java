@@ -58,7 +58,7 @@ final class Link {
     private final long openedNs = System.nanoTime();
     private final ReplyFrameReader answers = new ReplyFrameReader();
     private final Pieces pieces = new Pieces();
-    private long heardNs = openedNs;
+    private volatile long heardNs = openedNs;
     private boolean awaitsPong;
     private long pingedNs;
     private boolean isRetired;
@@ -333,6 +333,10 @@ final class Link {
 
     boolean isClosed() {
         return isClosed;
+    }
+
+    long heardNs() {
+        return heardNs;
     }
 
     long openedNs() {

@@ -131,6 +131,18 @@ public final class GrpcConnection implements ReplicaConnection {
         }
     }
 
+    /** {@inheritDoc} A proxy or an older server may lose a unary call. Those beside a stream share its connection. */
+    @Override
+    public boolean isReliable() {
+        final Established current = established;
+        return current != null && current.session instanceof StreamSession;
+    }
+
+    @Override
+    public boolean wasHeardWithin(final long periodNs) {
+        return nowNs() - heardNs() < periodNs;
+    }
+
     @Override
     public long capabilities() {
         final Established current = established;
