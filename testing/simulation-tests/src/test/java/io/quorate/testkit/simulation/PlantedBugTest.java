@@ -33,10 +33,14 @@ class PlantedBugTest {
     void shouldFindBug(final PlantedBug bug) {
         for (long seed = 0; seed < SEEDS; seed++) {
             final Set<Rule> rules = rulesBroken(seed, bug);
-            // This bug loses no write, but it costs intact stores their votes.
-            if (bug == PlantedBug.FENCE_WITHOUT_SOURCES
-                    ? rules.contains(Rule.NOT_READABLE)
-                    : rules.stream().anyMatch(OF_HISTORIES::contains)) {
+            final Set<Rule> expected =
+                    switch (bug) {
+                        // It loses no write, but it costs intact stores their votes.
+                        case FENCE_WITHOUT_SOURCES -> Set.of(Rule.NOT_READABLE);
+                        case RETRIES_STARVE -> Set.of(Rule.NOT_RECOVERED);
+                        default -> OF_HISTORIES;
+                    };
+            if (rules.stream().anyMatch(expected::contains)) {
                 System.out.println(
                         bug + ": found by seed " + seed + ", the " + (seed + 1) + ". that was tried, as " + rules);
                 return;

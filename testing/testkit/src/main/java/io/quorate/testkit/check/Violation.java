@@ -39,7 +39,9 @@ public record Violation(Rule rule, String key, String explanation, List<Operatio
         /** An operation, or something that belongs to one, is still there although nothing is in flight. */
         LEFT_BEHIND,
         /** Two checkers came to different answers about the same history: one of them is wrong. */
-        CHECKERS_DISAGREE
+        CHECKERS_DISAGREE,
+        /** An operation with enough time left failed, or took too long, after the last fault had ended. */
+        NOT_RECOVERED
     }
 
     /** Copies the list. */

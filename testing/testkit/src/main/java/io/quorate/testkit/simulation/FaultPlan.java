@@ -97,6 +97,11 @@ final class FaultPlan {
                 : usualNs;
     }
 
+    /** The longest delay of a message once the faults have ended. */
+    long healedDelayNs() {
+        return minDelayNs + HEALED_JITTER_NS;
+    }
+
     long duplicateDelayNs() {
         return random(FaultClass.DUPLICATE).between(0, DUPLICATE_WITHIN_NS);
     }

@@ -102,7 +102,9 @@ public enum PlantedBug {
     /** A get that hedges counts the answer that it has once more. */
     HEDGE_COUNTS_AN_ANSWER_TWICE,
     /** A get counts a replica that it did not ask as one that holds its result. */
-    UNASKED_REPLICA_CONFIRMS;
+    UNASKED_REPLICA_CONFIRMS,
+    /** Clients drop an answer that is an attempt timeout late, and every retry waits for the retry budget. */
+    RETRIES_STARVE;
 
     private static final int EACH_OF_THREE = 3;
     private static final int OF_FIVE = 5;

@@ -127,6 +127,31 @@ final class SimulatedCluster {
         });
     }
 
+    /** Creates a further client on the first one's machine, with the default timing and limits. */
+    ClientProcess newDefaultClient(final EngineConfig.Reads reads, final Protocol protocol) {
+        final EngineConfig config = new EngineConfig(
+                ring.ring().nodes().stream().map(NodeDescriptor::address).toList(),
+                placement,
+                options.readQuorum(),
+                options.writeQuorum(),
+                options.consistency(),
+                KeyValuePolicy.original(),
+                EngineConfig.Timing.DEFAULT,
+                EngineConfig.Limits.DEFAULT,
+                reads);
+        return newClient(0, config, protocol, new SimulatedProcess(world, "default-client"));
+    }
+
+    /** How long a write may safely be under way. Nodes that end tombstones refuse old versions. */
+    long maxWriteDelayNs() {
+        return options.endsTombstones() ? TOMBSTONE_GRACE_MS * NS_PER_MS / 8 : Long.MAX_VALUE;
+    }
+
+    /** The longest round trip after {@link #heal}, with a late timer. */
+    long roundTripNs() {
+        return 2 * faults.healedDelayNs() + SimulatedEnv.MAX_WAKE_DELAY_NS;
+    }
+
     List<SimulatedNode> nodes() {
         return nodes;
     }

@@ -8,6 +8,7 @@ import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.SoftDeadline;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -154,7 +155,8 @@ final class SimulatedConnection implements ReplicaConnection {
         }
         // Decided once for all copies of the message: OVERLOADED promises that the node never applies the send.
         final boolean overloaded = faults.strikes(FaultClass.OVERLOAD, requests.name());
-        final long expiresNs = env.worldNs(deadlineNs);
+        final long expiresNs = env.worldNs(
+                bug == PlantedBug.RETRIES_STARVE ? deadlineNs : SoftDeadline.endIfSilentNs(request, deadlineNs));
         final SimulatedWire.Message<TestRequest> message =
                 wire.encode(copy, call.callId, Math.max(0, expiresNs - world.nowNs()) / NS_PER_US);
         call.copies = network.transmit(
@@ -195,6 +197,12 @@ final class SimulatedConnection implements ReplicaConnection {
                 wire.cancel(call.callId);
             }
         }
+    }
+
+    /** {@inheritDoc} A cut route loses messages all the same, like a connection that stays silent past every deadline. */
+    @Override
+    public boolean isReliable() {
+        return wire.hasStreams() && (faults.isHealed() || (bug == PlantedBug.NONE && !faults.isOn(FaultClass.DROP)));
     }
 
     @Override

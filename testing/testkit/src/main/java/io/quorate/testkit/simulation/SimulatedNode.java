@@ -111,6 +111,7 @@ final class SimulatedNode {
 
     private boolean up = true;
     private boolean slow;
+    private boolean isOverloaded;
     private int crashCount;
     private int unanswered;
     private long servedData;
@@ -293,7 +294,7 @@ final class SimulatedNode {
     void replaceBy(final @Nullable Stranger newStranger) {
         stranger = newStranger;
         world.trace(TraceType.STRANGER, name(), newStranger == null ? 0 : 1);
-        connections.forEach(connection -> connection.breakSoon("the process at the other end has changed"));
+        breakConnections("the process at the other end has changed");
     }
 
     /**
@@ -356,6 +357,15 @@ final class SimulatedNode {
         connections.add(connection);
     }
 
+    /** Makes the node refuse every request as overloaded, or ends that. */
+    void overload(final boolean newIsOverloaded) {
+        isOverloaded = newIsOverloaded;
+    }
+
+    void breakConnections(final String cause) {
+        connections.forEach(connection -> connection.breakSoon(cause));
+    }
+
     /** Turns slow service on or off. */
     void slow(final boolean newSlow) {
         slow = newSlow;
@@ -366,7 +376,7 @@ final class SimulatedNode {
         if (stranger != null) {
             stranger.serve(request, overloaded, sink);
         } else {
-            serveHere(request, overloaded, sink);
+            serveHere(request, overloaded || isOverloaded, sink);
         }
     }
 
@@ -597,7 +607,7 @@ final class SimulatedNode {
         crashCount++;
         unanswered = 0;
         world.trace(TraceType.NODE_DOWN, name(), powerLost ? 1 : 0);
-        connections.forEach(connection -> connection.breakSoon("the node went down"));
+        breakConnections("the node went down");
         world.after(downNs, this::comeUp);
     }
 }

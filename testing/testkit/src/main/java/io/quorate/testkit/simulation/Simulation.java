@@ -13,6 +13,7 @@ import io.quorate.testkit.check.LinearizabilityCheck;
 import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Violation;
 import io.quorate.testkit.check.Violation.Rule;
+import io.quorate.testkit.simulation.internal.BudgetOnly;
 import io.quorate.testkit.simulation.internal.FaultyGet;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.HybridLogicalClock;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *       for {@code EVENTUAL}), and gets are confirmed.
  *   <li>Every operation is decided once, at most one wake-up delay after its deadline.
  *   <li>After healing, every client can read and write every key, and the replicas converge.
+ *   <li>A burst of operations succeeds soon after a pause, an overload or broken connections have ended.
  *   <li>Every read quorum meets each acknowledged version.
  *   <li>No operation, byte, send or repair is left in a client, and no unanswered request in a node.
  *   <li>Idle clients do nothing but refresh the ring, and closed clients do nothing at all.
@@ -123,6 +125,7 @@ public final class Simulation {
             checkQuiet();
             checkKeys();
             checkHistory();
+            checkRecovery();
             closeEverything();
         } else {
             violations.add(new Violation(Rule.NOT_READABLE, "(any)", unrest, List.of()));
@@ -245,6 +248,13 @@ public final class Simulation {
         }
     }
 
+    private void checkRecovery() {
+        final PlantedBug bug = options.plantedBug();
+        if (bug == PlantedBug.NONE || bug == PlantedBug.RETRIES_STARVE) {
+            violations.addAll(new RecoveryCheck(world, cluster, cluster.newDefaultClient(reads, protocol(bug))).run());
+        }
+    }
+
     /** Closes clients and nodes, and checks that no event stays scheduled. */
     private void closeEverything() {
         cluster.clients().forEach(ClientProcess::close);
@@ -326,6 +336,12 @@ public final class Simulation {
             case VERSION_VOTES_WITHOUT_VALUE -> withGet(FaultyGet.VERSION_VOTES_WITHOUT_VALUE);
             case HEDGE_COUNTS_AN_ANSWER_TWICE -> withGet(FaultyGet.HEDGE_COUNTS_AN_ANSWER_TWICE);
             case UNASKED_REPLICA_CONFIRMS -> withGet(FaultyGet.UNASKED_REPLICA_CONFIRMS);
+            case RETRIES_STARVE ->
+                new Protocol(
+                        new BudgetOnly(right.get()),
+                        new BudgetOnly(right.put()),
+                        new BudgetOnly(right.linearizablePut()),
+                        right.confirmCount());
             default -> right;
         };
     }

@@ -114,16 +114,16 @@ public enum FaultyGet implements QuorumMachine {
 
     private record Send(int replica, int attempt) {}
 
-    private static final class WithoutFirstReads implements Effects {
+    private static final class WithoutFirstReads extends ForwardingEffects {
         private final OperationState op;
-        private final Effects out;
+
         private final List<Send> reads = new ArrayList<>();
         /** Those that the made-up answers make needless. */
         private final List<Send> writeBacks = new ArrayList<>();
 
         WithoutFirstReads(final OperationState op, final Effects out) {
+            super(out);
             this.op = op;
-            this.out = out;
         }
 
         @Override
@@ -136,38 +136,8 @@ public enum FaultyGet implements QuorumMachine {
             } else if (kind == ReplicaRequest.REPAIR && !reads.isEmpty()) {
                 writeBacks.add(new Send(replica, attempt));
             } else {
-                out.send(replica, attempt, kind, deadlineNs);
+                super.send(replica, attempt, kind, deadlineNs);
             }
-        }
-
-        @Override
-        public boolean mayRepeat() {
-            return out.mayRepeat();
-        }
-
-        @Override
-        public boolean mayHedge(final boolean isLastChance) {
-            return out.mayHedge(isLastChance);
-        }
-
-        @Override
-        public void wakeAt(final long atNs) {
-            out.wakeAt(atNs);
-        }
-
-        @Override
-        public boolean stamp(final long aboveTimestamp, final long nodeWallMs) {
-            return out.stamp(aboveTimestamp, nodeWallMs);
-        }
-
-        @Override
-        public void decide(final int decision) {
-            out.decide(decision);
-        }
-
-        @Override
-        public void retire() {
-            out.retire();
         }
     }
 }
