@@ -1,17 +1,24 @@
 package io.quorate.jackson;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import com.fasterxml.jackson.datatype.jsr310.ser.ZonedDateTimeSerializer;
 import io.quorate.Codec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 
 /**
@@ -25,13 +32,27 @@ public final class JacksonCodec {
             .addModule(new JavaTimeModule())
             .addModule(new Jdk8Module())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+            .addModule(zoneIds())
             .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             // While an application is upgraded, its old version reads what the new one has written.
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
     private JacksonCodec() {}
+
+    /** Not by {@code WRITE_DATES_WITH_ZONE_ID}: that ignores a property's own pattern, which the reader then expects. */
+    private static SimpleModule zoneIds() {
+        return new SimpleModule("quorate-zone-ids")
+                .addSerializer(ZonedDateTime.class, new ZonedDateTimeSerializer(DateTimeFormatter.ISO_ZONED_DATE_TIME))
+                .addKeySerializer(ZonedDateTime.class, new JsonSerializer<>() {
+                    @Override
+                    public void serialize(
+                            final ZonedDateTime key, final JsonGenerator out, final SerializerProvider provider)
+                            throws IOException {
+                        out.writeFieldName(DateTimeFormatter.ISO_ZONED_DATE_TIME.format(key));
+                    }
+                });
+    }
 
     /**
      * Creates a codec that writes times in ISO 8601 with their offsets and zones, and an empty {@code Optional} as null. It skips properties that

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.Codec;
@@ -125,6 +126,17 @@ class JacksonCodecTest {
 
             assertEquals(written, codec.decode(codec.encode(written)), "seed " + seed);
         }
+    }
+
+    record Patterned(
+            @JsonFormat(pattern = "yyyy-MM-dd HH:mm:ssZ") ZonedDateTime at) {}
+
+    @Test
+    void shouldReadBackATimeWhenItsPropertyHasAPattern() {
+        final Codec<Patterned> codec = JacksonCodec.of(Patterned.class);
+        final Patterned written = new Patterned(ZonedDateTime.parse("2026-07-01T00:30+02:00"));
+
+        assertEquals(written, codec.decode(codec.encode(written)));
     }
 
     @Test
