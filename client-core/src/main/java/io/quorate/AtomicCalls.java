@@ -165,6 +165,11 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
         }
         final AtomicCall.Handler handler = new AtomicCall.Handler() {
             @Override
+            public boolean isUrgent() {
+                return whenFull == WhenFull.PASS;
+            }
+
+            @Override
             public @Nullable Patient patient() {
                 return patient;
             }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,16 @@ class LostMembersTest {
         serve(target, OURS, 1, "a:1", "b:1", "c:1");
 
         assertWorksAt(1);
+    }
+
+    @Test
+    void shouldStayWithItsMembersWhenOneAddressLeadsToAClone() {
+        serve("a:1", OURS, 1, "a:1", "b:1", "c:1");
+        rig.seeds("a:1", "service:1").peers(this::wire).start();
+
+        serve("service:1", OURS, 7, "d:1", "e:1", "f:1");
+
+        assertEquals(1, rig.engine().ringHealth().epoch());
     }
 
     private void assertWorksAt(final long epoch) {

@@ -66,6 +66,17 @@ class AtomicBurstTest {
     }
 
     @Test
+    void shouldNotOvertakeFuturesWhenACallBlocks() {
+        burst();
+        final CallOptions brief = CallOptions.DEFAULT.withTimeout(Duration.ofMillis(40));
+
+        final QuorateException late = assertThrows(
+                QuorateException.class, () -> client.atomic().with(brief).put("k599", "w"));
+
+        assertTrue(late.getMessage().contains("was not sent"), late.getMessage());
+    }
+
+    @Test
     void shouldEndEveryWaiterWhenTheClientCloses() {
         final List<CompletableFuture<AtomicResult>> puts = burst();
 

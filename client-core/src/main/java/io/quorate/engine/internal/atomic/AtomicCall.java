@@ -20,6 +20,11 @@ public final class AtomicCall extends Proposal {
 
         void onError(QuorateException error);
 
+        /** Whether it keeps or ends a lease, and so must not wait behind other calls. */
+        default boolean isUrgent() {
+            return false;
+        }
+
         /** Null unless the caller waits for room. */
         default @Nullable Patient patient() {
             return null;

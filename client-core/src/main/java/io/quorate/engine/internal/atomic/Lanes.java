@@ -79,9 +79,7 @@ final class Lanes {
     void begin(final AtomicCall call) {
         if (isClosed) {
             answers.fail(call, AtomicErrors.closed());
-        } else if (call.handler.patient() == null && !(backlog.isEmpty() && hasCapacity())) {
-            // Only futures wait here. The renewal of a lease must not, and blocking callers are limited by their
-            // threads.
+        } else if (!call.handler.isUrgent() && !(backlog.isEmpty() && hasCapacity())) {
             backlog.add(call);
         } else {
             start(call);

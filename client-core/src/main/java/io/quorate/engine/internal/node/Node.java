@@ -244,6 +244,11 @@ public final class Node {
         addresses.arrivedAt(descriptor.address());
     }
 
+    /** Whether it is connected to a peer that has proved to be this member. */
+    public boolean isServing() {
+        return connected && trust.isOpen();
+    }
+
     public boolean isConnected() {
         return connected;
     }
@@ -530,7 +535,8 @@ public final class Node {
             }
             was = connected;
             // A dial that met silence does not show that the node is down: it may be paused.
-            final boolean metSilence = probes.dialAgeNs() >= timing.attemptTimeoutNs();
+            final boolean metSilence =
+                    probes.dialAgeNs() >= Math.min(timing.attemptTimeoutNs(), timing.dialTimeoutNs() / 2);
             isReconnecting = state == ReplicaListener.DISCONNECTED && (was || (isReconnecting && metSilence));
             connected = false;
         }

@@ -218,6 +218,11 @@ final class RingAdoption {
         }
     }
 
+    /** A copy of the cluster has its history too, so that counts as proof only when no member is left. */
+    private boolean hasLostAllMembers(final Topology current) {
+        return members.all().stream().noneMatch(member -> current.includes(member) && member.isServing());
+    }
+
     private @Nullable String adoptFromMember(
             final Node node,
             final RingState state,
@@ -225,7 +230,7 @@ final class RingAdoption {
             final @Nullable RingSnapshot prepared,
             final List<Runnable> afterwards) {
         final Topology current = topology.get();
-        final boolean continues = current != null && choice.continues(state, current);
+        final boolean continues = current != null && choice.continues(state, current) && hasLostAllMembers(current);
         final String wrong = RingClaims.contradiction(node, state, store, current, members, continues);
         if (wrong != null) {
             node.trust().refute(wrong);
