@@ -17,6 +17,7 @@ import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.ring.HostPort;
 import io.quorate.ring.RingConfig;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -57,7 +58,7 @@ class TransportChoiceTest {
 
     @Test
     void shouldTakeGrpcWhenTheServerHasOnlyTheKvstoreContract() throws IOException {
-        final Server server = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
+        final Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new EmptyStore())
                 .build()
                 .start();
@@ -72,7 +73,7 @@ class TransportChoiceTest {
 
     @Test
     void shouldNameTheTimeoutWhenTheServerIsSilent() throws IOException {
-        try (ServerSocket silent = new ServerSocket(0, 0, new InetSocketAddress(HOST, 0).getAddress())) {
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             final Cli.Result result =
                     Cli.run("get", "k", "--dial-timeout=300ms", "--target=" + HOST + ":" + silent.getLocalPort());
 
@@ -103,7 +104,7 @@ class TransportChoiceTest {
 
     /** Forwards connections to a node, and tells their protocol by the first byte of the preface. */
     private static final class Relay implements AutoCloseable {
-        private final ServerSocket server = new ServerSocket(0, 0, new InetSocketAddress(HOST, 0).getAddress());
+        private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         private final Set<String> protocols = new CopyOnWriteArraySet<>();
 
         Relay(final int port, final boolean hasDirect) throws IOException {

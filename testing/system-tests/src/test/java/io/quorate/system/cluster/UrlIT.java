@@ -47,7 +47,8 @@ class UrlIT {
             final Cli.Result counted = Cli.run("atomic", "increment", "n", "--target=quorate+grpc://" + patient);
             final Cli.Result tooLong =
                     Cli.run("put", "--target=quorate://" + patient + "&max-value-bytes=2", "k", "abc");
-            final Cli.Result other = Cli.run("ring", "--target=quorate://" + patient, "--replication-factor=3");
+            final Cli.Result other =
+                    Program.run(temp, "ring", "--target=quorate://" + patient, "--replication-factor=3");
             final Cli.Result run = Cli.run("run", "--config", config.toString(), "--timeout=20s", "--print-config");
 
             assertEquals("Zoë", get.out().strip(), get.err());
@@ -96,7 +97,7 @@ class UrlIT {
                 List.of("quorate://127.0.0.1:1?timout=1s", "did you mean timeout?"),
                 List.of("quorate+redis://me:hunter2@127.0.0.1:1", "secrets come from files"),
                 List.of("quorate+embedded://", "name running servers"))) {
-            final Cli.Result get = Cli.run("get", "--target", each.get(0), "k");
+            final Cli.Result get = Program.run(temp, "get", "--target", each.get(0), "k");
 
             assertEquals(ExitCode.USAGE, get.exitCode());
             assertTrue(get.err().contains(each.get(1)) && !get.err().contains("hunter2"), get.err());
