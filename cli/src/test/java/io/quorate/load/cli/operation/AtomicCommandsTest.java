@@ -30,6 +30,8 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -52,6 +54,9 @@ class AtomicCommandsTest {
 
     private static final AtomicReference<Disk> DISK = new AtomicReference<>(Disk.WORKS);
 
+    /** Attempts that were sent while the disks lost them. One may reach a disk after it works again. */
+    private static final Set<Version> LOST = ConcurrentHashMap.newKeySet();
+
     private static TestNodes nodes;
 
     @BeforeAll
@@ -68,7 +73,10 @@ class AtomicCommandsTest {
         final InvocationHandler calls = (proxy, method, arguments) -> {
             final boolean fails =
                     switch (DISK.get()) {
-                        case WORKS -> false;
+                        case WORKS ->
+                            method.getName().equals("store")
+                                    && arguments[0] instanceof ReplicaRequest request
+                                    && LOST.contains(new Version(request.timestamp(), request.writerId()));
                         case DENIES_SUCCESS ->
                             method.getName().equals("read")
                                     && ((ReplicaRequest) arguments[0]).kind() == ReplicaRequest.READ_VERSION;
@@ -165,6 +173,9 @@ class AtomicCommandsTest {
             return AtomicOperations.change(afterwards == Disk.WORKS ? keys : hasty, key, () -> {
                 DISK.set(during);
                 final InDoubtException doubt = assertThrows(InDoubtException.class, () -> hasty.increment(key, 1));
+                if (during == Disk.LOSES) {
+                    LOST.addAll(doubt.attempts());
+                }
                 DISK.set(afterwards);
                 meanwhile.accept(keys);
                 throw doubt;
