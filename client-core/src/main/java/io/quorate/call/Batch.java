@@ -157,7 +157,7 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         while (true) {
             final long untilNs = deadlineNs;
             try {
-                event.get(untilNs - calls.env().nowNs() + BlockingCalls.MARGIN_NS, TimeUnit.NANOSECONDS);
+                Margin.get(event, untilNs - calls.env().nowNs(), BlockingCalls.MARGIN_NS);
                 return !isDone() && !aborted;
             } catch (final ExecutionException e) {
                 return false;

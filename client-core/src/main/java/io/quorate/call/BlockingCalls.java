@@ -160,7 +160,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
 
     private <T> T result(final String what, final BlockingCall<T> call, final long token, final long timeoutNs) {
         try {
-            if (!call.await(timeoutNs + marginNs)) {
+            if (!call.await(timeoutNs) && !Margin.await(marginNs, call::await)) {
                 calls.engine().cancel(token);
                 throw broken(what, timeoutNs);
             }
@@ -179,7 +179,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final BlockingCall<?> call, final long token, final String what, final InterruptedException interrupt) {
         calls.engine().cancel(token);
         try {
-            if (!call.await(marginNs)) {
+            if (!Margin.await(marginNs, call::await)) {
                 throw unknownAfterInterrupt(what, true, interrupt);
             }
         } catch (final InterruptedException again) {
@@ -201,7 +201,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
     public <T> T await(final CallFuture<T> future, final long timeoutNs, final String what) {
         try {
             future.awaitRoomAsNeeded();
-            return future.get(timeoutNs + marginNs, TimeUnit.NANOSECONDS);
+            return Margin.get(future, timeoutNs, marginNs);
         } catch (final ExecutionException e) {
             throw rethrow(e.getCause());
         } catch (final TimeoutException e) {
@@ -216,7 +216,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
     private <T> T afterInterrupt(final CallFuture<T> future, final String what) {
         future.abort();
         try {
-            return future.get(marginNs, TimeUnit.NANOSECONDS);
+            return Margin.get(future, 0, marginNs);
         } catch (final ExecutionException e) {
             throw rethrow(e.getCause());
         } catch (final TimeoutException | InterruptedException e) {

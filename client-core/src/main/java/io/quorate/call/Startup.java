@@ -182,7 +182,8 @@ public final class Startup<C> {
         @Nullable
         QuorateException await(final long dialTimeoutNs) {
             try {
-                if (ended.await(dialTimeoutNs + BlockingCalls.MARGIN_NS, TimeUnit.NANOSECONDS)) {
+                if (ended.await(dialTimeoutNs, TimeUnit.NANOSECONDS)
+                        || Margin.await(BlockingCalls.MARGIN_NS, ns -> ended.await(ns, TimeUnit.NANOSECONDS))) {
                     return error;
                 }
                 return new ConnectionFailedException(
