@@ -43,6 +43,18 @@ public final class AsyncAtomicKeys {
     }
 
     /**
+     * Returns a view whose writes set a TTL only if the key has no value. Otherwise they keep its expiry. So
+     * {@code increment} counts within a window of time.
+     *
+     * @param ttl how long a key lives from its creation, 1 ms to 100 years
+     * @return the view; this one stays as it is
+     * @throws IllegalArgumentException if the TTL is out of range
+     */
+    public AsyncAtomicKeys withInitialTtl(final Duration ttl) {
+        return new AsyncAtomicKeys(calls.withInitialTtl(ttl));
+    }
+
+    /**
      * Returns a view with another timeout or executor.
      *
      * @param options settings for its calls
@@ -224,6 +236,16 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<AtomicResult> increment(final byte[] key, final long delta) {
         return calls.increment(key, delta);
+    }
+
+    /**
+     * Like {@link AtomicKeys#fateOf(InDoubtException)}.
+     *
+     * @param doubt the failure
+     * @return what became of the change
+     */
+    public CompletableFuture<AtomicFate> fateOf(final InDoubtException doubt) {
+        return calls.fateOf(doubt);
     }
 
     /**

@@ -7,14 +7,18 @@ import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.slot.Patient;
 import io.quorate.error.ErrorDetails;
+import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
+import io.quorate.error.internal.KeyAttempts;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Lineage;
+import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.AtomicStates;
+import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,17 +38,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param calls the client's calls
  * @param options timeout and executor
- * @param ttlMs the TTL of writes, 0 for none
+ * @param ttl the TTL of writes
  * @param whenFull what they do without room
  */
-record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFull) {
+record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull) {
 
     /** What an operation does if the client has no room for it. */
     enum WhenFull {
         FAIL,
-        WAIT,
-        /** For a lease: waiting callers would otherwise take all room, and it would be lost. There is one at a time. */
-        PASS
+        WAIT
     }
 
     private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
@@ -52,27 +54,34 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
     /** What decoding puts in the place of malformed bytes. */
     private static final int REPLACEMENT = 0xFFFD;
 
-    AtomicCalls withTtl(final Duration ttl) {
+    AtomicCalls withTtl(final Duration time) {
+        return new AtomicCalls(calls, options, Ttl.of(checkedMs(time)), whenFull);
+    }
+
+    AtomicCalls withInitialTtl(final Duration time) {
+        return new AtomicCalls(calls, options, new Ttl(checkedMs(time), true), whenFull);
+    }
+
+    private static long checkedMs(final Duration ttl) {
         if (ttl.compareTo(SHORTEST_TTL) < 0 || ttl.compareTo(LONGEST_TTL) > 0) {
             throw new IllegalArgumentException(
                     "ttl=" + ttl + " must be 1 ms to 100 years: leave it out for a value that never expires");
         }
-        return new AtomicCalls(
-                calls, options, ttl.plusNanos(SHORTEST_TTL.toNanos() - 1).toMillis(), whenFull);
+        return roundedUpMs(ttl);
+    }
+
+    static long roundedUpMs(final Duration time) {
+        return time.plusNanos(SHORTEST_TTL.toNanos() - 1).toMillis();
     }
 
     AtomicCalls with(final CallOptions newOptions) {
-        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttlMs, whenFull);
+        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttl, whenFull);
     }
 
     /** A thread that waits needs no executor. */
     AtomicCalls blocking() {
         return new AtomicCalls(
-                calls, CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())), ttlMs, WhenFull.WAIT);
-    }
-
-    AtomicCalls ofLease() {
-        return new AtomicCalls(calls, options, ttlMs, WhenFull.PASS);
+                calls, CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())), ttl, WhenFull.WAIT);
     }
 
     long timeoutNs() {
@@ -98,7 +107,7 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
 
     CallFuture<AtomicResult> put(final byte[] key, final byte[] value, final UnaryOperator<Change> condition) {
         final byte[] copy = value.clone();
-        return change(key, copy, condition.apply(Changes.put(copy, ttlMs)));
+        return change(key, copy, condition.apply(Changes.put(copy, ttl)));
     }
 
     CallFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
@@ -107,7 +116,7 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
     }
 
     Change updateBy(final UnaryOperator<byte @Nullable []> function) {
-        return Changes.update(function, ttlMs, engine()::invalid);
+        return Changes.update(function, ttl, engine()::invalid);
     }
 
     UnaryOperator<byte @Nullable []> onText(final UnaryOperator<@Nullable String> function) {
@@ -128,7 +137,7 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
     }
 
     CallFuture<AtomicResult> increment(final byte[] key, final long delta) {
-        return change(key, null, Changes.increment(delta, ttlMs));
+        return change(key, null, Changes.increment(delta, ttl));
     }
 
     CallFuture<AtomicResult> change(final byte[] key, final byte @Nullable [] value, final Change change) {
@@ -138,7 +147,19 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
                 (handler, leftNs) -> engine().change(key.clone(), value, change, leftNs, handler));
     }
 
+    CallFuture<AtomicFate> fateOf(final InDoubtException doubt) {
+        if (doubt.attempts() instanceof KeyAttempts attempts) {
+            return fateOf(attempts.key(), attempts);
+        }
+        throw new IllegalArgumentException(
+                "the exception knows no key, since no client of this process has thrown it: pass the key and the attempts");
+    }
+
     CallFuture<AtomicFate> fateOf(final byte[] key, final List<Version> attempts) {
+        if (attempts instanceof KeyAttempts known && !Arrays.equals(known.key(), Objects.requireNonNull(key, "key"))) {
+            throw new IllegalArgumentException("the attempts were on key \"" + KeyText.of(known.key()) + "\", not on \""
+                    + KeyText.of(key) + "\": pass the InDoubtException itself");
+        }
         final List<Version> asked = List.copyOf(attempts);
         if (asked.isEmpty()) {
             throw new IllegalArgumentException("attempts is empty: pass the attempts() of the InDoubtException");
@@ -160,15 +181,7 @@ record AtomicCalls(Calls calls, CallOptions options, long ttlMs, WhenFull whenFu
             final BiFunction<AtomicCall.Handler, Long, AtomicCall> start) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
         final Patient patient = whenFull == WhenFull.FAIL ? null : new Patient();
-        if (patient != null && whenFull == WhenFull.PASS) {
-            patient.turn(Patient.Turn.HOLDS_ROOM);
-        }
         final AtomicCall.Handler handler = new AtomicCall.Handler() {
-            @Override
-            public boolean isUrgent() {
-                return whenFull == WhenFull.PASS;
-            }
-
             @Override
             public @Nullable Patient patient() {
                 return patient;

@@ -1,5 +1,10 @@
 package io.quorate;
 
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.Outcome;
+import io.quorate.error.UndecodableValueException;
+import io.quorate.validation.KeyText;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -41,7 +46,16 @@ record AtomicKeyMap<V>(AtomicKeys keys, MapFormat<V> format) implements AtomicMa
             final V next = function.apply(format.decode(key, bytes, version).orElse(null));
             return next == null ? null : format.encodeReadable(key, next);
         });
-        return decode(key, result.value());
+        try {
+            return decode(key, result.value());
+        } catch (final UndecodableValueException e) {
+            // The codec has decoded the same bytes before the write.
+            throw new UndecodableValueException(
+                    "the update of key \"" + KeyText.of(format.key(key))
+                            + "\" was applied, but then its codec failed: do not repeat it",
+                    e.key(),
+                    new ErrorDetails(Outcome.INDETERMINATE, result.value().version(), false, List.of(), e.getCause()));
+        }
     }
 
     private Optional<V> decode(final String key, final AtomicValue value) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * exception.
  *
  * <p><b>Errors.</b> An operation that fails with the outcome {@link io.quorate.error.Outcome#NOT_APPLIED} has changed
- * nothing. An {@link InDoubtException} says that it may have; {@link #fateOf(String, List)} finds out.
+ * nothing. An {@link InDoubtException} says that it may have; {@link #fateOf(InDoubtException)} finds out.
  *
  * <p><b>Threads.</b> Immutable and thread-safe. Calls block like those of {@link QuorateClient}. Callers that change the
  * same key at the same time share their round trips.
@@ -58,6 +58,18 @@ public final class AtomicKeys {
      */
     public AtomicKeys withTtl(final Duration ttl) {
         return new AtomicKeys(settings.withTtl(ttl));
+    }
+
+    /**
+     * Returns a view whose writes set a TTL only if the key has no value. Otherwise they keep its expiry. So
+     * {@code increment} counts within a window of time.
+     *
+     * @param ttl how long a key lives from its creation, 1 ms to 100 years
+     * @return the view; this one stays as it is
+     * @throws IllegalArgumentException if the TTL is out of range
+     */
+    public AtomicKeys withInitialTtl(final Duration ttl) {
+        return new AtomicKeys(settings.withInitialTtl(ttl));
     }
 
     /**
@@ -252,9 +264,19 @@ public final class AtomicKeys {
     }
 
     /**
-     * Settles a change that was in doubt, in this client or any other. Ask within a minute.
+     * Settles a change that was in doubt, also that of a {@linkplain #map map}. Ask within a minute.
      *
-     * @param key text, encoded as UTF-8
+     * @param doubt the failure
+     * @return what became of the change
+     */
+    public AtomicFate fateOf(final InDoubtException doubt) {
+        return await("fateOf", () -> calls.fateOf(doubt));
+    }
+
+    /**
+     * Like {@link #fateOf(InDoubtException)}, for a change of any process.
+     *
+     * @param key text, encoded as UTF-8. It must be the whole key: that of a map is the map's name, a {@code /}, and its key
      * @param attempts {@link InDoubtException#attempts()} of the failure
      * @return what became of the change
      */
@@ -275,17 +297,32 @@ public final class AtomicKeys {
 
     /**
      * Acquires a lease, and renews it in the background until it is closed or lost. Read what a {@link Lease} cannot
-     * promise.
+     * promise. Waiters get it in the order in which they have queued.
      *
      * @param name the atomic key that stands for the lease; write it in no other way
      * @param ttl how long the lease outlasts its last renewal, 100 ms to 24 hours
      * @param wait how long to wait while another holds it, 0 to 24 hours
-     * @return the lease; empty if another has held it all the time
+     * @return the lease; empty if others have held it, or were ahead in its queue, all the time
      * @throws QuorateException if the cluster has failed the last try, or the thread is interrupted
      * @throws IllegalArgumentException if a time is out of range
      */
     public Optional<Lease> acquire(final String name, final Duration ttl, final Duration wait) {
-        return new LeaseAcquisition(calls, blocking, name, ttl).await(wait);
+        return acquire(name, ttl, wait, Duration.ZERO);
+    }
+
+    /**
+     * Like {@link #acquire(String, Duration, Duration)}, with a minimum hold. So a short job that several machines start
+     * at about the same time runs once.
+     *
+     * @param name the atomic key that stands for the lease; write it in no other way
+     * @param ttl how long the lease outlasts its last renewal, 100 ms to 24 hours
+     * @param wait how long to wait while another holds it, 0 to 24 hours
+     * @param atLeast the name stays taken so long by the cluster's clocks, even if the holder closes the lease or dies; 0
+     *     to 24 hours. {@link Lease#close()} does not wait for that
+     * @return the lease; empty if others have held it, or were ahead in its queue, all the time
+     */
+    public Optional<Lease> acquire(final String name, final Duration ttl, final Duration wait, final Duration atLeast) {
+        return Lease.acquire(calls, blocking, name, ttl, wait, atLeast);
     }
 
     /**

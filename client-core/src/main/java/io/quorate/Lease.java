@@ -2,12 +2,13 @@ package io.quorate;
 
 import io.quorate.call.BlockingCalls;
 import io.quorate.call.ManagedFuture;
+import io.quorate.engine.internal.atomic.LeaseHolder;
+import io.quorate.engine.internal.atomic.LeaseWaiter;
 import io.quorate.error.QuorateException;
-import io.quorate.quorum.internal.atomic.Change;
-import io.quorate.quorum.internal.atomic.Changes;
-import io.quorate.time.Env;
 import io.quorate.validation.KeyText;
+import io.quorate.validation.OptionChecks;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -25,47 +26,62 @@ import org.slf4j.LoggerFactory;
  */
 public final class Lease implements AutoCloseable {
 
-    private static final int RENEWALS_PER_TTL = 3;
-
-    /** The holder gives up this share of the TTL early, for clocks that differ a little. */
-    private static final int MARGIN_SHARE = 10;
-
-    private static final int RETRY_SHARE = 20;
+    private static final Duration SHORTEST_TTL = Duration.ofMillis(100);
 
     private final AtomicCalls calls;
     private final BlockingCalls blocking;
-    private final Env env;
     private final String name;
-    private final byte[] holder;
-    private final long token;
-    private final long ttlNs;
-    private final ManagedFuture<String> loss;
-    private final AtomicBoolean isOver = new AtomicBoolean();
+    private final LeaseHolder holder;
+    private final LossFutures loss;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    /** On the monotonic clock, counted from before the request, so that it ends before the key expires. */
-    private volatile long heldUntilNs;
+    private Lease(final AtomicCalls calls, final BlockingCalls blocking, final String name, final LeaseHolder holder) {
+        this.calls = calls;
+        this.blocking = blocking;
+        this.name = name;
+        this.holder = holder;
+        this.loss = new LossFutures(new ManagedFuture<>(calls.calls(), null)::newIncompleteFuture);
+        holder.onLoss(loss::complete);
+    }
 
-    /** Makes one step of seeing that the lease is held and extending it, so that a lapsed lease never comes back. */
-    private final Object extending = new Object();
-
-    private volatile Runnable cancelTimer = () -> {};
-
-    Lease(
+    static Optional<Lease> acquire(
             final AtomicCalls calls,
             final BlockingCalls blocking,
             final String name,
-            final byte[] holder,
-            final long token,
-            final long ttlNs) {
-        this.calls = calls;
-        this.blocking = blocking;
-        this.env = calls.calls().env();
-        this.name = name;
-        this.holder = holder;
-        this.token = token;
-        this.ttlNs = ttlNs;
-        this.loss = new ManagedFuture<>(calls.calls(), null);
+            final Duration ttl,
+            final Duration wait,
+            final Duration atLeast) {
+        OptionChecks.durationNs("ttl", ttl, SHORTEST_TTL);
+        OptionChecks.durationOrZeroNs("atLeast", atLeast);
+        final LeaseWaiter.Request request = new LeaseWaiter.Request(
+                AtomicCalls.roundedUpMs(ttl),
+                AtomicCalls.roundedUpMs(atLeast),
+                OptionChecks.durationOrZeroNs("wait", wait),
+                calls.timeoutNs());
+        blocking.check("acquire");
+        final LeaseWaiter waiter = calls.engine().newWaiter(calls.key(name), request);
+        calls.calls().entrance().awaitOpen(calls.calls().env().nowNs() + calls.timeoutNs());
+
+        final ManagedFuture<Optional<LeaseHolder>> future = new ManagedFuture<>(calls.calls(), null);
+        future.onAbort(waiter::cancel);
+        final CompletableFuture<Optional<LeaseHolder>> result = waiter.start();
+        final var unused = result.whenComplete((holder, error) -> end(future, holder, error));
+        try {
+            return blocking.await(future, request.longestNs(), "acquire")
+                    .map(holder -> new Lease(calls, blocking, name, holder));
+        } catch (final RuntimeException e) {
+            // A lease that comes too late for its caller must not be renewed for ever.
+            final var unusedToo = result.thenAccept(late -> late.ifPresent(holder -> holder.release(error -> {})));
+            throw e;
+        }
+    }
+
+    private static <T> void end(final ManagedFuture<T> future, final T result, final @Nullable Throwable error) {
+        if (error == null) {
+            future.resolve(result);
+        } else {
+            future.reject(error);
+        }
     }
 
     /** {@return the name that it was acquired by} */
@@ -80,23 +96,22 @@ public final class Lease implements AutoCloseable {
      *     through a floating-point number
      */
     public long token() {
-        return token;
+        return holder.token();
     }
 
     /** {@return whether the lease was held a moment ago; once false, it stays false} */
     public boolean isHeld() {
-        synchronized (extending) {
-            return !isOver.get() && env.nowNs() - heldUntilNs < 0;
-        }
+        return holder.isHeld();
     }
 
     /**
      * Tells of the loss of the lease: it could not be renewed in time, its key was changed, or the client was closed.
+     * It may be polled: after some calls, it returns futures that it has returned before, and on which nothing depends.
      *
      * @return completes with the reason, on a thread that the client needs; never if the lease is closed first
      */
     public CompletableFuture<String> lost() {
-        return loss.copy();
+        return loss.next();
     }
 
     /**
@@ -111,13 +126,13 @@ public final class Lease implements AutoCloseable {
         if (!isClosed.compareAndSet(false, true)) {
             return;
         }
-        isOver.set(true);
-        cancelTimer.run();
+
         // An interrupt is the usual reason to release, and must not prevent it.
         final boolean wasInterrupted = Thread.interrupted();
         try {
-            final Change release = Changes.ifValue(holder, Changes.DELETE);
-            blocking.await(calls.change(calls.key(name), null, release), calls.timeoutNs(), "close");
+            final ManagedFuture<Lease> released = new ManagedFuture<>(calls.calls(), null);
+            holder.release(error -> end(released, this, error));
+            blocking.await(released, calls.timeoutNs(), "close");
         } catch (final QuorateException e) {
             LoggerFactory.getLogger(Lease.class)
                     .info("lease {} was not released, and expires by itself: {}", this, e.getMessage());
@@ -128,68 +143,8 @@ public final class Lease implements AutoCloseable {
         }
     }
 
-    /** The key was written by a request from that instant. Returns false if that is too long ago. */
-    boolean begin(final long askedNs) {
-        heldUntilNs = endOf(askedNs);
-        if (!isHeld()) {
-            return false;
-        }
-        renewAt(askedNs + ttlNs / RENEWALS_PER_TTL);
-        return true;
-    }
-
-    private boolean extend(final long askedNs) {
-        synchronized (extending) {
-            final boolean isHeld = isHeld();
-            if (isHeld) {
-                heldUntilNs = endOf(askedNs);
-            }
-            return isHeld;
-        }
-    }
-
-    private long endOf(final long askedNs) {
-        return askedNs + ttlNs - ttlNs / MARGIN_SHARE;
-    }
-
-    private void renewAt(final long atNs) {
-        cancelTimer = calls.engine().schedule(atNs - heldUntilNs < 0 ? atNs : heldUntilNs, this::renew);
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // onRenewal takes the result and the error
-    private void renew() {
-        final long askedNs = env.nowNs();
-        final long leftNs = heldUntilNs - askedNs;
-        if (!calls.engine().isRunning()) {
-            lose("the client was closed");
-        } else if (leftNs <= 0) {
-            lose("it could not be renewed within its TTL");
-        } else if (!isOver.get()) {
-            // Ends with the lease at the latest, so that the notice of a loss is on time.
-            calls.with(CallOptions.DEFAULT.withTimeout(Duration.ofNanos(Math.min(leftNs, calls.timeoutNs()))))
-                    .change(calls.key(name), holder, Changes.ifValue(holder, Changes.put(holder, calls.ttlMs())))
-                    .whenComplete((result, error) -> onRenewal(askedNs, result));
-        }
-    }
-
-    private void onRenewal(final long askedNs, final @Nullable AtomicResult result) {
-        if (result != null && !result.applied()) {
-            lose("its key has expired, or was changed by somebody else");
-        } else if (result != null && extend(askedNs)) {
-            renewAt(askedNs + ttlNs / RENEWALS_PER_TTL);
-        } else if (!isOver.get()) {
-            renewAt(env.nowNs() + ttlNs / RETRY_SHARE);
-        }
-    }
-
-    private void lose(final String reason) {
-        if (isOver.compareAndSet(false, true)) {
-            loss.resolve(reason);
-        }
-    }
-
     @Override
     public String toString() {
-        return '"' + KeyText.of(calls.key(name)) + "\" with token " + token;
+        return '"' + KeyText.of(calls.key(name)) + "\" with token " + token();
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.metrics.MetricsView;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.Consistency;
+import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.validation.KeyText;
 import io.quorate.validation.OptionChecks;
@@ -62,7 +63,7 @@ public final class QuorateClient implements AutoCloseable {
         this.blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
         this.async = new AsyncQuorateClient(neverBlocking);
         this.callbacks = new CallbackQuorateClient(neverBlocking);
-        this.atomic = new AtomicKeys(new AtomicCalls(calls, CallOptions.DEFAULT, 0, AtomicCalls.WhenFull.FAIL));
+        this.atomic = new AtomicKeys(new AtomicCalls(calls, CallOptions.DEFAULT, Ttl.NONE, AtomicCalls.WhenFull.FAIL));
     }
 
     /**

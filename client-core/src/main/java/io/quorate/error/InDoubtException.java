@@ -1,12 +1,13 @@
 package io.quorate.error;
 
+import io.quorate.error.internal.KeyAttempts;
 import io.quorate.version.Version;
 import java.util.List;
 
 /**
  * Thrown if a change of an atomic key may or may not have been applied. It is never applied twice, and the client no
- * longer tries. Pass {@link #attempts()} to {@code AtomicKeys.fateOf} to learn what became of it. The cause says why the
- * operation failed.
+ * longer tries. Pass it to {@code AtomicKeys.fateOf} to learn what became of it. The cause says why the
+ * operation failed; the outcome of the cause says nothing of the change.
  */
 public final class InDoubtException extends QuorateException {
 
@@ -24,7 +25,7 @@ public final class InDoubtException extends QuorateException {
     public InDoubtException(final String message, final List<Version> attempts, final QuorateException cause) {
         // Not retryable: the same call again would be a second change.
         super(message, new ErrorDetails(Outcome.INDETERMINATE, null, false, cause.answers(), cause));
-        this.attempts = List.copyOf(attempts);
+        this.attempts = attempts instanceof KeyAttempts ? attempts : List.copyOf(attempts);
     }
 
     /** {@return the versions under which the change was sent; any client can ask for their fate} */

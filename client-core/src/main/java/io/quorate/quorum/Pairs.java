@@ -18,8 +18,7 @@ final class Pairs {
     private final byte kind;
     private final Version version;
 
-    /** The client cannot make a ballot that is dated later. */
-    private final long latestBallotMs;
+    private final long ownMs;
 
     private final long askedNs;
     private final Version[] promises = new Version[OperationLimits.MAX_REPLICAS];
@@ -35,10 +34,10 @@ final class Pairs {
 
     long patientUntilNs;
 
-    Pairs(final byte kind, final Version version, final long latestBallotMs, final long askedNs) {
+    Pairs(final byte kind, final Version version, final long ownMs, final long askedNs) {
         this.kind = kind;
         this.version = version;
-        this.latestBallotMs = latestBallotMs;
+        this.ownMs = ownMs;
         this.askedNs = askedNs;
     }
 
@@ -96,12 +95,26 @@ final class Pairs {
     /** Bit mask of the replicas that have refused because of a version from the future, which no new ballot can beat. */
     int blocked() {
         int blocked = 0;
-        for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
+        for (int rest = ahead(); rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
-            final boolean isAhead = HybridLogicalClock.wallMsOf(highestTimestamp(1 << replica)) > latestBallotMs;
-            blocked |= isAhead && !isGranted(replica) ? 1 << replica : 0;
+            blocked |= isGranted(replica) ? 0 : 1 << replica;
         }
         return blocked;
+    }
+
+    /** Bit mask of the replicas that have a version later than any ballot that this client can make. */
+    private int ahead() {
+        long slowestMs = Long.MAX_VALUE;
+        for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
+            slowestMs = Math.min(slowestMs, clocksMs[Integer.numberOfTrailingZeros(rest)]);
+        }
+        final long latestMs = Clocks.followFromMs(ownMs, slowestMs) + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS;
+        int ahead = 0;
+        for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
+            final int replica = Integer.lowestOneBit(rest);
+            ahead |= HybridLogicalClock.wallMsOf(highestTimestamp(replica)) > latestMs ? replica : 0;
+        }
+        return ahead;
     }
 
     /** The highest timestamp of a promise or state among some replicas that have answered. */
@@ -131,7 +144,7 @@ final class Pairs {
                 versionOf(found.candidate),
                 found.candidate.result == ReplicaReply.VALUE ? found.value.toByteArray() : null,
                 promise,
-                highestTimestamp(answeredMask & ~blocked()),
+                highestTimestamp(answeredMask & ~ahead()),
                 purgedUpTo,
                 new Clocks(Arrays.copyOf(clocks, count), askedNs, nowNs));
     }

@@ -3,7 +3,6 @@ package io.quorate.quorum;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.Objects;
 
@@ -37,7 +36,7 @@ public final class PhaseMachine implements QuorumMachine {
      */
     public static void prepare(
             final OperationState op, final byte kind, final Version version, final long wallMs, final long nowNs) {
-        op.pairs = new Pairs(kind, version, wallMs + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS, nowNs);
+        op.pairs = new Pairs(kind, version, wallMs, nowNs);
         op.write.version(version.timestamp(), version.writerId());
         op.write.storing = kind != ReplicaRequest.READ_PAIR;
     }

@@ -2,7 +2,6 @@ package io.quorate.quorum;
 
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Ballots;
-import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
@@ -11,6 +10,7 @@ import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Proposer;
 import io.quorate.quorum.internal.atomic.Reader;
+import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
@@ -49,7 +49,11 @@ final class SearchedClient {
         }
     }
 
+    private static final long STEP_NS = 1_000;
+
+    /** Operations are dated this late, so that they never time out, although one step outlasts their wait for an open round. */
     private static final long FAR_NS = Long.MAX_VALUE / 4;
+
     private static final long FIRST_TIMESTAMP = HybridLogicalClock.of(1_000_000, 0);
 
     final Role role;
@@ -89,7 +93,7 @@ final class SearchedClient {
                 : phase.kind() == ReplicaRequest.READ_PAIR
                         ? result.promise().compareTo(result.version()) <= 0
                                 ? result.version() + Arrays.toString(result.state())
-                                : "later"
+                                : "later " + result.promise()
                         : "lost " + result.outbidTimestamp();
         return successors.computeIfAbsent(
                 key,
@@ -116,9 +120,9 @@ final class SearchedClient {
         void settle() {
             while (phase == null && told.size() < role.operationCount()) {
                 if (machine.isIdle() && role.reads()) {
-                    machine = new Reader(new Proposal(Change.NONE, FAR_NS));
+                    machine = new Reader(new Proposal(Changes.GET, FAR_NS, STEP_NS));
                 } else if (machine.isIdle()) {
-                    proposer.add(new Proposal(Changes.increment(role.delta(), 0), FAR_NS));
+                    proposer.add(new Proposal(Changes.increment(role.delta(), Ttl.NONE), FAR_NS, STEP_NS));
                 }
                 final List<Proposal> open = machine.waiting();
                 if (phaseCount == role.maxPhases()) {
@@ -126,7 +130,7 @@ final class SearchedClient {
                     return;
                 }
                 // Past any pause.
-                nowNs += 1_000;
+                nowNs += STEP_NS;
                 machine.proceed(this);
             }
         }
@@ -189,6 +193,16 @@ final class SearchedClient {
         public void propose(final Proposal get) {
             machine = proposer;
             proposer.add(get);
+        }
+
+        @Override
+        public void read(final Proposal get) {
+            machine = new Reader(get);
+        }
+
+        @Override
+        public boolean hadValue() {
+            return false;
         }
     }
 }

@@ -353,6 +353,124 @@ final class AtomicKeysTest {
         assertEquals("the client was closed", closed.lost().get(60, TimeUnit.SECONDS));
     }
 
+    @Test
+    void shouldOnlyReadWhenAnOperationLeavesAnAbsentKeyAbsent() {
+        final Version other = keys.put("other", "1").value().version();
+
+        assertEquals(
+                1,
+                phasesOf(() -> assertFalse(
+                        keys.withTtl(HOUR).update("key", user -> user).applied())));
+        assertEquals(
+                1, phasesOf(() -> assertFalse(keys.replace("key", "1", other).applied())));
+        assertEquals(1, phasesOf(() -> assertFalse(keys.delete("key", other).applied())));
+        assertEquals(1, phasesOf(() -> assertFalse(keys.delete("key").applied())));
+        assertEquals(
+                1, phasesOf(() -> assertThrows(NullPointerException.class, () -> keys.update("key", String::trim))));
+        assertEquals(1, phasesOf(() -> assertEquals(AtomicFate.UNKNOWN, keys.fateOf("key", List.of(other)))));
+    }
+
+    @Test
+    void shouldSaveTheFirstReadWhenItHasSeenTheKeysValue() {
+        connect(new AtomicLong(-1_000)).atomic().put("key", "1");
+        final Version seen = keys.get("key").version();
+
+        assertEquals(2, phasesOf(() -> keys.replace("key", "2", seen)));
+    }
+
+    @Test
+    void shouldCountWithinAWindowWhenTheTtlIsInitial() {
+        final AtomicKeys window = keys.withInitialTtl(HOUR);
+        final Instant end = window.increment("key", 1).value().expiresAt();
+        nodeClock.aheadMs().set(HOUR.toMillis() / 2);
+        assertEquals(end, window.async().increment("key", 1).join().value().expiresAt());
+        assertEquals(end, window.update("key", text -> text).value().expiresAt());
+        assertEquals(end, window.put("key", "7").value().expiresAt());
+
+        nodeClock.aheadMs().set(HOUR.toMillis() + PATIENT.toMillis());
+        final AtomicValue next = window.increment("key", 1).value();
+
+        assertEquals(1, next.number());
+        assertTrue(next.expiresAt().isAfter(end.plus(HOUR)));
+    }
+
+    @Test
+    void shouldLetBothWriteWhenTheirClocksAreAtOppositeLimits() {
+        final List<QuorateClient> both = new ArrayList<>();
+        for (final long aheadMs : List.of(9_900L, -9_900L)) {
+            both.add(QuorateClient.builder()
+                    .target(String.join(",", cluster.addresses()))
+                    .transport(cluster.transport())
+                    .env(new MovableEnv(new AtomicLong(aheadMs)))
+                    .consistency(Consistency.LINEARIZABLE)
+                    .requestTimeout(PATIENT)
+                    .connect());
+        }
+        clients.addAll(both);
+
+        for (int i = 0; i < 6; i++) {
+            both.get(i % 2).put("plain", "value " + i);
+            assertEquals("value " + i, client.get("plain").text());
+        }
+        for (int i = 0; i < 6; i++) {
+            assertEquals(
+                    i + 1, both.get(i % 2).atomic().increment("key", 1).value().number());
+        }
+    }
+
+    /** An interrupt amid the accept, which only the first node gets in time. */
+    @Test
+    void shouldSettleTheRightKeyWhenAMapsChangeWasInDoubt() {
+        final AtomicMap<Long> stock = keys.map("stock", Codec.LONG);
+        stock.put("tea", 10L);
+        keys.put("tea", "another key");
+        final Thread caller = Thread.currentThread();
+        final OperationCancelledException cancelled = assertThrows(
+                OperationCancelledException.class,
+                () -> stock.update("tea", count -> {
+                    cluster.node(1).pause();
+                    cluster.node(2).pause();
+                    caller.interrupt();
+                    return count - 1;
+                }));
+        assertTrue(Thread.interrupted());
+        cluster.node(1).resume();
+        final InDoubtException doubt = assertInstanceOf(InDoubtException.class, cancelled.getCause());
+
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> keys.fateOf("tea", doubt.attempts()))
+                .getMessage()
+                .contains("stock/tea"));
+        assertEquals(AtomicFate.APPLIED, keys.fateOf(doubt));
+        assertEquals(AtomicFate.APPLIED, keys.fateOf("stock/tea", List.copyOf(doubt.attempts())));
+    }
+
+    @Test
+    void shouldKeepFewFuturesAndTellEveryListenerWhenLostIsPolled() throws Exception {
+        final Lease lease = keys.acquire("leader", HOUR, Duration.ZERO).orElseThrow();
+        final Set<CompletableFuture<String>> polled = new HashSet<>();
+        IntStream.range(0, 10_000).forEach(i -> polled.add(lease.lost()));
+        final CompletableFuture<String> listener = lease.lost().thenApply(reason -> reason);
+        lease.lost().cancel(false);
+        assertFalse(lease.lost().isDone());
+
+        client.close(Duration.ZERO);
+
+        assertTrue(polled.size() < 100);
+        assertEquals("the client was closed", listener.get(60, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void shouldKeepTheNameTakenWhenALeaseIsClosedBeforeItsMinimumHold() {
+        final String longest = "n".repeat(KeyValuePolicy.ORIGINAL_MAX_KEY_BYTES);
+        keys.acquire(longest, PATIENT, Duration.ZERO, HOUR).orElseThrow().close();
+        nodeClock.aheadMs().set(HOUR.toMillis() / 2);
+        assertEquals(Optional.empty(), keys.acquire(longest, PATIENT, Duration.ofMillis(50)));
+
+        nodeClock.aheadMs().set(HOUR.toMillis() + PATIENT.toMillis());
+
+        assertTrue(keys.acquire(longest, PATIENT, Duration.ZERO).isPresent());
+    }
+
     /** The machine's environment, with a wall clock that a test sets. */
     private record MovableEnv(SystemEnv real, AtomicLong aheadMs) implements Env {
 

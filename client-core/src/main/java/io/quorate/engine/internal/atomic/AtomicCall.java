@@ -53,12 +53,17 @@ public final class AtomicCall extends Proposal {
             final long beginNs,
             final long timeoutNs,
             final Handler handler) {
-        super(change, beginNs + timeoutNs);
+        super(change, beginNs, timeoutNs);
         this.kind = kind;
         this.key = key;
         this.bytes = bytes;
         this.beginNs = beginNs;
         this.latestBeginNs = OperationLimits.latestBeginNs(beginNs, beginNs + timeoutNs);
         this.handler = handler;
+    }
+
+    @Override
+    protected boolean isUrgent() {
+        return handler.isUrgent();
     }
 }

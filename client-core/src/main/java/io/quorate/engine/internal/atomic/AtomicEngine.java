@@ -16,11 +16,11 @@ import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.time.Env;
 import io.quorate.validation.KeyValuePolicy;
-import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +40,7 @@ public final class AtomicEngine {
     private final OperationAccounting accounting;
     private final ClientMetrics metrics;
     private final GuardedListener listener;
+    private final Stamps stamps;
     private final Lanes lanes;
 
     /** {@code onTimeout} is told the timeout of each operation. */
@@ -64,6 +65,7 @@ public final class AtomicEngine {
         this.accounting = accounting;
         this.metrics = metrics;
         this.listener = listener;
+        this.stamps = stamps;
         final BallotSource ballots = new BallotSource(env, stamps);
         final Answers answers = new Answers(env, inFlight, ballots, accounting, listener);
         this.lanes = new Lanes(
@@ -72,11 +74,11 @@ public final class AtomicEngine {
 
     /** Starts a get. The key must never change. */
     public AtomicCall get(final byte[] key, final long timeoutNs, final AtomicCall.Handler handler) {
-        return begin(OperationKind.ATOMIC_GET, key, null, Change.NONE, timeoutNs, handler);
+        return change(key, null, Changes.GET, timeoutNs, handler);
     }
 
     /**
-     * Starts an operation that takes part in a round.
+     * Starts an operation.
      *
      * @param key the key, which must never change
      * @param value what the change writes, if that is known: it is checked and counted before anything is sent
@@ -87,7 +89,7 @@ public final class AtomicEngine {
             final Change change,
             final long timeoutNs,
             final AtomicCall.Handler handler) {
-        return begin(OperationKind.ATOMIC_WRITE, key, value, change, timeoutNs, handler);
+        return begin(key, value, change, timeoutNs, handler, refusalOf(key, value));
     }
 
     /**
@@ -95,19 +97,38 @@ public final class AtomicEngine {
      * only a state that is chosen after the attempts ends their chances.
      */
     public AtomicCall settle(final byte[] key, final long timeoutNs, final AtomicCall.Handler handler) {
-        return change(key, null, Change.NONE, timeoutNs, handler);
+        return change(key, null, Changes.SETTLE, timeoutNs, handler);
+    }
+
+    /** Starts an operation on a key of the library's own, to which the user's policy does not apply. */
+    AtomicCall beginUnchecked(
+            final byte[] key, final Change change, final long timeoutNs, final AtomicCall.Handler handler) {
+        return begin(key, null, change, timeoutNs, handler, running.get() ? null : AtomicErrors.closed());
+    }
+
+    /** Prepares a wait for a lease. Throws if the policy refuses the name, or the holder's value. */
+    public LeaseWaiter newWaiter(final byte[] key, final LeaseWaiter.Request request) {
+        final UUID id = new UUID(stamps.clock().writerId(), env.random());
+        final QuorateException refusal = refusalOf(key, LeaseHolder.valueOf(id));
+        if (refusal != null) {
+            accounting.refused(OperationKind.ATOMIC_GET.code(), refusal);
+            throw refusal;
+        }
+        return new LeaseWaiter(new LeaseCalls(this, lanes, request.timeoutNs()), key, id, request);
     }
 
     private AtomicCall begin(
-            final OperationKind kind,
             final byte[] key,
             final byte @Nullable [] value,
             final Change change,
             final long timeoutNs,
-            final AtomicCall.Handler handler) {
+            final AtomicCall.Handler handler,
+            final @Nullable QuorateException refusal) {
+        final OperationKind kind =
+                change.kind() == Change.Kind.GET ? OperationKind.ATOMIC_GET : OperationKind.ATOMIC_WRITE;
         final long bytes = (long) key.length + (value == null ? 0 : value.length);
         final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler);
-        QuorateException error = refusalOf(key, value);
+        QuorateException error = refusal;
         final boolean isOpen = entrance.isOpen();
         if (error == null && !(isOpen && entrance.enter(bytes, handler.patient()))) {
             if (Patient.turnAway(handler.patient())) {
@@ -154,17 +175,6 @@ public final class AtomicEngine {
                 lanes.backlog.fail(call, AtomicErrors.cancelled(call));
             }
         });
-    }
-
-    /**
-     * Runs a task at an instant, or when the client is closed, on a thread that the client needs.
-     *
-     * @return cancels the timer
-     */
-    public Runnable schedule(final long atNs, final Runnable task) {
-        final AtomicReference<Mailbox.Timer> timer = new AtomicReference<>();
-        lanes.mailbox.post(() -> timer.set(lanes.mailbox.schedule(atNs, task)));
-        return () -> lanes.mailbox.post(() -> lanes.mailbox.cancel(Objects.requireNonNull(timer.get())));
     }
 
     /** Whether the client still takes operations. */

@@ -9,6 +9,7 @@ import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.UnsupportedException;
+import io.quorate.error.internal.KeyAttempts;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.validation.KeyText;
@@ -52,7 +53,7 @@ final class AtomicErrors {
         }
         final InDoubtException doubt = new InDoubtException(
                 "the change may have been applied (" + Outcome.INDETERMINATE + "): " + cause.getMessage(),
-                attempts,
+                new KeyAttempts(call.key, attempts),
                 cause);
         // Callers that are interrupted rely on the class.
         return cause instanceof OperationCancelledException
@@ -64,6 +65,27 @@ final class AtomicErrors {
 
     static QuorateException cancelled(final AtomicCall call) {
         return new OperationCancelledException(describe(call) + " was cancelled", ErrorDetails.TRANSIENT);
+    }
+
+    static QuorateException cancelledLease(final byte[] key) {
+        return new OperationCancelledException(
+                "the wait for lease \"" + KeyText.of(key) + "\" was cancelled", ErrorDetails.TRANSIENT);
+    }
+
+    /** The error of an acquire whose claim may have been written. Unlike other changes in doubt, it is safe to repeat. */
+    static QuorateException ofClaimInDoubt(final QuorateException error) {
+        final QuorateException cause =
+                error instanceof InDoubtException && error.getCause() instanceof QuorateException first ? first : error;
+        final String message =
+                "no lease was acquired, but its name may stay taken for its TTL or minimum hold: " + cause.getMessage();
+        final ErrorDetails details =
+                new ErrorDetails(Outcome.INDETERMINATE, null, cause.retryable(), cause.answers(), cause);
+        if (cause instanceof OperationCancelledException) {
+            return new OperationCancelledException(message, details);
+        }
+        return cause instanceof ClientClosedException
+                ? new ClientClosedException(message, details)
+                : new QuorumNotMetException(message, QuorumNotMetException.Reason.DEADLINE, 0, 0, details);
     }
 
     static QuorateException notBegun(final AtomicCall call) {

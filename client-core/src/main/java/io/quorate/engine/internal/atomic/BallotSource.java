@@ -2,6 +2,7 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.quorum.internal.atomic.Ballots;
+import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
@@ -25,7 +26,8 @@ final class BallotSource {
     Version next(final long aboveTimestamp) {
         final HybridLogicalClock clock = stamps.clock();
         final long wallMs = env.wallMs();
-        clock.observe(aboveTimestamp, wallMs);
+        // The phase that has found the timestamp has compared it with the nodes' clocks.
+        clock.observe(aboveTimestamp, Clocks.followFromMs(wallMs, Long.MAX_VALUE));
         return ballotOf(clock.next(wallMs), clock);
     }
 

@@ -8,6 +8,7 @@ import io.quorate.quorum.internal.atomic.KeyMachine;
 import io.quorate.quorum.internal.atomic.Phase;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.quorum.internal.atomic.Proposal;
+import io.quorate.quorum.internal.atomic.Reader;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.version.Version;
 import org.jspecify.annotations.Nullable;
@@ -141,11 +142,12 @@ final class Lane implements KeyEffects {
 
     @Override
     public long roundTripNs() {
-        return lanes.roundTripNs();
+        return machine instanceof Reader ? lanes.readRoundTripNs() : lanes.writeRoundTripNs();
     }
 
     @Override
     public void succeed(final Proposal proposal, final Verdict verdict) {
+        lanes.present.set(key, verdict.after() != null);
         lanes.answers.succeed((AtomicCall) proposal, verdict);
     }
 
@@ -158,5 +160,15 @@ final class Lane implements KeyEffects {
     @Override
     public void propose(final Proposal get) {
         lanes.propose((AtomicCall) get);
+    }
+
+    @Override
+    public void read(final Proposal get) {
+        lanes.start((AtomicCall) get);
+    }
+
+    @Override
+    public boolean hadValue() {
+        return lanes.present.contains(key);
     }
 }

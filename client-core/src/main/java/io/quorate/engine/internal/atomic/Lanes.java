@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machines of a client's atomic keys, and what they share. It keeps the proposers of recently written keys,
- * because their next round needs no prepare.
+ * because their next round needs no prepare, or must mind rivals.
  *
  * <p><b>Threads.</b> Confined to its {@link Mailbox}.
  */
@@ -34,9 +34,6 @@ final class Lanes {
 
     private static final int MAX_KEPT_KEYS = 16_384;
     private static final long MAX_KEPT_BYTES = 16 << 20;
-    private static final long FIRST_ROUND_TRIP_NS = 1_000_000;
-    private static final long MIN_ROUND_TRIP_NS = 50_000;
-    private static final int ROUND_TRIP_WEIGHT = 16;
 
     final Env env;
     final Mailbox mailbox;
@@ -45,7 +42,12 @@ final class Lanes {
     final Answers answers;
     final Backlog backlog;
     final ClientMetrics metrics;
+    final PresentKeys present = new PresentKeys();
 
+    /** Apart, because only writes wait for disks. */
+    private final RoundTrip reads = new RoundTrip();
+
+    private final RoundTrip writes = new RoundTrip();
     private final Burst burst;
     private final Map<ByteBuffer, Lane> writing = new LinkedHashMap<>();
     private final Set<Lane> reading = new LinkedHashSet<>();
@@ -55,7 +57,7 @@ final class Lanes {
 
     private final Queue<Lane> due = new ArrayDeque<>();
     private long keptBytes;
-    private long roundTripNs = FIRST_ROUND_TRIP_NS;
+
     private boolean isClosed;
 
     Lanes(
@@ -105,7 +107,7 @@ final class Lanes {
         return due.poll();
     }
 
-    private void start(final AtomicCall call) {
+    void start(final AtomicCall call) {
         if (call.kind == OperationKind.ATOMIC_GET) {
             final Lane lane = new Lane(call.key, new Reader(call), this);
             reading.add(lane);
@@ -153,7 +155,7 @@ final class Lanes {
         final ByteBuffer key = ByteBuffer.wrap(lane.key());
         if (!(lane.machine() instanceof Proposer proposer)) {
             reading.remove(lane);
-        } else if (writing.remove(key, lane) && proposer.keptBytes() >= 0) {
+        } else if (writing.remove(key, lane) && proposer.isWorthKeeping(lane)) {
             kept.put(key, proposer);
             keptBytes += bytesOf(key, proposer);
             while (kept.size() > MAX_KEPT_KEYS || keptBytes > MAX_KEPT_BYTES) {
@@ -177,19 +179,22 @@ final class Lanes {
     }
 
     void learn(final Phase phase, final PhaseResult result) {
-        if (result instanceof PhaseResult.Answered answered && phase.kind() != ReplicaRequest.READ_PAIR) {
-            // One stall must not make every pause long.
-            final long tookNs =
-                    Math.min(answered.clocks().answeredNs() - answered.clocks().askedNs(), 4 * roundTripNs());
-            roundTripNs += (tookNs - roundTripNs) / ROUND_TRIP_WEIGHT;
-            if (!answered.isWon()) {
+        if (result instanceof PhaseResult.Answered answered) {
+            final boolean isRead = phase.kind() == ReplicaRequest.READ_PAIR;
+            (isRead ? reads : writes)
+                    .add(answered.clocks().answeredNs() - answered.clocks().askedNs());
+            if (!isRead && !answered.isWon()) {
                 metrics.increment(Counter.ATOMIC_CONFLICTS);
             }
         }
     }
 
-    long roundTripNs() {
-        return Math.max(roundTripNs, MIN_ROUND_TRIP_NS);
+    long readRoundTripNs() {
+        return reads.nsOr(writes);
+    }
+
+    long writeRoundTripNs() {
+        return writes.nsOr(reads);
     }
 
     void close() {

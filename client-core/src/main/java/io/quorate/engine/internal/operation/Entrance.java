@@ -87,15 +87,17 @@ public final class Entrance {
 
     /** Waits for the start and for room. The caller begins its operation, and then calls {@link #release}. */
     public Turn await(final long bytes, final long deadlineNs) {
+        return awaitOpen(deadlineNs) && inFlight.awaitRoom(bytes, deadlineNs, env) ? Turn.HOLDS_ROOM : Turn.GAVE_UP;
+    }
+
+    /** Blocks until the client is connected. Returns false at the deadline, and on an interrupt, which it keeps. */
+    public boolean awaitOpen(final long deadlineNs) {
         try {
-            if (!isOpen && !started.await(deadlineNs - env.nowNs(), TimeUnit.NANOSECONDS)) {
-                return Turn.GAVE_UP;
-            }
+            return isOpen || started.await(deadlineNs - env.nowNs(), TimeUnit.NANOSECONDS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Turn.GAVE_UP;
+            return false;
         }
-        return inFlight.awaitRoom(bytes, deadlineNs, env) ? Turn.HOLDS_ROOM : Turn.GAVE_UP;
     }
 
     public void release(final Turn turn, final long bytes) {

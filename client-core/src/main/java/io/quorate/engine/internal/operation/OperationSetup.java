@@ -6,6 +6,7 @@ import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.OperationState;
+import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
@@ -127,7 +128,7 @@ public final class OperationSetup {
         if (nodeWallMs != 0 && newestMs - nodeWallMs > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS) {
             return false;
         }
-        if (!clock.observe(aboveTimestamp, wallMs)) {
+        if (!clock.observe(aboveTimestamp, Clocks.followFromMs(wallMs, nodeWallMs))) {
             return false;
         }
         state.write().version(clock.next(wallMs), clock.writerId());

@@ -29,16 +29,14 @@ record Attempt(Version version, Envelope state, Map<Proposal, Verdict> verdicts,
             final KeyEffects out) {
         final Lineage lineage = base.state().lineage();
         final long latestMs = base.clocks().latestMs(out.nowNs(), out.wallMs());
-        Entry entry = base.state().entry();
-        if (entry != null && entry.expiresAtMs() <= base.clocks().earliestMs(out.nowNs(), out.wallMs())) {
-            entry = null;
-        }
+        final Found found = new Found(base.state(), base.clocks().earliestMs(out.nowNs(), out.wallMs()));
+        Entry entry = found.hasExpired() ? null : base.state().entry();
         final Map<Proposal, Verdict> verdicts = new LinkedHashMap<>();
         Version step = base.step();
         for (final Proposal proposal : proposals) {
             Verdict verdict = adopted.get(proposal);
             if (verdict == null) {
-                verdict = apply(proposal.change, entry, Ballots.nextStep(step), latestMs, lineage);
+                verdict = apply(proposal.change, entry, Ballots.nextStep(step), latestMs, found);
                 entry = verdict.after();
                 step = verdict.isApplied() ? Ballots.nextStep(step) : step;
             }
@@ -54,31 +52,39 @@ record Attempt(Version version, Envelope state, Map<Proposal, Verdict> verdicts,
         return new Attempt(version, state, verdicts, isChanged);
     }
 
+    /** The verdict of an operation that leaves a chosen state as it is; null if it would change it. */
+    static @Nullable Verdict ifUnchanged(final Change change, final Found chosen) {
+        final Verdict verdict = apply(change, chosen.state().entry(), Version.NONE, chosen.nowMs(), chosen);
+        return verdict.isApplied() ? null : verdict;
+    }
+
     private static Verdict apply(
             final Change change,
             final @Nullable Entry present,
             final Version step,
             final long nowMs,
-            final Lineage lineage) {
+            final Found found) {
         final Change.Edit edit;
         try {
             edit = change.editOf(present);
         } catch (final Throwable fault) {
             // The user's function must not take the other operations of the round with it.
-            return new Verdict(false, present, present, lineage, fault);
+            return new Verdict(false, present, present, found, fault);
         }
         if (edit == null) {
-            return new Verdict(false, present, present, lineage, null);
+            return new Verdict(false, present, present, found, null);
         }
         final byte[] value = edit.value();
         final Entry next = value == null ? null : new Entry(value, step, expiryOf(edit, present, nowMs));
-        return new Verdict(true, present, next, lineage, null);
+        return new Verdict(true, present, next, found, null);
     }
 
     private static long expiryOf(final Change.Edit edit, final @Nullable Entry present, final long nowMs) {
         if (edit.ttlMs() == Change.Edit.AS_BEFORE) {
             return present == null ? AtomicStates.NEVER : present.expiresAtMs();
         }
-        return edit.ttlMs() == Change.Edit.FOR_EVER ? AtomicStates.NEVER : nowMs + edit.ttlMs();
+        return edit.ttlMs() == Change.Edit.FOR_EVER
+                ? AtomicStates.NEVER
+                : Math.max(nowMs + edit.ttlMs(), edit.notBeforeMs());
     }
 }

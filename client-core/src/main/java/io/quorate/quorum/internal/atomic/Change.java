@@ -6,8 +6,21 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Change {
 
-    /** Changes nothing. */
-    Change NONE = present -> null;
+    /** When a read can answer an operation in place of a round. */
+    enum Kind {
+        /** Changes nothing. It takes part in a round only to complete an expiry, or the round of a dead client. */
+        GET,
+        /** May leave an absent key absent. So a read comes first, unless the key is known to have a value. */
+        CONDITIONAL,
+        /** Gives an absent key a value, so it can begin with a prepare. */
+        CREATING,
+        /** Needs a round even if it changes nothing, because it must end the chances of earlier attempts. */
+        SETTLING
+    }
+
+    default Kind kind() {
+        return Kind.CONDITIONAL;
+    }
 
     /** Returns null to leave the key as it is: the condition has failed. */
     @Nullable
@@ -18,9 +31,10 @@ public interface Change {
      *
      * @param value the new value, or null to delete the present one
      * @param ttlMs how long it lives, or {@link #FOR_EVER}, or {@link #AS_BEFORE}
+     * @param notBeforeMs a TTL ends no earlier than this, in milliseconds since 1970
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Edit(byte @Nullable [] value, long ttlMs) {
+    record Edit(byte @Nullable [] value, long ttlMs, long notBeforeMs) {
 
         public static final long FOR_EVER = 0;
 
@@ -28,5 +42,9 @@ public interface Change {
         public static final long AS_BEFORE = -1;
 
         public static final Edit DELETE = new Edit(null, FOR_EVER);
+
+        public Edit(final byte @Nullable [] value, final long ttlMs) {
+            this(value, ttlMs, 0);
+        }
     }
 }

@@ -13,20 +13,33 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What the operations on atomic keys do to the value that they find. A TTL of 0 stands for none. */
+/** What the operations on atomic keys do to the value that they find. */
 public final class Changes {
 
     public static final Change DELETE = present -> present == null ? null : Change.Edit.DELETE;
 
+    public static final Change GET = as(Change.Kind.GET, present -> null);
+    public static final Change SETTLE = as(Change.Kind.SETTLING, present -> null);
+
+    private record OfKind(Kind kind, Change change) implements Change {
+        @Override
+        public @Nullable Edit editOf(final @Nullable Entry present) {
+            return change.editOf(present);
+        }
+    }
+
     private Changes() {}
 
-    public static Change put(final byte[] value, final long ttlMs) {
-        final Change.Edit edit = new Change.Edit(value, ttlMs);
-        return present -> edit;
+    public static Change as(final Change.Kind kind, final Change change) {
+        return new OfKind(kind, change);
+    }
+
+    public static Change put(final byte[] value, final Ttl ttl) {
+        return as(Change.Kind.CREATING, present -> new Change.Edit(value, ttl.ofPut(present)));
     }
 
     public static Change ifAbsent(final Change change) {
-        return present -> present == null ? change.editOf(null) : null;
+        return as(change.kind(), present -> present == null ? change.editOf(null) : null);
     }
 
     public static Change ifVersion(final Version expected, final Change change) {
@@ -41,7 +54,7 @@ public final class Changes {
     /** {@code check} returns the error of a value that must not be written. */
     public static Change update(
             final UnaryOperator<byte @Nullable []> function,
-            final long ttlMs,
+            final Ttl ttl,
             final Function<byte[], @Nullable QuorateException> check) {
         return present -> {
             final byte[] value =
@@ -53,12 +66,12 @@ public final class Changes {
             if (invalid != null) {
                 throw invalid;
             }
-            return new Change.Edit(value.clone(), keepsExpiryUnless(ttlMs));
+            return new Change.Edit(value.clone(), ttl.ofUpdate(present));
         };
     }
 
-    public static Change increment(final long delta, final long ttlMs) {
-        return present -> {
+    public static Change increment(final long delta, final Ttl ttl) {
+        return as(Change.Kind.CREATING, present -> {
             final long before = present == null ? 0 : numberOf(present.value());
             final long after;
             try {
@@ -68,8 +81,8 @@ public final class Changes {
                         "adding " + delta + " would take the counter beyond 64 bits: put a smaller number first",
                         new ErrorDetails(Outcome.NOT_APPLIED, null, false, List.of(), e));
             }
-            return new Change.Edit(Long.toString(after).getBytes(StandardCharsets.US_ASCII), keepsExpiryUnless(ttlMs));
-        };
+            return new Change.Edit(Long.toString(after).getBytes(StandardCharsets.US_ASCII), ttl.ofUpdate(present));
+        });
     }
 
     @SuppressWarnings("UnusedException") // its message would show the value
@@ -82,9 +95,5 @@ public final class Changes {
                             + " bytes is no whole number of 64 bits: put one, or use another key for the counter",
                     ErrorDetails.PERMANENT);
         }
-    }
-
-    private static long keepsExpiryUnless(final long ttlMs) {
-        return ttlMs == Change.Edit.FOR_EVER ? Change.Edit.AS_BEFORE : ttlMs;
     }
 }

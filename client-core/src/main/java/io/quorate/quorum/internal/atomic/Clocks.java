@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.version.HybridLogicalClock;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
@@ -13,6 +14,14 @@ import java.util.concurrent.TimeUnit;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
+
+    /**
+     * The time from which a client's limit for following a timestamp counts. A client that is behind the nodes by up to
+     * that limit goes by their time, or it could not follow one that is as far ahead of them.
+     */
+    public static long followFromMs(final long ownMs, final long nodeMs) {
+        return Math.max(ownMs, Math.min(nodeMs, ownMs + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS));
+    }
 
     /** It is at least this late. An expiry is judged by it. */
     long earliestMs(final long nowNs, final long ownMs) {

@@ -1,36 +1,79 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.version.Version;
+
 /**
- * How long a client pauses after it has lost a round.
+ * What a client knows of its rivals for one key, and how long it backs off.
  *
- * <p>The pause is random, below a bound that grows with the number of clients that write the key. All of them read that
- * number from the same lineage. So one that has waited long has the same chance as one that has just lost, and none
- * starves. A bound that doubled with each loss would favour the last winner.
+ * <p>The pause is random, below a bound that grows with every round of another client that this one meets, and shrinks
+ * with every read that finds the key free. A win does not reset it, which would favour the last winner.
  */
 final class Contention {
+    private static final int ROUND_TRIPS_PER_RIVAL = 8;
+    private static final int URGENT_ROUND_TRIPS = 2;
+    private static final int MAX_RIVALS = 128;
+    private static final double KEPT_WHEN_FREE = 0.85;
 
-    /** A winner then has the key for about four round trips, of which one is its prepare. */
-    private static final int ROUND_TRIPS_PER_WRITER = 8;
+    /** After so long without a rival, the key counts as uncontended. */
+    private static final int MEMORY_ROUND_TRIPS = 256;
 
-    private static final long RECENT_MS = 1_000;
+    /** Enough for a round, and for the reads that tell its fate if it loses. */
+    private static final int RESERVE_ROUND_TRIPS = 40;
 
-    private int writerCount;
-    private int lossCount;
+    private static final int RESERVE_SHARE = 4;
 
-    void onPrepared(final Base base) {
-        writerCount = base.state().lineage().writersSince(Ballots.wallMsOf(base.step()) - RECENT_MS);
+    private double rivals;
+    private boolean hasMetRival;
+    private long metNs;
+
+    /** When it has last seen that a rival had prepared, whether or not that was in its way. */
+    private long activeNs;
+
+    private Version seenPromise = Version.NONE;
+
+    void onRival(final KeyEffects out) {
+        rivals = isContended(out) ? Math.min(rivals + 1, MAX_RIVALS) : 1;
+        hasMetRival = true;
+        metNs = out.nowNs();
+        activeNs = metNs;
     }
 
-    void onWin() {
-        lossCount = 0;
+    /** Replicas that fail must not be asked ever faster either. */
+    void onFailure() {
+        rivals = Math.min(rivals + 1, MAX_RIVALS);
     }
 
-    /** Counts a loss, and returns the pause. At most half of the time that is left, so that more tries fit in. */
-    long pauseNs(final long leftNs, final KeyEffects out) {
-        lossCount = Math.min(lossCount + 1, Lineage.MAX_ATTEMPTS);
-        // Clients that never win are in no lineage.
-        final int rivals = Math.max(writerCount, lossCount + 1);
-        final long boundNs = Math.min(out.roundTripNs() * ROUND_TRIPS_PER_WRITER * rivals, leftNs / 2);
-        return Math.floorMod(out.random(), Math.max(boundNs, out.roundTripNs()));
+    void onFree() {
+        rivals *= KEPT_WHEN_FREE;
+    }
+
+    boolean isContended(final KeyEffects out) {
+        return hasMetRival && out.nowNs() - metNs < MEMORY_ROUND_TRIPS * out.roundTripNs();
+    }
+
+    /** Notes another client's promise that a read has found. Returns whether rivals have prepared since the last read. */
+    boolean isNew(final Version promise, final KeyEffects out) {
+        final boolean isNew = isContended(out) && !promise.equals(seenPromise);
+        seenPromise = promise;
+        activeNs = isNew ? out.nowNs() : activeNs;
+        return isNew;
+    }
+
+    /** Whether rivals are at work, and a round that loses to them would leave an operation in doubt. */
+    boolean isTooLate(final Proposal proposal, final KeyEffects out) {
+        final long reserveNs = Math.min(RESERVE_ROUND_TRIPS * out.roundTripNs(), proposal.timeoutNs / RESERVE_SHARE);
+        return !proposal.isUrgent()
+                && isContended(out)
+                && out.nowNs() - activeNs < reserveNs
+                && proposal.deadlineNs - out.nowNs() < reserveNs;
+    }
+
+    /** The pause before the next read. It leaves an operation time for further reads, which disturb nobody. */
+    long pauseNs(final Proposal proposal, final KeyEffects out) {
+        final long boundNs = proposal.isUrgent()
+                ? URGENT_ROUND_TRIPS * out.roundTripNs()
+                : (long) (ROUND_TRIPS_PER_RIVAL * out.roundTripNs() * Math.max(1, rivals));
+        final long leftNs = proposal.deadlineNs - out.nowNs();
+        return Math.floorMod(out.random(), Math.max(Math.min(boundNs, leftNs / 2), out.roundTripNs()));
     }
 }

@@ -28,7 +28,7 @@ public interface KeyEffects {
 
     long random();
 
-    /** How long a phase usually takes. */
+    /** How long a phase usually takes: a read for a {@link Reader}, and a write for a {@link Proposer}. */
     long roundTripNs();
 
     void succeed(Proposal proposal, Verdict verdict);
@@ -37,6 +37,12 @@ public interface KeyEffects {
 
     /** Hands a get to the key's {@link Proposer}. */
     void propose(Proposal get);
+
+    /** Hands a get back to a {@link Reader}. */
+    void read(Proposal get);
+
+    /** Whether the key had a value when this client last used it. Only a hint. */
+    boolean hadValue();
 
     /** Why an operation has failed. */
     enum Reason {

@@ -22,6 +22,9 @@ public record Lineage(List<Version> attempts, Version floor) {
     /** How long a state remembers an attempt, in milliseconds. */
     static final long MEMORY_MS = 60_000;
 
+    /** The floor above every attempt. It is never stored. */
+    static final Version KNOWS_NOTHING = new Version(-1, -1);
+
     /** Whether the state was built from one of an operation's attempts. */
     public boolean listsAny(final List<Version> asked) {
         return !Collections.disjoint(attempts, asked);
@@ -54,14 +57,5 @@ public record Lineage(List<Version> attempts, Version floor) {
             nextFloor = Ballots.max(nextFloor, next.remove(0));
         }
         return new Lineage(next, nextFloor);
-    }
-
-    /** How many writers have changed the key since a time. */
-    int writersSince(final long wallMs) {
-        int count = 0;
-        for (final Version attempt : attempts) {
-            count += Ballots.wallMsOf(attempt) >= wallMs ? 1 : 0;
-        }
-        return count;
     }
 }

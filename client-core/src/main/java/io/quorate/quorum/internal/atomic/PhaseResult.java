@@ -27,7 +27,12 @@ public sealed interface PhaseResult {
             long outbidTimestamp,
             long purgedUpTo,
             Clocks clocks)
-            implements PhaseResult {}
+            implements PhaseResult {
+        /** Whether a read has met a round between its prepare and its accept. */
+        boolean showsOpenRound() {
+            return !isWon && promise.compareTo(version) > 0;
+        }
+    }
 
     /**
      * Too few replicas have answered.

@@ -2,6 +2,7 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.error.QuorateException;
 import io.quorate.transport.AtomicStates;
+import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +29,12 @@ import org.jspecify.annotations.Nullable;
  * their verdicts. Those that are surely not listed are applied anew; once that is chosen, their earlier attempts are
  * dead. If the lineage cannot tell, the operation is in doubt, and is never applied again.
  *
+ * <p><b>Reads between rounds.</b> A client that has met a rival reads the key before it prepares, and waits while another
+ * round is open. Clients that find the key free at the same time all prepare, but nobody follows them, so the highest
+ * ballot wins. A key therefore changes about every three round trips, however many clients compete. A chosen state that
+ * such a read finds also tells the fate of lost attempts, and answers operations that would not change it. For the same
+ * reason a read comes first where a prepare might create the records of a key that stays absent.
+ *
  * <p>Source: D. Rystsov, "CASPaxos: Replicated State Machines without logs", arXiv 1802.07000, 2018.
  */
 public final class Proposer implements KeyMachine {
@@ -43,6 +50,7 @@ public final class Proposer implements KeyMachine {
     private final List<Attempt> open = new ArrayList<>(2);
 
     private final Contention contention = new Contention();
+    private final OpenRound otherRound = new OpenRound();
 
     private @Nullable Base base;
     private @Nullable Turn turn;
@@ -54,7 +62,10 @@ public final class Proposer implements KeyMachine {
 
     private boolean isPaused;
     private long pausedUntilNs;
-    private boolean hasRetriedAtOnce;
+    /** Whether the next prepare needs no read before it. */
+    private boolean mayPrepare;
+
+    private Version ownBallot = Version.NONE;
 
     /**
      * The phase that is under way.
@@ -79,6 +90,14 @@ public final class Proposer implements KeyMachine {
             firstDeadlineNs = proposal.deadlineNs;
         }
         waiting.add(proposal);
+        if (proposal.isGet()) {
+            // Its reader has just found that no live round is open.
+            outbid(proposal.outbidTimestamp);
+            mayPrepare = turn == null;
+        }
+        isPaused &= !proposal.isGet()
+                && !proposal.isUrgent()
+                && proposal.deadlineNs - pausedUntilNs > proposal.timeoutNs / 2;
     }
 
     @Override
@@ -94,6 +113,9 @@ public final class Proposer implements KeyMachine {
             if (known != null && known.isUsable(MAX_PER_ROUND, out)) {
                 failOvertaken(known.state().lineage(), out);
                 accept(known, out);
+            } else if (!mayPrepare && needsRead(out)) {
+                final List<Proposal> proposals = nextRound();
+                begin(new Turn(Phase.READ, proposals, lastDeadlineNs(proposals), null, null, false), out);
             } else {
                 prepare(out);
             }
@@ -103,10 +125,23 @@ public final class Proposer implements KeyMachine {
         }
     }
 
+    private boolean needsRead(final KeyEffects out) {
+        if (contention.isContended(out) || !open.isEmpty()) {
+            return true;
+        }
+        for (final Proposal proposal : waiting) {
+            if (proposal.change.kind() == Change.Kind.CREATING) {
+                return false;
+            }
+        }
+        return !out.hadValue();
+    }
+
     private void prepare(final KeyEffects out) {
-        final Phase phase = Phase.prepare(out.newBallot(outbidTimestamp));
+        ownBallot = out.newBallot(outbidTimestamp);
+        final Phase phase = Phase.prepare(ownBallot);
         final List<Proposal> proposals = nextRound();
-        begin(new Turn(phase, proposals, lastDeadlineNs(proposals), null, null, !hasRetriedAtOnce), out);
+        begin(new Turn(phase, proposals, lastDeadlineNs(proposals), null, null, !mayPrepare), out);
     }
 
     private void accept(final Base known, final KeyEffects out) {
@@ -132,6 +167,7 @@ public final class Proposer implements KeyMachine {
 
     private void begin(final Turn next, final KeyEffects out) {
         turn = next;
+        mayPrepare = false;
         out.begin(next.phase(), next.deadlineNs());
     }
 
@@ -165,7 +201,9 @@ public final class Proposer implements KeyMachine {
             onFailed(ended, failed, out);
         } else if (result instanceof PhaseResult.Answered answered) {
             lastError = null;
-            if (!answered.isWon()) {
+            if (ended.phase().kind() == ReplicaRequest.READ_PAIR) {
+                onRead(ended, answered, out);
+            } else if (!answered.isWon()) {
                 onLost(ended, answered, out);
             } else if (ended.attempt() == null) {
                 onPrepared(ended, answered, out);
@@ -175,24 +213,102 @@ public final class Proposer implements KeyMachine {
         }
     }
 
+    private void onRead(final Turn ended, final PhaseResult.Answered read, final KeyEffects out) {
+        outbid(read.outbidTimestamp());
+        final Found chosen = read.isWon() ? Found.of(read, out) : null;
+        if (chosen != null) {
+            settle(read, chosen, out);
+            answerUnchanged(ended.proposals(), read, chosen, out);
+        }
+        final boolean isOwn = read.promise().equals(ownBallot);
+        final boolean hasRival = !isOwn && contention.isNew(read.promise(), out);
+        if (isIdle()) {
+            return;
+        }
+        // A state that is half written under a new ballot is an open round too. Under the last one, it is a series of
+        // steps.
+        if (!isOwn && (read.showsOpenRound() || (hasRival && !read.isWon()))) {
+            otherRound.observe(read, out);
+            if (!otherRound.isAbandoned(mostPressing().timeoutNs, out)) {
+                backOff(out);
+                return;
+            }
+        }
+        if (areAllLate(out)) {
+            pause(out);
+        } else {
+            contention.onFree();
+            mayPrepare = true;
+        }
+    }
+
+    /** Whether the operations should rather fail as not applied than risk a round against rivals. */
+    private boolean areAllLate(final KeyEffects out) {
+        for (final Proposal proposal : waiting) {
+            if (!contention.isTooLate(proposal, out)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Every later state is built from a chosen one. So an attempt up to its version is in its lineage, or dead. */
+    private void settle(final PhaseResult.Answered read, final Found chosen, final KeyEffects out) {
+        if (open.isEmpty()
+                || read.state() == null
+                || read.version().compareTo(open.get(open.size() - 1).version()) < 0) {
+            return;
+        }
+        final Attempt listed = listedIn(chosen.state().lineage());
+        failOvertaken(chosen.state().lineage(), out);
+        open.clear();
+        if (listed != null) {
+            answer(listed, out);
+        }
+        nextRound().forEach(proposal -> proposal.attempts.clear());
+    }
+
+    /** Answers operations that were called before the read, in their order, up to the first that needs a round. */
+    private void answerUnchanged(
+            final List<Proposal> asked, final PhaseResult.Answered read, final Found chosen, final KeyEffects out) {
+        if (!open.isEmpty() || chosen.hasExpired()) {
+            return;
+        }
+        // An attempt follows the promises of a majority. So none is alive if a majority has no record at all.
+        final boolean mayHaveAttempts = !read.version().equals(Version.NONE);
+        for (final Proposal proposal : asked) {
+            if (waiting.contains(proposal)) {
+                final Verdict verdict = mayHaveAttempts && proposal.change.kind() == Change.Kind.SETTLING
+                        ? null
+                        : Attempt.ifUnchanged(proposal.change, chosen);
+                if (verdict == null) {
+                    return;
+                }
+                waiting.remove(proposal);
+                out.succeed(proposal, verdict);
+            }
+        }
+    }
+
     private void onPrepared(final Turn ended, final PhaseResult.Answered found, final KeyEffects out) {
         base = Base.of(ended.phase().version(), found, out);
         if (base == null) {
             ended.proposals().forEach(proposal -> fail(proposal, KeyEffects.Reason.UNREADABLE, out));
-        } else {
-            contention.onPrepared(base);
         }
     }
 
     private void onChosen(
             final Base from, final Attempt chosen, final PhaseResult.Answered answered, final KeyEffects out) {
         open.clear();
-        contention.onWin();
-        hasRetriedAtOnce = false;
+
         // The step after a state that expires belongs to its tombstone.
         if (chosen.state().expiresAtMs() == AtomicStates.NEVER && out.isCurrentWriter(chosen.version())) {
             base = new Base(chosen.version(), chosen.state(), answered.clocks(), out.wallMs(), from.preparedNs());
         }
+        answer(chosen, out);
+    }
+
+    private void answer(final Attempt chosen, final KeyEffects out) {
         chosen.verdicts().forEach((proposal, verdict) -> {
             if (waiting.remove(proposal)) {
                 out.succeed(proposal, verdict);
@@ -202,11 +318,33 @@ public final class Proposer implements KeyMachine {
 
     private void onLost(final Turn ended, final PhaseResult.Answered answered, final KeyEffects out) {
         outbidTimestamp = answered.outbidTimestamp();
-        // Without this, a client whose clock is behind would come back from every pause with a ballot that is too low.
-        hasRetriedAtOnce = ended.mayBeOutdated() && ended.attempt() == null;
-        if (!ended.mayBeOutdated()) {
-            pause(ended, out);
+        final boolean isPrepare = ended.attempt() == null;
+        if (isPrepare && answered.promise().equals(ownBallot)) {
+            // A state with the same timestamp has refused it, and others now wait for this round.
+            mayPrepare = true;
+        } else if (!ended.mayBeOutdated()) {
+            backOff(out);
+        } else if (isPrepare) {
+            contention.onRival(out);
+        } else {
+            mayPrepare = !contention.isContended(out);
         }
+    }
+
+    private void outbid(final long timestamp) {
+        outbidTimestamp = Long.compareUnsigned(timestamp, outbidTimestamp) > 0 ? timestamp : outbidTimestamp;
+    }
+
+    /** Another client is at work. Its round does all that gets need, so they return to reading. */
+    private void backOff(final KeyEffects out) {
+        contention.onRival(out);
+        for (final Proposal proposal : nextRound()) {
+            if (proposal.isGet()) {
+                drop(proposal);
+                out.read(proposal);
+            }
+        }
+        pause(out);
     }
 
     /** Operations that are in doubt go on while that may help. The others fail, as plain operations would. */
@@ -222,12 +360,25 @@ public final class Proposer implements KeyMachine {
                 fail(proposal, KeyEffects.Reason.REPLICAS, out);
             }
         }
-        pause(ended, out);
+        contention.onFailure();
+        pause(out);
     }
 
-    private void pause(final Turn ended, final KeyEffects out) {
+    private void pause(final KeyEffects out) {
         isPaused = !isIdle();
-        pausedUntilNs = out.nowNs() + contention.pauseNs(ended.deadlineNs() - out.nowNs(), out);
+        if (isPaused) {
+            pausedUntilNs = out.nowNs() + contention.pauseNs(mostPressing(), out);
+        }
+    }
+
+    /** An urgent operation, or else the oldest. */
+    private Proposal mostPressing() {
+        for (final Proposal proposal : waiting) {
+            if (proposal.isUrgent()) {
+                return proposal;
+            }
+        }
+        return waiting.iterator().next();
     }
 
     private void failOvertaken(final Lineage lineage, final KeyEffects out) {
@@ -289,6 +440,7 @@ public final class Proposer implements KeyMachine {
             turn = null;
             lastError = null;
             isPaused = false;
+            mayPrepare = false;
         }
     }
 
@@ -302,10 +454,15 @@ public final class Proposer implements KeyMachine {
         return waiting.isEmpty();
     }
 
-    /** The size of the value that it keeps for its next round, in bytes; -1 if that needs a prepare anyway. */
+    /** Whether it knows something that its next round needs: a base, or that the key has rivals. */
+    public boolean isWorthKeeping(final KeyEffects out) {
+        return base != null || contention.isContended(out);
+    }
+
+    /** The size of the value that it keeps for its next round, in bytes. */
     public int keptBytes() {
         if (base == null) {
-            return -1;
+            return 0;
         }
         final Entry entry = base.state().entry();
         return (entry == null ? 0 : entry.value().length)

@@ -12,14 +12,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>If a majority has the same state and no promise above it, that state is chosen: one round trip.
  *   <li>Otherwise the get writes the highest state back, under its own version. With a majority it is chosen.
  *   <li>If a higher promise forbids that, a writer is at work. The get waits, and reads again.
- *   <li>At last it takes part in a round of the {@link Proposer}. So does a get that finds an expired value: only a write
- *       completes an expiry, so that no client sees the value again, whatever its clock says.
+ *   <li>Only if that writer's round stands still, or if the value has expired, does the get take part in a round of the
+ *       {@link Proposer}. If it loses that, somebody else is at work, and it comes back here.
  * </ol>
  */
 public final class Reader implements KeyMachine {
 
-    private static final int MAX_READS = 3;
-    private static final int MAX_PAUSE_ROUND_TRIPS = 4;
+    private final OpenRound round = new OpenRound();
 
     private @Nullable Proposal get;
     private @Nullable Phase phase;
@@ -27,7 +26,8 @@ public final class Reader implements KeyMachine {
     /** What the last read has found. */
     private PhaseResult.@Nullable Answered found;
 
-    private int readCount;
+    private boolean hasMetWriter;
+    private boolean isPaused;
     private long pausedUntilNs;
 
     public Reader(final Proposal get) {
@@ -43,10 +43,7 @@ public final class Reader implements KeyMachine {
         if (out.nowNs() - open.deadlineNs >= 0) {
             get = null;
             out.fail(open, KeyEffects.Reason.DEADLINE, null);
-        } else if (readCount == MAX_READS) {
-            get = null;
-            out.propose(open);
-        } else if (readCount > 0 && out.nowNs() - pausedUntilNs < 0) {
+        } else if (isPaused && out.nowNs() - pausedUntilNs < 0) {
             out.wakeAt(pausedUntilNs - open.deadlineNs < 0 ? pausedUntilNs : open.deadlineNs);
         } else {
             begin(Phase.READ, open, out);
@@ -66,7 +63,7 @@ public final class Reader implements KeyMachine {
             if (result instanceof PhaseResult.Answered written && written.isWon()) {
                 answer(open, Objects.requireNonNull(found), out);
             } else {
-                pause(out);
+                awaitWriter(open, out);
             }
         } else if (result instanceof PhaseResult.Answered read) {
             onRead(open, read, out);
@@ -80,27 +77,30 @@ public final class Reader implements KeyMachine {
         found = read;
         if (read.isWon()) {
             answer(open, read, out);
-        } else if (read.promise().compareTo(read.version()) <= 0) {
+        } else if (!read.showsOpenRound()) {
             begin(Phase.accept(read.version(), read.state()), open, out);
         } else {
-            pause(out);
+            awaitWriter(open, out);
         }
     }
 
     private void answer(final Proposal open, final PhaseResult.Answered chosen, final KeyEffects out) {
         get = null;
-        final byte[] bytes = chosen.state();
-        final Envelope state = bytes == null ? Envelope.empty(chosen.version()) : Envelope.decode(bytes);
+        final Found state = Found.of(chosen, out);
         if (state == null) {
             out.fail(open, KeyEffects.Reason.UNREADABLE, null);
-            return;
-        }
-        final Entry entry = state.entry();
-        if (entry != null && entry.expiresAtMs() <= chosen.clocks().earliestMs(out.nowNs(), out.wallMs())) {
-            out.propose(open);
+        } else if (state.hasExpired()) {
+            help(open, chosen, out);
         } else {
-            out.succeed(open, new Verdict(false, entry, entry, state.lineage(), null));
+            final Entry entry = state.state().entry();
+            out.succeed(open, new Verdict(false, entry, entry, state, null));
         }
+    }
+
+    private void help(final Proposal open, final PhaseResult.Answered read, final KeyEffects out) {
+        get = null;
+        open.outbidTimestamp = read.outbidTimestamp();
+        out.propose(open);
     }
 
     private void begin(final Phase next, final Proposal open, final KeyEffects out) {
@@ -108,9 +108,17 @@ public final class Reader implements KeyMachine {
         out.begin(next, open.deadlineNs);
     }
 
-    private void pause(final KeyEffects out) {
-        readCount++;
-        pausedUntilNs = out.nowNs() + Math.floorMod(out.random(), MAX_PAUSE_ROUND_TRIPS * out.roundTripNs());
+    private void awaitWriter(final Proposal open, final KeyEffects out) {
+        final PhaseResult.Answered read = Objects.requireNonNull(found);
+        round.observe(read, out);
+        if (round.isAbandoned(open.timeoutNs, out)) {
+            help(open, read, out);
+        } else if (hasMetWriter) {
+            isPaused = true;
+            pausedUntilNs = out.nowNs() + Math.floorMod(out.random(), Math.max(out.roundTripNs(), round.ageNs() / 2));
+        }
+        // An accept follows its prepare after one round trip, so the second read needs no pause.
+        hasMetWriter = true;
     }
 
     @Override

@@ -8,12 +8,16 @@ import org.jspecify.annotations.Nullable;
  * @param isApplied whether the operation has changed the key
  * @param before the value that it found
  * @param after the value that it left
- * @param lineage that of the state that it found
+ * @param found the state that its round or read began with
  * @param fault what its {@link Change} has thrown; it has changed nothing then
  */
 public record Verdict(
         boolean isApplied,
         @Nullable Entry before,
         @Nullable Entry after,
-        Lineage lineage,
-        @Nullable Throwable fault) {}
+        Found found,
+        @Nullable Throwable fault) {
+    public Lineage lineage() {
+        return found.state().lineage();
+    }
+}

@@ -61,6 +61,10 @@ enum AtomicBug {
     SUCCESS_WITHOUT_ACCEPT(0, answersAtOnce("!attempt.isListed() && listed != null")),
     FAILURE_FROM_CACHE(0, answersAtOnce("!attempt.isListed() && (known.step().writerId() & 0xFFFF) != 0")),
 
+    // Reads between rounds.
+    ANSWER_FROM_UNCHOSEN_STATE(0, in("Proposer", "read.isWon() ? Found", "true ? Found")),
+    ANSWER_FROM_EARLIER_READ(0, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
+
     // The lineage.
     BLIND_RETRY(0, in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),
     FLOOR_IGNORED(150, in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
@@ -69,7 +73,7 @@ enum AtomicBug {
             "shouldEndTheChanceOfAnAttemptWhenItIsSettledAsNotApplied",
             in(
                     "AtomicEngine",
-                    "return change(key, null, Change.NONE, timeoutNs, handler);",
+                    "return change(key, null, Changes.SETTLE, timeoutNs, handler);",
                     "return get(key, timeoutNs, handler);")),
     ABSENT_KEY_WITHOUT_FLOOR(
             "shouldNotCallAnAttemptDeadWhenItsStateHasExpiredAndIsPurged",
@@ -79,7 +83,10 @@ enum AtomicBug {
     STEP_FROM_THE_CLOCK(0, in("Proposer", "new Base(chosen.version(),", "new Base(out.newBallot(0),")),
     STEP_REUSED(
             0,
-            in("Proposer", "pause(ended, out); } }", "pause(ended, out); base = ended.from(); } }"),
+            in(
+                    "Proposer",
+                    "outbidTimestamp = answered.outbidTimestamp();",
+                    "outbidTimestamp = answered.outbidTimestamp(); base = ended.from();"),
             in("Proposer", "lastError = failed.error();", "lastError = failed.error(); base = ended.from();")),
     STEP_SHARED_BY_COMBINED_CHANGES(
             0,
@@ -133,8 +140,8 @@ enum AtomicBug {
             "shouldNeverShowAValueAgainWhenAGetHasFoundItExpired",
             in(
                     "Reader",
-                    "out.wallMs())) { out.propose(open);",
-                    "out.wallMs())) { out.succeed(open, new Verdict(false, null, null, state.lineage(), null));"));
+                    "help(open, chosen, out);",
+                    "out.succeed(open, new Verdict(false, null, null, state, null));"));
 
     /** Replaces a piece that stands once in a class. */
     record Edit(String className, String piece, String replacement) {}

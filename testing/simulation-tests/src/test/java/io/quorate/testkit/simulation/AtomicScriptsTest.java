@@ -25,6 +25,7 @@ import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.quorum.internal.atomic.Lineage;
+import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
@@ -327,11 +328,11 @@ final class AtomicScriptsTest {
     void shouldNeedAMajorityOfBothPlacementsWhenMembersChange() {
         start(1, options -> options);
         removeThirdReplica();
-        assertInstanceOf(Verdict.class, change(Changes.put(KEY, 0)));
+        assertInstanceOf(Verdict.class, change(Changes.put(KEY, Ttl.NONE)));
 
         cut(1, 1, 2);
 
-        assertInstanceOf(QuorateException.class, change(Changes.put(KEY, 0)));
+        assertInstanceOf(QuorateException.class, change(Changes.put(KEY, Ttl.NONE)));
     }
 
     // ---- purge and expiry
@@ -349,7 +350,7 @@ final class AtomicScriptsTest {
         run(30 * SECOND_NS);
         assertEquals(higher, ask(1, readPair()).version());
 
-        change(Changes.put(KEY, 0));
+        change(Changes.put(KEY, Ttl.NONE));
         run(30 * SECOND_NS);
         assertEquals(Version.NONE, ask(1, readPair()).version());
         assertNotNull(get());
@@ -376,7 +377,7 @@ final class AtomicScriptsTest {
     @Test
     void shouldNotCallAnAttemptDeadWhenItsStateHasExpiredAndIsPurged() {
         start(0, SimulationOptions.Builder::endsTombstones);
-        final Version applied = assertInstanceOf(Verdict.class, change(Changes.put(KEY, 100)))
+        final Version applied = assertInstanceOf(Verdict.class, change(Changes.put(KEY, Ttl.of(100))))
                 .after()
                 .version();
 
@@ -387,15 +388,17 @@ final class AtomicScriptsTest {
             assertEquals(List.of(Version.NONE, ReplicaReply.ABSENT), List.of(left.version(), left.previous()));
         }
         assertTrue(settle().mayHaveForgottenAny(List.of(applied)));
+        change(Changes.put(KEY, Ttl.NONE));
+        assertTrue(settle().mayHaveForgottenAny(List.of(applied)));
     }
 
     @Test
     void shouldNotUncoverAnOlderValueWhenANewerOneExpiresWithoutOneReplica() {
         start(0, SimulationOptions.Builder::endsTombstones);
-        change(Changes.put(KEY, 0));
+        change(Changes.put(KEY, Ttl.NONE));
         run(SECOND_NS);
         nodes.get(2).restart(nodes.get(2).storage().folder(), SimulatedNode.Options.RIGHT, 15 * SECOND_NS);
-        change(Changes.put(KEY, 100));
+        change(Changes.put(KEY, Ttl.of(100)));
 
         run(40 * SECOND_NS);
 
@@ -405,7 +408,7 @@ final class AtomicScriptsTest {
     @Test
     void shouldNeverShowAValueAgainWhenAGetHasFoundItExpired() {
         start(0, options -> options);
-        change(Changes.put(KEY, 2_000));
+        change(Changes.put(KEY, Ttl.of(2_000)));
         nodes.forEach(node -> node.clock().jump(3 * SECOND_NS));
         assertNull(get());
 
@@ -417,7 +420,7 @@ final class AtomicScriptsTest {
     @Test
     void shouldFreeNothingEarlyWhenOneNodesClockIsAhead() {
         start(0, SimulationOptions.Builder::endsTombstones);
-        change(Changes.put(KEY, 60_000));
+        change(Changes.put(KEY, Ttl.of(60_000)));
         nodes.get(0).clock().jump(3_600 * SECOND_NS);
 
         run(20 * SECOND_NS);
@@ -429,11 +432,11 @@ final class AtomicScriptsTest {
     @Test
     void shouldLeaveTheNextStepToTheTombstoneWhenAStateExpires() {
         start(0, options -> options);
-        final Version expiring = assertInstanceOf(Verdict.class, change(Changes.put(KEY, 60_000)))
+        final Version expiring = assertInstanceOf(Verdict.class, change(Changes.put(KEY, Ttl.of(60_000))))
                 .after()
                 .version();
 
-        final Version next = assertInstanceOf(Verdict.class, change(Changes.put(KEY, 0)))
+        final Version next = assertInstanceOf(Verdict.class, change(Changes.put(KEY, Ttl.NONE)))
                 .after()
                 .version();
 
@@ -445,12 +448,12 @@ final class AtomicScriptsTest {
     @Test
     void shouldEndTheChanceOfAnAttemptWhenItIsSettledAsNotApplied() {
         start(0, options -> options);
-        final Version first = assertInstanceOf(Verdict.class, change(Changes.increment(1, 0)))
+        final Version first = assertInstanceOf(Verdict.class, change(Changes.increment(1, Ttl.NONE)))
                 .after()
                 .version();
         run(SECOND_NS / 10);
         cut(1, 1, 2);
-        final InDoubtException doubt = assertInstanceOf(InDoubtException.class, change(Changes.increment(1, 0)));
+        final InDoubtException doubt = assertInstanceOf(InDoubtException.class, change(Changes.increment(1, Ttl.NONE)));
         cut(-1, 1, 2);
         cut(1, 0);
 

@@ -2,6 +2,7 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.AtomicOperation;
 import io.quorate.version.Version;
@@ -39,15 +40,15 @@ final class AtomicWorkload {
         }
 
         Change change() {
-            final Change put = Changes.put(String.valueOf(written).getBytes(StandardCharsets.US_ASCII), ttlMs);
+            final Change put = Changes.put(String.valueOf(written).getBytes(StandardCharsets.US_ASCII), Ttl.of(ttlMs));
             return switch (kind) {
-                case GET -> Change.NONE;
+                case GET -> Changes.GET;
                 case PUT -> put;
                 case PUT_IF_ABSENT -> Changes.ifAbsent(put);
                 case REPLACE -> Changes.ifVersion(Objects.requireNonNull(expected), put);
                 case DELETE -> Changes.DELETE;
                 case DELETE_IF -> Changes.ifVersion(Objects.requireNonNull(expected), Changes.DELETE);
-                case INCREMENT -> Changes.increment(1, 0);
+                case INCREMENT -> Changes.increment(1, Ttl.NONE);
             };
         }
     }

@@ -34,6 +34,7 @@ final class FaultPlan {
     private final SeededRandom[] streams = new SeededRandom[probabilities.length];
     private final Map<FaultClass, Long> counts = new EnumMap<>(FaultClass.class);
     private boolean healed;
+    private long healedJitterNs = HEALED_JITTER_NS;
 
     FaultPlan(final SimulatedWorld world, final Set<FaultClass> faults, final long minDelayNs) {
         this.world = world;
@@ -89,7 +90,7 @@ final class FaultPlan {
 
     long delayNs(final String where) {
         if (healed) {
-            return minDelayNs + delays.between(0, HEALED_JITTER_NS);
+            return minDelayNs + delays.between(0, healedJitterNs);
         }
         final long usualNs = minDelayNs + delays.exponential(meanExtraDelayNs);
         return strikes(FaultClass.SLOW_MESSAGE, where)
@@ -99,7 +100,13 @@ final class FaultPlan {
 
     /** The longest delay of a message once the faults have ended. */
     long healedDelayNs() {
-        return minDelayNs + HEALED_JITTER_NS;
+        return minDelayNs + healedJitterNs;
+    }
+
+    /** Ends all faults. Messages then take their minimum, and up to this much more. */
+    void heal(final long jitterNs) {
+        heal();
+        healedJitterNs = jitterNs;
     }
 
     long duplicateDelayNs() {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes, clients, networks and faults of one seed, without a workload. Threads: the simulation thread. */
@@ -129,6 +130,20 @@ final class SimulatedCluster {
 
     /** Creates a further client on the first one's machine, with the default timing and limits. */
     ClientProcess newDefaultClient(final EngineConfig.Reads reads, final Protocol protocol) {
+        return newDefaultClient(0, "default-client", reads, protocol);
+    }
+
+    /** Creates one client with the defaults on each machine, on a network without faults that has this jitter. */
+    List<ClientProcess> newCrowd(final long jitterNs) {
+        faults.heal(jitterNs);
+        return IntStream.range(0, options.clientCount())
+                .mapToObj(number ->
+                        newDefaultClient(number, "crowd-" + number, EngineConfig.Reads.DEFAULT, Protocol.QUORATE))
+                .toList();
+    }
+
+    private ClientProcess newDefaultClient(
+            final int number, final String name, final EngineConfig.Reads reads, final Protocol protocol) {
         final EngineConfig config = new EngineConfig(
                 ring.ring().nodes().stream().map(NodeDescriptor::address).toList(),
                 placement,
@@ -139,7 +154,7 @@ final class SimulatedCluster {
                 EngineConfig.Timing.DEFAULT,
                 EngineConfig.Limits.DEFAULT,
                 reads);
-        return newClient(0, config, protocol, new SimulatedProcess(world, "default-client"));
+        return newClient(number, config, protocol, new SimulatedProcess(world, name));
     }
 
     /** How long a write may safely be under way. Nodes that end tombstones refuse old versions. */

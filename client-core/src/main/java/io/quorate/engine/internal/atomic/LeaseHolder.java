@@ -1,0 +1,202 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.time.Env;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Claims a lease, renews it, and releases it.
+ *
+ * <p>The key's value names the holder. All three depend on that value, not on a version, so each can simply be repeated
+ * if it was in doubt.
+ *
+ * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // each callback takes the result and the error
+public final class LeaseHolder {
+    private static final int RENEWALS_PER_TTL = 3;
+
+    /** The holder gives up this share of the TTL early, for clocks that differ a little. */
+    private static final int MARGIN_SHARE = 10;
+
+    private static final int RETRY_SHARE = 20;
+
+    /** Timers stand still while the machine is suspended, so the wall clock is checked this often. */
+    private static final long LONGEST_TIMER_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int ID_CHARS = 36;
+
+    private final LeaseCalls calls;
+    private final Env env;
+    private final byte[] key;
+    private final byte[] value;
+    private final long ttlMs;
+    private final long ttlNs;
+    private final long atLeastMs;
+    private final CompletableFuture<String> loss = new CompletableFuture<>();
+
+    /** When the last write that has succeeded was asked for. So the lease ends before its key expires. Guarded by this. */
+    private Moment written;
+
+    /** Guarded by this. */
+    private boolean hasLapsed;
+
+    private volatile boolean isOver;
+    private long token;
+    private long claimedNs;
+
+    /** The end of the minimum hold, by the cluster's clocks. */
+    private long notBeforeMs;
+
+    private CompletableFuture<?> leftQueue = CompletableFuture.completedFuture(null);
+    private Runnable cancelTimer = () -> {};
+
+    /** The monotonic clock stops in a suspend, and the wall clock can be set back. So the one that says more has passed counts. */
+    private record Moment(long ns, long wallMs) {
+        static Moment now(final Env env) {
+            return new Moment(env.nowNs(), env.wallMs());
+        }
+
+        long ageNs(final Env env) {
+            return Math.max(env.nowNs() - ns, TimeUnit.MILLISECONDS.toNanos(env.wallMs() - wallMs));
+        }
+    }
+
+    /** Create it right before its {@link #claim}. */
+    LeaseHolder(final LeaseCalls calls, final byte[] key, final UUID id, final long ttlMs, final long atLeastMs) {
+        this.calls = calls;
+        this.env = calls.env();
+        this.key = key;
+        this.value = valueOf(id);
+        this.ttlMs = ttlMs;
+        this.ttlNs = TimeUnit.MILLISECONDS.toNanos(ttlMs);
+        this.atLeastMs = atLeastMs;
+        this.written = Moment.now(env);
+    }
+
+    static byte[] valueOf(final UUID id) {
+        return ("lease of process " + ProcessHandle.current().pid() + ", " + id).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Returns null if the value is no holder's. */
+    static @Nullable UUID idOf(final byte[] value) {
+        final int start = Math.max(0, value.length - ID_CHARS);
+        try {
+            return UUID.fromString(new String(value, start, value.length - start, StandardCharsets.US_ASCII));
+        } catch (final IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** Frees the key if it has this value, and ends the chances of claims and renewals that are in doubt. */
+    static Change free(final byte[] value) {
+        return Changes.as(Change.Kind.SETTLING, Changes.ifValue(value, Changes.DELETE));
+    }
+
+    Change claim() {
+        final Change.Edit edit = new Change.Edit(value, Math.max(ttlMs, atLeastMs));
+        return Changes.as(
+                Change.Kind.CREATING,
+                present -> present == null || Arrays.equals(present.value(), value) ? edit : null);
+    }
+
+    /** Begins to renew what the claim has written. A release also waits for {@code leaving}, since the process may end next. */
+    void begin(final Entry claimed, final CompletableFuture<?> leaving) {
+        token = claimed.version().timestamp();
+        claimedNs = env.nowNs();
+        notBeforeMs = atLeastMs == 0 ? 0 : claimed.expiresAtMs() - Math.max(ttlMs, atLeastMs) + atLeastMs;
+        leftQueue = leaving;
+        check();
+    }
+
+    public long token() {
+        return token;
+    }
+
+    /** Once false, it stays false. */
+    public synchronized boolean isHeld() {
+        hasLapsed |= leftNs() <= 0;
+        return !isOver && !hasLapsed;
+    }
+
+    /** The listener gets the reason; never if the lease is released first. */
+    public void onLoss(final Consumer<String> listener) {
+        loss.thenAccept(listener);
+    }
+
+    /** Ends the lease. {@code onEnd} gets the error, or null. */
+    public void release(final Consumer<@Nullable Throwable> onEnd) {
+        isOver = true;
+        calls.post(() -> {
+            cancelTimer.run();
+            final Change.Edit rest = new Change.Edit(value, 1, notBeforeMs);
+            final Change release = TimeUnit.NANOSECONDS.toMillis(env.nowNs() - claimedNs) < atLeastMs
+                    ? Changes.ifValue(value, present -> rest)
+                    : free(value);
+            calls.runUrgently(key, release, Long.MAX_VALUE)
+                    .whenComplete((verdict, error) -> leftQueue.whenComplete((left, ignored) -> onEnd.accept(error)));
+        });
+    }
+
+    private synchronized long ageNs() {
+        return written.ageNs(env);
+    }
+
+    private long leftNs() {
+        return ttlNs - ttlNs / MARGIN_SHARE - ageNs();
+    }
+
+    private synchronized void extend(final Moment asked) {
+        if (isHeld()) {
+            written = asked;
+        }
+    }
+
+    private void check() {
+        final long dueInNs = ttlNs / RENEWALS_PER_TTL - ageNs();
+        if (!calls.isRunning()) {
+            lose("the client was closed");
+        } else if (!isHeld()) {
+            lose("it could not be renewed within its TTL");
+        } else if (dueInNs > 0) {
+            checkAfter(dueInNs);
+        } else {
+            final Moment asked = Moment.now(env);
+            final Change.Edit renewed = new Change.Edit(value, ttlMs, notBeforeMs);
+            // Ends with the lease at the latest, so that the notice of a loss is on time.
+            calls.runUrgently(key, Changes.ifValue(value, present -> renewed), Math.max(1, leftNs()))
+                    .whenComplete((verdict, error) -> onRenewal(asked, verdict));
+        }
+    }
+
+    private void checkAfter(final long delayNs) {
+        cancelTimer = calls.after(Math.min(Math.min(delayNs, leftNs()), LONGEST_TIMER_NS), this::check);
+    }
+
+    private void onRenewal(final Moment asked, final @Nullable Verdict verdict) {
+        if (verdict == null) {
+            checkAfter(ttlNs / RETRY_SHARE);
+        } else if (verdict.isApplied()) {
+            extend(asked);
+            check();
+        } else {
+            lose("its key has expired, or was changed by somebody else");
+        }
+    }
+
+    private void lose(final String reason) {
+        if (!isOver) {
+            isOver = true;
+            loss.complete(reason);
+        }
+    }
+}

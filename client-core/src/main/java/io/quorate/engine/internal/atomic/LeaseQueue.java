@@ -1,0 +1,115 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.ring.KeyHash;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The waiters of a lease, in their order. The queue only decides who tries next; the lease's own key decides who holds
+ * it. So clients that know no queue are still excluded, and a lease works while its queue does not.
+ *
+ * <p>It is an atomic key beside the lease's. Its value is, big-endian: {@link #FORMAT}, and for each waiter its ID and
+ * its deadline. It expires with the last deadline.
+ */
+final class LeaseQueue {
+    /**
+     * One waiter.
+     *
+     * @param id its upper half names the client
+     * @param untilMs when it gives up, by the cluster's clocks. So giving up needs no write
+     */
+    record Place(UUID id, long untilMs) {}
+
+    static final int CAPACITY = 1_000;
+
+    /** "QLQ", and the version. */
+    private static final int FORMAT = 0x514C5101;
+
+    private static final int PLACE_BYTES = 3 * Long.BYTES;
+
+    /** No text has its first byte. */
+    private static final byte[] SUFFIX = {(byte) 0xFF, 'q', 'u', 'e', 'u', 'e'};
+
+    private static final int LONGEST_WHOLE_NAME = 120;
+
+    private LeaseQueue() {}
+
+    /** It starts like the name, so the same rights apply. A long name ends in a hash instead, to stay within the limits. */
+    static byte[] keyOf(final byte[] name) {
+        if (name.length <= LONGEST_WHOLE_NAME) {
+            return ByteBuffer.allocate(name.length + SUFFIX.length)
+                    .put(name)
+                    .put(SUFFIX)
+                    .array();
+        }
+        return ByteBuffer.allocate(name.length)
+                .put(name, 0, name.length - Long.BYTES - SUFFIX.length)
+                .putLong(KeyHash.XXH3_64.hash(name, 0, name.length))
+                .put(SUFFIX)
+                .array();
+    }
+
+    /** Returns null if the key holds something else, which is then never changed. */
+    static @Nullable List<Place> decode(final @Nullable Entry entry) {
+        final List<Place> places = new ArrayList<>();
+        if (entry != null) {
+            final ByteBuffer in = ByteBuffer.wrap(entry.value());
+            if (in.remaining() % PLACE_BYTES != Integer.BYTES || in.getInt() != FORMAT) {
+                return null;
+            }
+            while (in.hasRemaining()) {
+                places.add(new Place(new UUID(in.getLong(), in.getLong()), in.getLong()));
+            }
+        }
+        return places;
+    }
+
+    static int indexOf(final List<Place> places, final @Nullable UUID id) {
+        for (int i = 0; i < places.size(); i++) {
+            if (places.get(i).id().equals(id)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Appends a waiter, unless it is there already, or the queue is full. */
+    static Change join(final Place place, final long nowMs) {
+        return Changes.as(Change.Kind.CREATING, present -> {
+            final List<Place> places = decode(present);
+            if (places == null || indexOf(places, place.id()) >= 0) {
+                return null;
+            }
+            places.removeIf(other -> other.untilMs() <= nowMs);
+            places.add(place);
+            return places.size() > CAPACITY ? null : editOf(places);
+        });
+    }
+
+    static Change remove(final Collection<UUID> ids) {
+        return present -> {
+            final List<Place> places = decode(present);
+            return places != null && places.removeIf(place -> ids.contains(place.id())) ? editOf(places) : null;
+        };
+    }
+
+    private static Change.Edit editOf(final List<Place> places) {
+        final ByteBuffer out =
+                ByteBuffer.allocate(Integer.BYTES + places.size() * PLACE_BYTES).putInt(FORMAT);
+        long lastMs = 0;
+        for (final Place place : places) {
+            out.putLong(place.id().getMostSignificantBits())
+                    .putLong(place.id().getLeastSignificantBits())
+                    .putLong(place.untilMs());
+            lastMs = Math.max(lastMs, place.untilMs());
+        }
+        return places.isEmpty() ? Change.Edit.DELETE : new Change.Edit(out.array(), 1, lastMs);
+    }
+}

@@ -1,0 +1,352 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.engine.internal.atomic.LeaseQueue.Place;
+import io.quorate.error.InDoubtException;
+import io.quorate.error.QuorateException;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.time.Env;
+import io.quorate.version.Version;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One caller's wait for a lease. It writes the {@link LeaseQueue} once to join and once to leave. In between it only
+ * reads, less often the more waiters are ahead, and so disturbs nobody. It claims a free lease when nobody is ahead.
+ *
+ * <p><b>Dead waiters.</b> There are no heartbeats. Each client that has waiters ahead gets one grace period in which the
+ * lease stays free. After these, this waiter claims it, and removes them. One that was only paused joins again.
+ *
+ * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // results that matter go through then()
+public final class LeaseWaiter {
+    /**
+     * What the caller wants.
+     *
+     * @param ttlMs how long the lease outlasts a renewal
+     * @param atLeastMs the minimum hold
+     * @param waitNs how long to wait
+     * @param timeoutNs for each operation
+     */
+    public record Request(long ttlMs, long atLeastMs, long waitNs, long timeoutNs) {
+        /** The operations that may be left when the wait is over: two reads and a claim, twice. */
+        private static final int LAST_OPERATIONS = 6;
+
+        /** The result comes within this time. */
+        public long longestNs() {
+            return waitNs + LAST_OPERATIONS * timeoutNs;
+        }
+    }
+
+    private static final long SHORTEST_GRACE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int GRACE_ROUND_TRIPS = 32;
+
+    /** Several reads fit into a grace period, so a live waiter is in time. */
+    private static final int READS_PER_GRACE = 4;
+
+    /** The longer one holder has had the lease, the less a late handover matters. A pause is this share of that time. */
+    private static final int HOLD_SHARE = 16;
+
+    private static final long LONGEST_PAUSE_PER_PLACE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** A place ends a little early, so that whoever comes right after this waiter has given up does not wait for it. */
+    private static final long EARLY_MS = 10;
+
+    private final LeaseCalls calls;
+    private final Env env;
+    private final byte[] key;
+    private final byte[] queueKey;
+    private final UUID id;
+    private final Request request;
+    private final long endNs;
+    private final CompletableFuture<Optional<LeaseHolder>> result = new CompletableFuture<>();
+
+    /** The waiters before this one, as far as it knows. */
+    private final List<Place> ahead = new ArrayList<>();
+
+    private boolean isQueued;
+    private boolean mayBeQueued;
+
+    /** False if the queue refuses this client for good. It then waits in no order. */
+    private boolean hasQueue = true;
+
+    /** Whether the lease's key may hold this waiter's value. */
+    private boolean mayHold;
+
+    private @Nullable Version joined;
+    private long nextJoinNs;
+    private @Nullable UUID holder;
+    private long holderSinceNs;
+    private long readNs;
+
+    /** The lease's latest changes, and for how long it was seen to be free after them. */
+    private @Nullable List<Version> changes;
+
+    private long freeNs;
+
+    /** The most clients that were ahead in that time. If it shrank, two waiters could be due at once. */
+    private long graceCount;
+
+    LeaseWaiter(final LeaseCalls calls, final byte[] key, final UUID id, final Request request) {
+        this.calls = calls;
+        this.env = calls.env();
+        this.key = key;
+        this.queueKey = LeaseQueue.keyOf(key);
+        this.id = id;
+        this.request = request;
+        this.holderSinceNs = env.nowNs();
+        this.nextJoinNs = holderSinceNs;
+        this.endNs = holderSinceNs + request.waitNs();
+    }
+
+    /** Begins to wait. The result is empty if the time is up. */
+    public CompletableFuture<Optional<LeaseHolder>> start() {
+        // Both keys at once, so that a lease that nobody wants takes no round trip for its queue.
+        calls.post(() -> poll(read(queueKey)));
+        return result;
+    }
+
+    /** Fails the wait as cancelled, unless it has ended. */
+    public void cancel() {
+        calls.post(() -> fail(AtomicErrors.cancelledLease(key)));
+    }
+
+    /** The version of the queue that it has joined, or null. For a simulation, which checks the order by it. */
+    public @Nullable Version joined() {
+        return joined;
+    }
+
+    private void poll(final @Nullable CompletableFuture<Verdict> queue) {
+        if (result.isDone()) {
+            return;
+        }
+        if (mayHold) {
+            claim();
+        } else {
+            then(read(key), lease -> onLease(lease, queue), this::onError);
+        }
+    }
+
+    private void onLease(final Verdict lease, final @Nullable CompletableFuture<Verdict> queue) {
+        observe(lease);
+        if (id.equals(holder)) {
+            // A claim that was in doubt has been adopted late.
+            claim();
+        } else if (lease.after() != null) {
+            keepWaiting(lease);
+        } else if (!hasQueue || (isQueued && ahead.isEmpty())) {
+            claim();
+        } else {
+            then(
+                    queue == null ? read(queueKey) : queue,
+                    found -> {
+                        onQueue(found);
+                        onFree(lease, clientsAhead());
+                    },
+                    error -> {
+                        // The queue has replicas of its own. Their outage must not be that of the lease.
+                        hasQueue = mayPass(error);
+                        onFree(lease, isQueued ? clientsAhead() : hasQueue && leftNs() > 0 ? 1 : 0);
+                    });
+        }
+    }
+
+    private void observe(final Verdict lease) {
+        final long nowNs = env.nowNs();
+        final Entry held = lease.after();
+        if (held == null && lease.lineage().attempts().equals(changes)) {
+            // During an outage, the waiters ahead could not claim it either.
+            freeNs += Math.min(nowNs - readNs, graceNs() / 2);
+        } else {
+            freeNs = 0;
+            graceCount = 0;
+        }
+        changes = held == null ? lease.lineage().attempts() : null;
+        readNs = nowNs;
+
+        final UUID present = held == null ? null : LeaseHolder.idOf(held.value());
+        if (!Objects.equals(present, holder)) {
+            holder = present;
+            holderSinceNs = nowNs;
+        }
+        ahead.subList(0, LeaseQueue.indexOf(ahead, present) + 1).clear();
+        ahead.removeIf(place -> place.untilMs() <= lease.found().nowMs());
+    }
+
+    private void onQueue(final Verdict queue) {
+        final List<Place> places = LeaseQueue.decode(queue.after());
+        ahead.clear();
+        hasQueue = places != null;
+        if (places != null) {
+            final int own = LeaseQueue.indexOf(places, id);
+            isQueued = own >= 0;
+            ahead.addAll(isQueued ? places.subList(0, own) : places);
+            ahead.removeIf(place -> place.untilMs() <= queue.found().nowMs());
+        }
+    }
+
+    private long clientsAhead() {
+        return ahead.stream()
+                .mapToLong(place -> place.id().getMostSignificantBits())
+                .distinct()
+                .count();
+    }
+
+    private void onFree(final Verdict lease, final long clientsAhead) {
+        graceCount = Math.max(graceCount, clientsAhead);
+        // A caller that does not wait cannot watch the lease, so it goes by the date of the release.
+        final long unusedNs = leftNs() > 0
+                ? freeNs
+                : TimeUnit.MILLISECONDS.toNanos(lease.found().absentMs());
+        if (clientsAhead == 0 || unusedNs >= graceCount * graceNs()) {
+            claim();
+        } else {
+            keepWaiting(lease);
+        }
+    }
+
+    private void keepWaiting(final Verdict lease) {
+        final long nowMs = lease.found().nowMs();
+        final long placeMs = TimeUnit.NANOSECONDS.toMillis(leftNs()) - EARLY_MS;
+        if (isQueued || !hasQueue || placeMs <= 0 || env.nowNs() - nextJoinNs < 0) {
+            pause();
+            return;
+        }
+        mayBeQueued = true;
+        // A queue that is full, or fails, is not asked with every read.
+        nextJoinNs = env.nowNs() + graceNs();
+        final long untilMs = nowMs + TimeUnit.NANOSECONDS.toMillis(endNs - readNs) - EARLY_MS;
+        then(
+                calls.run(queueKey, LeaseQueue.join(new Place(id, untilMs), nowMs), Math.max(1, leftNs())),
+                queue -> {
+                    joined = queue.isApplied()
+                            ? Objects.requireNonNull(queue.after()).version()
+                            : joined;
+                    onQueue(queue);
+                    poll(null);
+                },
+                error -> {
+                    hasQueue = mayPass(error);
+                    poll(null);
+                });
+    }
+
+    private void pause() {
+        if (leftNs() <= 0) {
+            undoClaim();
+            result.complete(Optional.empty());
+            return;
+        }
+        final long byPlaceNs = 2L * Math.max(0, ahead.size() - 1) * calls.roundTripNs();
+        final long byHoldNs =
+                Math.min((env.nowNs() - holderSinceNs) / HOLD_SHARE, (ahead.size() + 1) * LONGEST_PAUSE_PER_PLACE_NS);
+        final long pauseNs = Math.min(Math.max(byPlaceNs, byHoldNs - calls.roundTripNs()), graceNs() / READS_PER_GRACE);
+        pollAfter(pauseNs);
+    }
+
+    private void pollAfter(final long pauseNs) {
+        final long jitteredNs = pauseNs - Math.floorMod(env.random(), pauseNs / 2 + 1);
+        calls.after(Math.min(jitteredNs, leftNs()), () -> poll(null));
+    }
+
+    private void claim() {
+        final LeaseHolder lease = new LeaseHolder(calls, key, id, request.ttlMs(), request.atLeastMs());
+        final boolean mayHaveHeld = mayHold;
+        mayHold = true;
+        then(calls.run(key, lease.claim(), Long.MAX_VALUE), verdict -> onClaim(lease, verdict), error -> {
+            mayHold = mayHaveHeld || error instanceof InDoubtException;
+            onError(error);
+        });
+    }
+
+    private void onClaim(final LeaseHolder lease, final Verdict verdict) {
+        mayHold = verdict.isApplied();
+        if (!verdict.isApplied()) {
+            observe(verdict);
+            keepWaiting(verdict);
+        } else if (lease.isHeld()) {
+            lease.begin(Objects.requireNonNull(verdict.after()), leave(ahead));
+            result.complete(Optional.of(lease));
+        } else {
+            // The claim took most of the TTL. The next one renews it.
+            pause();
+        }
+    }
+
+    private CompletableFuture<?> leave(final List<Place> skipped) {
+        if (!mayBeQueued && skipped.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        final Set<UUID> ids = new HashSet<>(List.of(id));
+        skipped.forEach(place -> ids.add(place.id()));
+        return calls.runUrgently(queueKey, LeaseQueue.remove(ids), Long.MAX_VALUE);
+    }
+
+    /** Only so that others need not wait for the TTL. */
+    private void undoClaim() {
+        if (mayHold) {
+            calls.runUrgently(key, LeaseHolder.free(LeaseHolder.valueOf(id)), Long.MAX_VALUE);
+        }
+    }
+
+    private void onError(final QuorateException error) {
+        if (mayPass(error) && leftNs() > 0) {
+            pollAfter(graceNs() / READS_PER_GRACE);
+        } else {
+            fail(error);
+        }
+    }
+
+    private void fail(final Throwable error) {
+        if (!result.isDone()) {
+            undoClaim();
+            leave(List.of());
+            result.completeExceptionally(
+                    mayHold && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error);
+        }
+    }
+
+    private static boolean mayPass(final QuorateException error) {
+        return error.retryable() || (error.getCause() instanceof QuorateException cause && cause.retryable());
+    }
+
+    private CompletableFuture<Verdict> read(final byte[] name) {
+        return calls.run(name, Changes.GET, Long.MAX_VALUE);
+    }
+
+    private void then(
+            final CompletableFuture<Verdict> operation,
+            final Consumer<Verdict> onVerdict,
+            final Consumer<QuorateException> onError) {
+        operation.whenComplete((verdict, error) -> {
+            try {
+                if (!result.isDone() && error == null) {
+                    onVerdict.accept(verdict);
+                } else if (!result.isDone()) {
+                    onError.accept((QuorateException) error);
+                }
+            } catch (final Throwable fault) {
+                fail(fault);
+            }
+        });
+    }
+
+    private long leftNs() {
+        return endNs - env.nowNs();
+    }
+
+    private long graceNs() {
+        return Math.max(SHORTEST_GRACE_NS, GRACE_ROUND_TRIPS * calls.roundTripNs());
+    }
+}

@@ -1,0 +1,42 @@
+package io.quorate.quorum.internal.atomic;
+
+import io.quorate.version.Version;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Watches another client's unfinished round, to tell when that client has probably died. */
+final class OpenRound {
+    private static final int MIN_ROUND_TRIPS = 4;
+
+    /*
+     * Own round trips alone would not do: the other client may be much farther away, and it waits for disks. So it also
+     * gets a share of this operation's timeout.
+     */
+    private static final int TIMEOUT_SHARE = 8;
+    private static final long LONGEST_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private @Nullable Version step;
+    private long sinceNs;
+    private long ageNs;
+
+    /** Notes a read that has found no chosen state. */
+    void observe(final PhaseResult.Answered read, final KeyEffects out) {
+        final Version latest = Ballots.max(read.promise(), read.version());
+        // Only a higher one is progress: reads that hear different replicas may show the same two in turn.
+        if (step == null || latest.compareTo(step) > 0) {
+            step = latest;
+            sinceNs = out.nowNs();
+        }
+        ageNs = out.nowNs() - sinceNs;
+    }
+
+    /** For how long it was seen to stand still. */
+    long ageNs() {
+        return ageNs;
+    }
+
+    boolean isAbandoned(final long timeoutNs, final KeyEffects out) {
+        return ageNs
+                >= Math.max(MIN_ROUND_TRIPS * out.roundTripNs(), Math.min(timeoutNs / TIMEOUT_SHARE, LONGEST_SHARE_NS));
+    }
+}

@@ -1,0 +1,25 @@
+package io.quorate.quorum.internal.atomic;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TTL of a view of atomic keys.
+ *
+ * @param ms how long a value lives, 0 for none
+ * @param isInitial whether only a write that creates the key sets it
+ */
+public record Ttl(long ms, boolean isInitial) {
+    public static final Ttl NONE = of(Change.Edit.FOR_EVER);
+
+    public static Ttl of(final long ms) {
+        return new Ttl(ms, false);
+    }
+
+    long ofPut(final @Nullable Entry present) {
+        return isInitial && present != null ? Change.Edit.AS_BEFORE : ms;
+    }
+
+    long ofUpdate(final @Nullable Entry present) {
+        return ms == Change.Edit.FOR_EVER ? Change.Edit.AS_BEFORE : ofPut(present);
+    }
+}

@@ -1,0 +1,143 @@
+package io.quorate.testkit.simulation;
+
+import io.quorate.engine.EngineConfig;
+import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.atomic.AtomicCall;
+import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.atomic.LeaseHolder;
+import io.quorate.engine.internal.atomic.LeaseWaiter;
+import io.quorate.error.QuorateException;
+import io.quorate.metrics.Counter;
+import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.validation.KeyValuePolicy;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+
+/** Simulated clients that share one atomic key on three nodes. A round trip takes its mean, give or take a half. */
+final class Crowd {
+    static final byte[] KEY = {'k'};
+    static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    static final long TIMEOUT_NS = EngineConfig.Timing.DEFAULT.requestTimeoutNs();
+    private static final long SEED = Long.getLong("quorate.crowd.seed", 1);
+
+    final SimulatedWorld world = new SimulatedWorld(SEED, null);
+    final SimulatedCluster cluster;
+    final List<ClientProcess> clients;
+    final long roundTripNs;
+
+    Crowd(final int clientCount, final int roundTripMs, final long skewMs) {
+        roundTripNs = TimeUnit.MILLISECONDS.toNanos(roundTripMs);
+        final SimulationOptions options = SimulationOptions.builder(SEED)
+                .quorums(3, 2, 2)
+                .spareNodes(0)
+                .load(clientCount, 1, 1, 1)
+                .minDelayNs(roundTripNs / 4)
+                .maxSkewMs(skewMs)
+                .faults(EnumSet.noneOf(FaultClass.class))
+                .build();
+        cluster = new SimulatedCluster(
+                world, options, List.of(), KeyValuePolicy.original(), EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
+        clients = cluster.newCrowd(roundTripNs / 2);
+        run(2 * SECOND_NS);
+        clients.forEach(client -> client.start(() -> {}));
+        run(SECOND_NS);
+    }
+
+    void run(final long ns) {
+        world.runUntil(world.nowNs() + ns);
+    }
+
+    void await(final BooleanSupplier isReached) {
+        cluster.runUntil("the goal of " + this, 600 * SECOND_NS, isReached);
+    }
+
+    <T> T await(final CompletableFuture<T> future) {
+        await(future::isDone);
+        return future.join();
+    }
+
+    CompletableFuture<Verdict> call(final int client, final Change change, final long timeoutNs) {
+        final CompletableFuture<Verdict> future = new CompletableFuture<>();
+        engine(client).change(KEY, null, change, timeoutNs, new AtomicCall.Handler() {
+            @Override
+            public void onVerdict(final Verdict verdict) {
+                future.complete(verdict);
+            }
+
+            @Override
+            public void onError(final QuorateException error) {
+                future.completeExceptionally(error);
+            }
+        });
+        return future;
+    }
+
+    /** Lets clients repeat an operation for a time, and waits for the last ones. Returns the verdicts and errors. */
+    List<Object> repeat(final int firstClient, final Change change, final long timeoutNs, final long forNs) {
+        final List<Object> ends = new ArrayList<>();
+        for (int client = firstClient; client < clients.size(); client++) {
+            repeat(client, change, timeoutNs, world.nowNs() + forNs, ends);
+        }
+        run(forNs + timeoutNs + SECOND_NS / 100);
+        return ends;
+    }
+
+    void repeat(
+            final int client, final Change change, final long timeoutNs, final long untilNs, final List<Object> ends) {
+        then(call(client, change, timeoutNs), (verdict, error) -> {
+            ends.add(error == null ? verdict : error);
+            if (world.nowNs() < untilNs) {
+                after(client, roundTripNs / 100, () -> repeat(client, change, timeoutNs, untilNs, ends));
+            }
+        });
+    }
+
+    LeaseWaiter newWaiter(final int client, final long waitNs, final long atLeastMs) {
+        return engine(client).newWaiter(KEY, new LeaseWaiter.Request(10_000, atLeastMs, waitNs, TIMEOUT_NS));
+    }
+
+    CompletableFuture<Optional<LeaseHolder>> acquire(final int client, final long waitNs) {
+        return newWaiter(client, waitNs, 0).start();
+    }
+
+    /** A future would swallow a failed assertion. */
+    <T> void then(final CompletableFuture<T> future, final BiConsumer<T, Throwable> action) {
+        final var unused = future.whenComplete((result, error) -> {
+            try {
+                action.accept(result, error);
+            } catch (final RuntimeException | AssertionError e) {
+                world.fail(new IllegalStateException(toString(), e));
+            }
+        });
+    }
+
+    void after(final int client, final long ns, final Runnable task) {
+        clients.get(client).process().after(ns, task);
+    }
+
+    /** Cuts a client off from all nodes, or with -1 ends that. */
+    void cut(final int client, final int change) {
+        cluster.nodes()
+                .forEach(node -> cluster.network().route(client, node.number()).cut(true, true, change));
+    }
+
+    long count(final int client, final Counter counter) {
+        return clients.get(client).engine().metrics().value(counter);
+    }
+
+    private AtomicEngine engine(final int client) {
+        return clients.get(client).engine().part(AtomicEngine.class);
+    }
+
+    @Override
+    public String toString() {
+        return clients.size() + " clients, " + TimeUnit.NANOSECONDS.toMillis(roundTripNs) + " ms, seed " + SEED;
+    }
+}

@@ -1,0 +1,231 @@
+package io.quorate.testkit.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.engine.internal.atomic.LeaseHolder;
+import io.quorate.engine.internal.atomic.LeaseWaiter;
+import io.quorate.version.Version;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The waiters of a lease, in virtual time. {@code quorate.crowd.seed} chooses the seed. */
+@ExtendWith(QuietLogs.class)
+final class CrowdedLeaseTest {
+    private static final long SECOND_NS = Crowd.SECOND_NS;
+    private static final long LONG_NS = 500 * SECOND_NS;
+
+    /** Clients that take the lease again and again. Checks that they exclude each other, and that nothing fails. */
+    private static final class Rotation {
+        private static final int ROUND_TRIPS = 1_200;
+
+        private final Crowd crowd;
+        private final long waitNs;
+        private final int holdRoundTrips;
+        private final List<Version> joins = new ArrayList<>();
+        private final Set<LeaseWaiter> waiting = new HashSet<>();
+        private LeaseHolder last;
+        private int turns;
+        private int overtakes;
+
+        private long releasedNs;
+        private long freeNs;
+
+        Rotation(final Crowd crowd, final long waitNs, final int holdRoundTrips) {
+            this.crowd = crowd;
+            this.waitNs = waitNs;
+            this.holdRoundTrips = holdRoundTrips;
+            for (int client = 0; client < crowd.clients.size(); client++) {
+                ask(client);
+            }
+            crowd.run(ROUND_TRIPS * crowd.roundTripNs);
+            System.out.printf(
+                    Locale.ROOT,
+                    "lease, %s, held %d: %d turns; free for %.1f round trips%n",
+                    crowd,
+                    holdRoundTrips,
+                    turns,
+                    (double) freeNs / (turns - 1) / crowd.roundTripNs);
+        }
+
+        private void ask(final int client) {
+            final LeaseWaiter waiter = crowd.newWaiter(client, waitNs, 0);
+            final List<LeaseWaiter> queued =
+                    waiting.stream().filter(other -> other.joined() != null).toList();
+            waiting.add(waiter);
+            crowd.then(waiter.start(), (lease, error) -> {
+                assertNull(error);
+                waiting.remove(waiter);
+                overtakes += lease.isPresent() && queued.stream().anyMatch(waiting::contains) ? 1 : 0;
+                lease.ifPresentOrElse(holder -> hold(client, holder, waiter.joined()), () -> ask(client));
+            });
+        }
+
+        private void hold(final int client, final LeaseHolder holder, final Version joined) {
+            assertTrue(last == null || (!last.isHeld() && last.token() < holder.token()));
+            freeNs += last == null ? 0 : crowd.world.nowNs() - releasedNs;
+            last = holder;
+            turns++;
+            if (joined != null) {
+                joins.add(joined);
+            }
+            crowd.after(
+                    client,
+                    holdRoundTrips * crowd.roundTripNs,
+                    () -> crowd.then(release(holder), (error, none) -> {
+                        assertNull(error);
+                        releasedNs = crowd.world.nowNs();
+                        ask(client);
+                    }));
+        }
+    }
+
+    private static CompletableFuture<Throwable> release(final LeaseHolder holder) {
+        final CompletableFuture<Throwable> end = new CompletableFuture<>();
+        holder.release(end::complete);
+        return end;
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"1, 5", "10, 5", "50, 5", "10, 0"})
+    void shouldServeWaitersInOrderAndAsOftenWhenThereAreMany(final int roundTripMs, final int holdRoundTrips) {
+        int few = 0;
+        for (final int count : List.of(3, 30, 100)) {
+            final Crowd crowd = new Crowd(count, roundTripMs, 100);
+            final Rotation rotation = new Rotation(crowd, LONG_NS, holdRoundTrips);
+            few = count == 3 ? rotation.turns : few;
+
+            assertTrue(3 * rotation.turns >= few && few > 50, crowd::toString);
+            assertEquals(rotation.joins.stream().sorted().toList(), rotation.joins, crowd::toString);
+            assertEquals(0, rotation.overtakes, crowd::toString);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldGoOnChangingHandsWhenMostWaitersGiveUp() {
+        final int few = new Rotation(new Crowd(3, 50, 0), 5 * SECOND_NS, 1).turns;
+
+        assertTrue(3 * new Rotation(new Crowd(100, 50, 0), 5 * SECOND_NS, 1).turns >= few);
+    }
+
+    private final Crowd crowd = new Crowd(5, 10, 0);
+
+    private LeaseHolder take(final int client) {
+        return crowd.await(crowd.acquire(client, 0)).orElseThrow();
+    }
+
+    private List<CompletableFuture<Optional<LeaseHolder>>> queue(final long waitNs, final int... clients) {
+        final List<CompletableFuture<Optional<LeaseHolder>>> waits = new ArrayList<>();
+        for (final int client : clients) {
+            waits.add(crowd.acquire(client, waitNs));
+            crowd.run(SECOND_NS / 10);
+        }
+        return waits;
+    }
+
+    private double secondsUntilHeld(final CompletableFuture<Optional<LeaseHolder>> wait) {
+        final long startNs = crowd.world.nowNs();
+        assertTrue(crowd.await(wait).isPresent());
+        return (double) (crowd.world.nowNs() - startNs) / SECOND_NS;
+    }
+
+    @Test
+    void shouldLoseASecondForEachClientWhenWaitersHaveDied() {
+        final LeaseHolder first = take(0);
+        final var waits = queue(LONG_NS, 1, 1, 1, 2, 3, 4);
+        crowd.cut(1, 1);
+        crowd.cut(2, 1);
+        crowd.await(release(first));
+
+        assertEquals(2.25, secondsUntilHeld(waits.get(4)), 0.3);
+
+        crowd.await(release(waits.get(4).join().orElseThrow()));
+        assertEquals(0, secondsUntilHeld(waits.get(5)), 0.3);
+
+        crowd.cut(2, -1);
+        crowd.await(release(waits.get(5).join().orElseThrow()));
+        assertTrue(crowd.await(waits.get(3)).isPresent());
+    }
+
+    @Test
+    void shouldDelayNobodyWhenWaitersGiveUpOrAreCancelled() {
+        final LeaseHolder first = take(0);
+        final LeaseWaiter cancelled = crowd.newWaiter(1, LONG_NS, 0);
+        final var failed = cancelled.start();
+        final var hasty = queue(SECOND_NS, 2).get(0);
+        final var last = queue(LONG_NS, 3).get(0);
+        cancelled.cancel();
+        assertEquals(Optional.empty(), crowd.await(hasty));
+        crowd.await(release(first));
+
+        assertEquals(0, secondsUntilHeld(last), 0.3);
+        assertTrue(failed.isCompletedExceptionally());
+    }
+
+    @Test
+    void shouldPassOnlyDeadWaitersWhenACallerDoesNotWait() {
+        final LeaseHolder first = take(0);
+        queue(LONG_NS, 1);
+        crowd.cut(1, 1);
+        crowd.await(release(first));
+        assertEquals(Optional.empty(), crowd.await(crowd.acquire(2, 0)));
+
+        crowd.run(SECOND_NS + SECOND_NS / 10);
+        crowd.await(release(take(2)));
+
+        assertTrue(take(3).isHeld());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 0, false, 3",
+        "3, 5, false, 5",
+        "7, 5, false, 7",
+        "30, 5, false, 30",
+        "30, 5, true, 30",
+        "3, 0, true, 10"
+    })
+    void shouldKeepTheNameTakenWhenTheMinimumHoldIsNotOver(
+            final int atLeastS, final int heldS, final boolean dies, final int freeAfterS) {
+        crowd.cluster.clientClocks().get(0).jump(-4 * SECOND_NS);
+        final LeaseHolder first =
+                crowd.await(crowd.newWaiter(0, 0, 1_000L * atLeastS).start()).orElseThrow();
+        crowd.run(heldS * SECOND_NS);
+        if (dies) {
+            crowd.cut(0, 1);
+        } else {
+            assertNull(crowd.await(release(first)));
+        }
+
+        assertEquals(freeAfterS + 0.1, heldS + secondsUntilHeld(crowd.acquire(1, LONG_NS)), 0.12);
+    }
+
+    @Test
+    void shouldLoseALeaseForGoodWhenOnlyTheWallClockSaysThatItIsOver() {
+        final LeaseHolder lease = take(0);
+        final List<String> reasons = new ArrayList<>();
+        lease.onLoss(reasons::add);
+
+        crowd.cluster.clientClocks().get(0).jump(11 * SECOND_NS);
+        assertFalse(lease.isHeld());
+        crowd.cluster.clientClocks().get(0).jump(-11 * SECOND_NS);
+        assertFalse(lease.isHeld());
+
+        crowd.run(SECOND_NS + SECOND_NS / 100);
+        assertEquals(1, reasons.size());
+    }
+}
