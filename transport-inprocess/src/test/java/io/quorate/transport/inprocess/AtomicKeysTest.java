@@ -25,7 +25,7 @@ import io.quorate.error.Outcome;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
-import io.quorate.quorum.Consistency;
+import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.validation.KeyValuePolicy;
@@ -402,25 +402,23 @@ final class AtomicKeysTest {
 
     @Test
     void shouldLetBothWriteWhenTheirClocksAreAtOppositeLimits() {
-        final List<QuorateClient> both = new ArrayList<>();
-        for (final long aheadMs : List.of(9_900L, -9_900L)) {
-            both.add(QuorateClient.builder()
-                    .target(String.join(",", cluster.addresses()))
-                    .transport(cluster.transport())
-                    .env(new MovableEnv(new AtomicLong(aheadMs)))
-                    .consistency(Consistency.LINEARIZABLE)
-                    .requestTimeout(PATIENT)
-                    .connect());
-        }
-        clients.addAll(both);
-
-        for (int i = 0; i < 6; i++) {
-            both.get(i % 2).put("plain", "value " + i);
-            assertEquals("value " + i, client.get("plain").text());
-        }
-        for (int i = 0; i < 6; i++) {
-            assertEquals(
-                    i + 1, both.get(i % 2).atomic().increment("key", 1).value().number());
+        try (EmbeddedCluster nodes = EmbeddedCluster.builder()
+                        .placement(RingConfig.DEFAULT, true)
+                        .start();
+                QuorateClient ahead = nodes.clientBuilder()
+                        .env(new MovableEnv(new AtomicLong(9_900)))
+                        .requestTimeout(PATIENT)
+                        .connect();
+                QuorateClient behind = nodes.clientBuilder()
+                        .env(new MovableEnv(new AtomicLong(-9_900)))
+                        .requestTimeout(PATIENT)
+                        .connect()) {
+            for (int i = 0; i < 6; i++) {
+                final QuorateClient writer = i % 2 == 0 ? ahead : behind;
+                assertEquals(i + 1, writer.atomic().increment("key", 1).value().number());
+                writer.put("plain", "value " + i);
+                assertEquals("value " + i, ahead.get("plain").text());
+            }
         }
     }
 

@@ -20,6 +20,7 @@ import io.quorate.Lease;
 import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateMap;
+import io.quorate.error.InDoubtException;
 import io.quorate.error.UndecodableValueException;
 import io.quorate.error.ValidationException;
 import io.quorate.version.Version;
@@ -59,6 +60,7 @@ class EveryMethodTest {
             "map",
             "with",
             "withTtl",
+            "withInitialTtl",
             "cancel",
             "close",
             "nodes",
@@ -178,6 +180,7 @@ class EveryMethodTest {
         Arrays.stream(type.getMethods())
                 .filter(method -> method.getDeclaringClass() != Object.class
                         && !Modifier.isStatic(method.getModifiers())
+                        && !List.of(method.getParameterTypes()).contains(InDoubtException.class)
                         && !WITHOUT_KEY.contains(method.getName()))
                 .sorted(Comparator.comparing(Method::toString))
                 .forEach(method -> targets.add(

@@ -56,6 +56,9 @@ final class ModelCall {
             } else if (types[i] == Version.class) {
                 version = versionFor.apply(keys.get(0));
                 arguments[i] = version;
+            } else if (i == 3 && method.getName().equals("acquire")) {
+                // The model has no time, so it cannot follow a minimum hold.
+                arguments[i] = Duration.ofHours(misuses() ? -1 : 0);
             } else if (types[i] == List.class && method.getName().equals("fateOf")) {
                 arguments[i] = misuses() ? List.of() : List.of(new Version(1, 1));
             } else {

@@ -47,7 +47,10 @@ final class LeaseQueueTest {
                 }
             }
             assertEquals(model, LeaseQueue.decode(queue), "seed " + seed);
-            assertEquals(model.stream().mapToLong(Place::untilMs).max().orElse(0), queue == null ? 0 : queue.expiresAtMs(), "seed " + seed);
+            assertEquals(
+                    model.stream().mapToLong(Place::untilMs).max().orElse(0),
+                    queue == null ? 0 : queue.expiresAtMs(),
+                    "seed " + seed);
         }
     }
 

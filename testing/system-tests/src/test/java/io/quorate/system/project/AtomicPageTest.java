@@ -71,11 +71,13 @@ final class AtomicPageTest {
                         "the name is yours",
                         "visit number 1",
                         "replaced",
+                        "go on",
                         "hello, user-17",
                         "written by the leader",
                         "taken by user-17",
                         "visit number 2",
                         "replaced",
+                        "go on",
                         "hello, user-17",
                         "written by the leader"),
                 lines);
