@@ -122,4 +122,11 @@ public interface ReplicaListener {
      * @param detail human-readable cause of a disconnect or a failed dial; when connected, what operators should know of the node, or null
      */
     void onState(NodeDescriptor node, int state, @Nullable String detail);
+
+    /**
+     * Called when what operators should know of a connected node has changed.
+     *
+     * @param warning replaces the detail of {@link #CONNECTED}; null for none
+     */
+    default void onWarning(final @Nullable String warning) {}
 }

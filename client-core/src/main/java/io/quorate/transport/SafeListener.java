@@ -53,4 +53,13 @@ public final class SafeListener implements ReplicaListener {
             FaultLog.error(LOG, "the listener threw on a change of state, which it must not", e);
         }
     }
+
+    @Override
+    public void onWarning(final @Nullable String warning) {
+        try {
+            listener.onWarning(warning);
+        } catch (final Throwable e) {
+            FaultLog.error(LOG, "the listener threw on a warning, which it must not", e);
+        }
+    }
 }

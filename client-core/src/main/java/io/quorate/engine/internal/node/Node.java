@@ -596,5 +596,12 @@ public final class Node {
                 onDisconnected(this, state, detail);
             }
         }
+
+        @Override
+        public void onWarning(final @Nullable String warning) {
+            if (this == route) {
+                rings.onWarning(Node.this, warning);
+            }
+        }
     }
 }

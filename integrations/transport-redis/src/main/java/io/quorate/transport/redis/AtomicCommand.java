@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
  * <p><b>Allocation.</b> None, except for refusals.
  */
 final class AtomicCommand {
-    private static final int KEYS = 4;
+    private static final int KEYS = 5;
     private static final int ARGUMENTS = 3;
     private static final byte[] STATE_SUFFIX = AtomicNames.stateOf(new byte[0]);
     private static final byte[] PROMISE_SUFFIX = AtomicNames.promiseOf(new byte[0]);
@@ -26,6 +26,7 @@ final class AtomicCommand {
     private static final int STATE = 2;
     private static final int PROMISE = 3;
     private static final int TIME = 4;
+    private static final int FLOOR = 5;
 
     private AtomicCommand() {}
 
@@ -35,6 +36,7 @@ final class AtomicCommand {
         Script.ATOMIC.call(writer, KEYS, ARGUMENTS).text(Script.ID_KEY).text(Script.ATOMIC_KEY);
         name(writer, request, keyPrefix, STATE_SUFFIX);
         name(writer, request, keyPrefix, PROMISE_SUFFIX);
+        writer.text(Script.LEDGER_KEY);
         final int idOffset = writer.begin(StoreId.BYTES).length();
         writer.part(store.bytes(), 0, StoreId.BYTES).end();
         if (request.kind() == ReplicaRequest.READ_PAIR) {
@@ -101,8 +103,7 @@ final class AtomicCommand {
         final int offset = reply.offset(STATE);
         final int state = Records.state(buffer, offset, reply.length(STATE));
         if (state == ReplicaReply.ABSENT) {
-            // Servers keep their tombstones, so nothing was purged.
-            answer.setPrevious(ReplicaReply.ABSENT, 0, 0);
+            answer.setPrevious(ReplicaReply.ABSENT, buffer.getLong(reply.offset(FLOOR)), 0);
             return;
         }
         // An accept gets no value, so it is told of none.

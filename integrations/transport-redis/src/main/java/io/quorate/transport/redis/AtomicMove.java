@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,10 +27,18 @@ final class AtomicMove {
     private final List<Server> targets;
     private final List<Server> sources;
 
-    private AtomicMove(final RingState ring, final List<Server> targets, final List<Server> sources) {
+    /** The sources that have missed no sweep, unlike a member that returns. */
+    private final List<Server> witnesses;
+
+    private AtomicMove(
+            final RingState ring,
+            final List<Server> targets,
+            final List<Server> sources,
+            final List<Server> witnesses) {
         this.ring = ring;
         this.targets = targets;
         this.sources = sources;
+        this.witnesses = witnesses;
     }
 
     /**
@@ -45,7 +54,7 @@ final class AtomicMove {
         final List<Server> targets =
                 given.stream().filter(server -> needsRecords(server, ring)).toList();
         if (targets.isEmpty()) {
-            return new AtomicMove(ring, List.of(), List.of());
+            return new AtomicMove(ring, List.of(), List.of(), List.of());
         }
         final List<Server> known = new ArrayList<>(given);
         meet(operator, ring, known);
@@ -55,10 +64,10 @@ final class AtomicMove {
         }
         if (known.stream().noneMatch(AtomicMove::hasVoted)) {
             // A new cluster.
-            return new AtomicMove(ring, targets, List.of());
+            return new AtomicMove(ring, targets, List.of(), List.of());
         }
         if (!AtomicVote.isInUse(known)) {
-            return new AtomicMove(ring, List.of(), List.of());
+            return new AtomicMove(ring, List.of(), List.of(), List.of());
         }
         final List<Marker> markers = Server.markers(known);
         final List<Server> sources = known.stream()
@@ -67,7 +76,13 @@ final class AtomicMove {
         if (former != null) {
             requireHalf(former, ring, sources);
         }
-        return new AtomicMove(ring, targets, sources);
+        final List<Server> witnesses = sources.stream()
+                .filter(server -> former == null
+                        || server.marker().requireStore().epoch() >= ring.epoch()
+                        || former.nodes().stream().anyMatch(node -> node.name()
+                                .equals(server.node().name())))
+                .toList();
+        return new AtomicMove(ring, targets, sources, witnesses);
     }
 
     /** A store that has lost its vote on atomic keys is left to a rebuild. */
@@ -146,7 +161,15 @@ final class AtomicMove {
                 source.setAtomicVote(AtomicVote.MOVING);
             }
         }
+        DeadRecords.catchUp(
+                placement,
+                witnesses,
+                Stream.concat(sources.stream(), targets.stream()).toList());
         new Refill(placement, RecordNames.ATOMIC, LOG::debug).copy(sources, targets);
+        for (final Server source : sources) {
+            // Fails if it has evicted keys while it was read.
+            source.refresh();
+        }
     }
 
     /** Comes after the targets have the new ring. */

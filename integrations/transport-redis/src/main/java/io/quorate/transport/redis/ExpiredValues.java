@@ -22,8 +22,11 @@ final class ExpiredValues {
     /** By member. Read once: a time that has passed stays so. */
     private final Map<String, Long> clocksMs = new HashMap<>();
 
+    /** How many states expire later, by member. */
+    private final Map<String, Long> left = new HashMap<>();
+
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Tombstone(byte[] name, Version version, List<String> replicas) {}
+    record Tombstone(byte[] name, Version version, List<String> replicas) {}
 
     ExpiredValues(final Placement placement, final List<Server> servers) {
         this.placement = placement;
@@ -43,7 +46,7 @@ final class ExpiredValues {
             String cursor = StoreFiller.FIRST_PAGE;
             do {
                 final StoreFiller.Page page = read(server, cursor);
-                final List<Tombstone> tombstones = tombstonesFor(page.records());
+                final List<Tombstone> tombstones = tombstonesFor(server.node().name(), page.records());
                 for (final Server target : servers) {
                     // A server keeps the records of a key that has moved away, so it need not be a replica.
                     store(
@@ -61,6 +64,13 @@ final class ExpiredValues {
         return freed;
     }
 
+    /** Tells the servers that no sweep is due any more. */
+    void noteSweep() throws IOException, InterruptedException {
+        for (final Server server : servers) {
+            server.noteSweep(left.getOrDefault(server.node().name(), 0L));
+        }
+    }
+
     private StoreFiller.Page read(final Server server, final String cursor) throws IOException, InterruptedException {
         return server.link()
                 .ask(
@@ -75,7 +85,7 @@ final class ExpiredValues {
                         StoreFiller.Page::read);
     }
 
-    private List<Tombstone> tombstonesFor(final ByteBuffer states) {
+    private List<Tombstone> tombstonesFor(final String member, final ByteBuffer states) {
         final List<Tombstone> tombstones = new ArrayList<>();
         while (states.hasRemaining()) {
             final byte[] name = next(states);
@@ -84,19 +94,21 @@ final class ExpiredValues {
             final List<String> replicas = placement.replicasOf(name);
             if (expiresAtMs <= majorityTimeMs(replicas)) {
                 tombstones.add(new Tombstone(name, AtomicStates.afterExpiry(version), replicas));
+            } else if (expiresAtMs != AtomicStates.NEVER) {
+                left.merge(member, 1L, Long::sum);
             }
         }
         return tombstones;
     }
 
-    private static byte[] next(final ByteBuffer page) {
+    static byte[] next(final ByteBuffer page) {
         final byte[] bytes = new byte[page.getInt()];
         page.get(bytes);
         return bytes;
     }
 
     /** The latest time that the clocks of a majority of these members have reached. */
-    private long majorityTimeMs(final List<String> replicas) {
+    long majorityTimeMs(final List<String> replicas) {
         final long[] sorted = replicas.stream()
                 .mapToLong(member -> clocksMs.getOrDefault(member, 0L))
                 .sorted()
@@ -104,8 +116,7 @@ final class ExpiredValues {
         return sorted[(sorted.length - 1) / 2];
     }
 
-    private static void store(final Server target, final List<Tombstone> tombstones)
-            throws IOException, InterruptedException {
+    static void store(final Server target, final List<Tombstone> tombstones) throws IOException, InterruptedException {
         if (tombstones.isEmpty()) {
             return;
         }

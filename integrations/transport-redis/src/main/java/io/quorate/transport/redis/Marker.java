@@ -21,13 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param facts the cluster's facts; null for none, as in a cluster that a release without them has founded
  * @param marks how far its store and those of the others have come, null if nobody has made a mark yet
  * @param atomicVote whether its store votes on atomic keys
+ * @param ledger what scripts count on the server
  */
 record Marker(
         @Nullable StoreId store,
         @Nullable RingState ring,
         @Nullable Facts facts,
         @Nullable Marks marks,
-        AtomicVote atomicVote) {
+        AtomicVote atomicVote,
+        Ledger ledger) {
 
     /** What the keys hold if they are not these, with the fix. */
     static final String FOREIGN = "its keys " + String.join(", ", Script.MARKER_KEYS)
@@ -35,6 +37,8 @@ record Marker(
 
     static final String LATER_RELEASE = "a later release of Quorate has written its keys " + Script.FACTS_KEY + " and "
             + Script.MARKS_KEY + ": upgrade this program";
+
+    private static final int LEDGER = 5;
 
     /** Reads the values of {@link Script#MARKER_KEYS}. An {@link IllegalArgumentException} says why they are no marker, and the fix. */
     static Marker decode(final RespReply reply) {
@@ -49,7 +53,11 @@ record Marker(
                     reply.length(1) == 0 ? null : RingStateCodec.decode(buffer, reply.offset(1), reply.length(1)),
                     reply.length(2) == 0 ? null : Facts.parse(reply.text(2), store),
                     reply.length(3) == 0 ? null : Marks.read(buffer.slice(reply.offset(3), reply.length(3)), store),
-                    AtomicVote.read(buffer, reply.offset(4), reply.length(4), store));
+                    AtomicVote.read(buffer, reply.offset(4), reply.length(4), store),
+                    Ledger.read(
+                            reply.length(LEDGER) == 0
+                                    ? ByteBuffer.allocate(0)
+                                    : buffer.slice(reply.offset(LEDGER), reply.length(LEDGER))));
         } catch (final RingStateFormatException e) {
             throw new IllegalArgumentException(FOREIGN, e);
         }

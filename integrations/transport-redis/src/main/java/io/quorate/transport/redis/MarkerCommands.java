@@ -82,7 +82,7 @@ final class MarkerCommands {
         return Arrays.copyOfRange(store.bytes(), Long.BYTES, StoreId.BYTES);
     }
 
-    private static byte[] bytes(final long number) {
+    static byte[] bytes(final long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 

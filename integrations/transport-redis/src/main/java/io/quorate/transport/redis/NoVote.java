@@ -24,7 +24,7 @@ record NoVote(String text, @Nullable Revocation revocation) {
         return new NoVote(text, null);
     }
 
-    private static NoVote revoked(final Revocation why) {
+    static NoVote revoked(final Revocation why) {
         return new NoVote(why.text(), why);
     }
 

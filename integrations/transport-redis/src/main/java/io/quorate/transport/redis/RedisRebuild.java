@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable; methods block. Clients may go on working.
  *
  * <p><b>Guarantee.</b> A server that was rebuilt has every write that it had acknowledged before, as long as the others have kept theirs. So a
- * quorum of reads still meets every quorum of writes. No record is ever deleted. It gets a vote on atomic keys only if at least half of the
+ * quorum of reads still meets every quorum of writes. It deletes only what a sweep has deleted on the others. It gets a vote on atomic keys only if at least half of the
  * replicas have one, whatever the quorums are.
  */
 public final class RedisRebuild {
@@ -153,13 +153,25 @@ public final class RedisRebuild {
                 requireQuorum(plan, facts);
                 requireKnownRecords(plan, prefix);
             }
+            final List<Server> witnesses = Stream.concat(plan.voters.stream(), plan.complete.stream())
+                    .filter(server -> server.atomicVote().isComplete())
+                    .toList();
             fence(plan, facts);
             final Placement placed = new Placement(plan.ring, placement, prefix);
+            DeadRecords.catchUp(
+                    placed,
+                    acceptLoss || !atomic.denied().isEmpty() ? List.of() : witnesses,
+                    Stream.concat(plan.members().stream(), plan.retired.stream())
+                            .toList());
             final Refill refill = new Refill(placed, RecordNames.ALL, progress);
             // Remnants first, or they would pass on again what they have just got from the voters.
             refill.copy(plan.remnants(), plan.lost);
             refill.copy(plan.voters, plan.lost);
             new Refill(placed, RecordNames.ATOMIC, progress).copy(plan.sources(), atomic.behind());
+            for (final Server source : witnesses) {
+                // Fails if it has evicted keys while it was read.
+                source.refresh();
+            }
             atomic.giveVotes(progress);
             giveVotes(plan, progress);
         }

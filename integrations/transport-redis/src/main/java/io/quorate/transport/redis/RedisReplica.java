@@ -12,6 +12,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
 import io.quorate.transport.StateTeller;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -169,11 +170,15 @@ final class RedisReplica implements ReplicaConnection {
         }
     }
 
-    private void keepMarks(final Session current) {
+    private void keepMarks(final Session current, final @Nullable String ofSettings, final @Nullable String told) {
         if (session == current) {
             current.checkKeyPrefix();
             current.witness().keepUp();
-            transport.threads().schedule(() -> keepMarks(current), MARK_NS);
+            final String warning = current.warning(ofSettings);
+            if (!Objects.equals(warning, told) && !closed) {
+                listener.onWarning(warning);
+            }
+            transport.threads().schedule(() -> keepMarks(current, ofSettings, warning), MARK_NS);
         }
     }
 
@@ -190,6 +195,16 @@ final class RedisReplica implements ReplicaConnection {
         @Override
         public void onConnected(final RedisConnection connection, final RedisInfo info) {
             final String unfit = ServerChecks.problem(info);
+            if (unfit != null && info.problem() == null && info.eviction() != null) {
+                // Reading the marker records evictions, before a restart can clear their count.
+                SideCall.send(
+                        connection,
+                        MarkerCommands.read(),
+                        limits.dialNs(),
+                        Marker::decode,
+                        now -> refuse(connection, info, unfit));
+                return;
+            }
             if (unfit != null) {
                 refuse(connection, info, unfit);
                 return;
@@ -227,7 +242,8 @@ final class RedisReplica implements ReplicaConnection {
             connection.abandon("cannot be a replica: " + cause);
         }
 
-        private void begin(final @Nullable String warning, final Session begun) {
+        private void begin(final @Nullable String ofSettings, final Session begun) {
+            final String warning = begun.warning(ofSettings);
             synchronized (lock) {
                 if (over) {
                     return;
@@ -247,7 +263,7 @@ final class RedisReplica implements ReplicaConnection {
             }
             states.tell();
             transport.threads().schedule(() -> keepAlive(begun), KEEP_ALIVE_NS);
-            transport.threads().schedule(() -> keepMarks(begun), MARK_NS);
+            transport.threads().schedule(() -> keepMarks(begun, ofSettings, warning), MARK_NS);
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.quorate.transport.redis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.time.Env;
+import io.quorate.version.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,8 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * Frees the values of atomic keys that have expired, and that nobody reads again. It replaces each by the tombstone
- * that every client and node would write, and that any later write beats. It never deletes a record: that would
- * uncover an older value on another server.
+ * that every client and node would write, and that any later write beats. If all members have their votes,
+ * it then deletes the records of keys that have no value, and that nobody has written for a minute.
  *
  * <p><b>Threads.</b> Immutable; methods block. Clients may go on working.
  *
@@ -20,9 +21,15 @@ import java.util.function.Consumer;
  * frees nothing early, and that of this process does not matter.
  */
 public final class RedisSweep {
+    /** Rounds that take longer begin again. It is also how long a key remembers the fate of a change. */
+    private static final long GRACE_MS = 60_000;
+
+    private static final String FREED = "expired values freed: ";
+
     private final RingConfig placement;
     private final RedisTransportOptions options;
     private final Env env;
+    private final boolean isAllUpgraded;
 
     /**
      * Prepares to sweep.
@@ -32,9 +39,28 @@ public final class RedisSweep {
      * @param env provides the time by which records are told from other programs' keys
      */
     public RedisSweep(final RingConfig placement, final RedisTransportOptions options, final Env env) {
+        this(placement, options, env, false);
+    }
+
+    private RedisSweep(
+            final RingConfig placement,
+            final RedisTransportOptions options,
+            final Env env,
+            final boolean isAllUpgraded) {
         this.placement = placement;
         this.options = options;
         this.env = env;
+        this.isAllUpgraded = isAllUpgraded;
+    }
+
+    /**
+     * Declares that no client or tool of release 1b7e5a47 or earlier is in use any more. Once one has used the servers, sweeps delete no record
+     * without this, because its late write could bring a deleted value back. The servers remember it.
+     *
+     * @return a sweep that records this first
+     */
+    public RedisSweep withAllUpgraded() {
+        return new RedisSweep(placement, options, env, true);
     }
 
     /**
@@ -59,22 +85,46 @@ public final class RedisSweep {
                 final NoVote why = server.noVote(survey.markers());
                 if (why == null) {
                     voters.add(server);
+                    if (isAllUpgraded) {
+                        server.noteUpgrade();
+                    }
                 } else {
                     missing.add(server.address() + ": " + why.text());
                 }
             }
             // Without atomic keys, a name like that of a state is a plain key's.
-            final long freed = AtomicVote.isInUse(survey.servers())
-                    ? new ExpiredValues(new Placement(newest.requireRing(), placement, keyPrefix(voters)), voters)
-                            .free()
-                    : 0;
-            progress.accept("expired values freed: " + freed);
+            long freed = 0;
+            if (AtomicVote.isInUse(survey.servers())) {
+                freed = sweep(
+                        new Placement(newest.requireRing(), placement, keyPrefix(voters)),
+                        voters,
+                        missing.isEmpty(),
+                        progress);
+            } else {
+                progress.accept(FREED + 0);
+            }
             if (!missing.isEmpty()) {
                 throw new IOException("some members were not swept: sweep again when they have their votes ("
                         + String.join("; ", missing) + ")");
             }
             return freed;
         }
+    }
+
+    private long sweep(
+            final Placement placed, final List<Server> voters, final boolean areAll, final Consumer<String> progress)
+            throws IOException, InterruptedException {
+        final ExpiredValues expired = new ExpiredValues(placed, voters);
+        final long freed = expired.free();
+        progress.accept(FREED + freed);
+        if (areAll) {
+            final long nowMs = expired.majorityTimeMs(
+                    voters.stream().map(voter -> voter.node().name()).toList());
+            if (DeadRecords.sweep(placed, voters, HybridLogicalClock.of(Math.max(0, nowMs - GRACE_MS), 0), progress)) {
+                expired.noteSweep();
+            }
+        }
+        return freed;
     }
 
     /** With a wrong prefix, the sweep would seem to work and free nothing. */

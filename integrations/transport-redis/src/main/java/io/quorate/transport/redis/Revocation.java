@@ -23,7 +23,13 @@ enum Revocation {
     /** Replaced while it had its vote, so that its successor needs no other source. */
     HANDED_OVER(
             4,
-            "another store has taken its place in the ring: stop it once quorate redis rebuild has given that one its vote");
+            "another store has taken its place in the ring: stop it once quorate redis rebuild has given that one its vote"),
+    WENT_BACK(6, "its data was replaced by an older copy while it ran: " + ServerChecks.REBUILD),
+    /** {@code ledger.lua} writes this one. */
+    EVICTED(
+            5,
+            "it has evicted keys, and may lack writes that it has acknowledged: set maxmemory-policy noeviction, leave"
+                    + " room below maxmemory, and " + ServerChecks.REBUILD);
 
     private final long code;
     private final String text;

@@ -20,19 +20,29 @@ enum Script {
     /** Forgets a version for good. */
     PURGE(2, "purge.lua"),
     /** Serves a request for an atomic key. */
-    ATOMIC(3, "record.lua", "atomic.lua"),
+    ATOMIC(3, "record.lua", "above.lua", "ledger.lua", "atomic.lua"),
     /** Reads the marker. */
-    MARKER(0, "marker.lua"),
+    MARKER(0, "ledger.lua", "marker.lua"),
     /** Gives a server a new identity. */
-    CLAIM(4, "claim.lua", "marker.lua"),
+    CLAIM(4, "ledger.lua", "claim.lua", "marker.lua"),
     /** Gives a store a newer ring. */
-    RING(3, "ring.lua", "marker.lua"),
+    RING(3, "ledger.lua", "ring.lua", "marker.lua"),
     /** Updates a store's marks. */
-    MARKS(7, "marks.lua", "marker.lua"),
+    MARKS(7, "ledger.lua", "marks.lua", "marker.lua"),
     /** Sets a store's vote on atomic keys. */
-    VOTE(2, "vote.lua", "marker.lua"),
+    VOTE(2, "ledger.lua", "vote.lua", "marker.lua"),
     /** Reads the beginnings of a page of the states of atomic keys. */
     STATES(4, "states.lua"),
+    /** Lists a page of old records. */
+    OLD(4, "record.lua", "above.lua", "old.lua"),
+    /** Raises the floor of ballots, and reads headers. */
+    FLOOR(3, "record.lua", "above.lua", "ledger.lua", "floor.lua"),
+    /** Deletes old records. */
+    DELETE(3, "record.lua", "above.lua", "delete.lua"),
+    /** Records the end of a sweep. */
+    SWEPT(1, "ledger.lua", "swept.lua", "marker.lua"),
+    /** Records that no earlier release is in use. */
+    UPGRADED(0, "ledger.lua", "upgraded.lua", "marker.lua"),
     /** Reads a page of records. */
     PULL(3, "pull.lua"),
     /** Counts the records on a page of keys. */
@@ -53,8 +63,11 @@ enum Script {
     /** Key of a store's {@link AtomicVote}. */
     static final String ATOMIC_KEY = "quorate.atomic";
 
+    /** Key of a server's {@link Ledger}. */
+    static final String LEDGER_KEY = "quorate.ledger";
+
     /** The keys of a {@link Marker}. */
-    static final List<String> MARKER_KEYS = List.of(ID_KEY, RING_KEY, FACTS_KEY, MARKS_KEY, ATOMIC_KEY);
+    static final List<String> MARKER_KEYS = List.of(ID_KEY, RING_KEY, FACTS_KEY, MARKS_KEY, ATOMIC_KEY, LEDGER_KEY);
 
     /** The scripts that requests call by hash. */
     static final List<Script> OF_REQUESTS = List.of(STORE, BURST, PURGE, ATOMIC);
@@ -99,7 +112,7 @@ enum Script {
         return writer.command(3 + keys + arguments).text("EVAL").text(text).text(Integer.toString(keys));
     }
 
-    /** Makes the server know the script, without effect: no store has an identity of one byte. One reply, which begins with the identity. */
+    /** Makes the server know the script, without effect: no store has an identity of one byte. One reply. */
     void load(final RespWriter writer) {
         callWithText(writer, KEYS).text(ID_KEY).text(ID_KEY).text("?");
         for (int i = 1; i < arguments; i++) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Server {
     private static final String WRONG_TYPE = "WRONGTYPE";
+    private static final String OTHER_RING = "somebody else has just given it another ring: try again";
 
     private final OperatorLink link;
     private final RedisInfo info;
@@ -109,7 +110,7 @@ final class Server {
     /** Gives the store a ring of a higher epoch; does nothing if it has one of this epoch. */
     void raise(final RingState ring) throws IOException, InterruptedException {
         changeStore(MarkerCommands.raise(marker.requireStore(), ring.reportedBy(node().name())));
-        refuseIf(marker.isOf(ring) ? null : "somebody else has just given it another ring: try again");
+        refuseIf(marker.isOf(ring) ? null : OTHER_RING);
     }
 
     AtomicVote atomicVote() {
@@ -118,6 +119,23 @@ final class Server {
 
     void setAtomicVote(final AtomicVote vote) throws IOException, InterruptedException {
         changeStore(MarkerCommands.vote(marker.requireStore(), vote));
+    }
+
+    /** Reads the marker again, and fails if the store or its ring is another. */
+    void refresh() throws IOException, InterruptedException {
+        final long epoch = marker.requireStore().epoch();
+        changeStore(MarkerCommands.read());
+        refuseIf(marker.requireStore().epoch() == epoch ? null : OTHER_RING);
+    }
+
+    /** Records a sweep that has left so many states that expire later. */
+    void noteSweep(final long left) throws IOException, InterruptedException {
+        changeStore(writer -> Script.SWEPT.callOnMarker(writer).text(Long.toString(left)));
+    }
+
+    /** Records that no program of an earlier release is in use any more. */
+    void noteUpgrade() throws IOException, InterruptedException {
+        changeStore(Script.UPGRADED::callOnMarker);
     }
 
     /** Updates the store's marks, and its facts unless they are null. */

@@ -11,6 +11,7 @@ import io.quorate.version.HybridLogicalClock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to a server whose store is known: which store it is, its ring epoch, and its clock.
@@ -133,6 +134,16 @@ final class Session {
             bursts = new Bursts(StoreId.read(buffer, offset));
         }
         return requestEpoch != 0 && requestEpoch < epoch ? Admission.STALE_EPOCH : Admission.VALID;
+    }
+
+    /** What operators should know of the server now, given what was known of its settings; or null. */
+    @Nullable
+    String warning(final @Nullable String ofSettings) {
+        final String due = witness.marker().ledger().sweepWarning(serverWallMs());
+        if (due == null) {
+            return ofSettings;
+        }
+        return ofSettings == null ? due : ofSettings + "; " + due;
     }
 
     private long serverWallMs() {

@@ -74,7 +74,7 @@ final class StoreFiller {
         return true;
     }
 
-    private static ByteBuffer bytes(final RespReply reply, final int index) {
+    static ByteBuffer bytes(final RespReply reply, final int index) {
         final ByteBuffer copy = ByteBuffer.allocate(reply.length(index));
         return copy.put(0, reply.buffer(), reply.offset(index), copy.capacity());
     }

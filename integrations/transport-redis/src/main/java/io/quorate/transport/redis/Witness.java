@@ -1,6 +1,7 @@
 package io.quorate.transport.redis;
 
 import io.quorate.redis.RedisConnection;
+import io.quorate.redis.RespWriter;
 import io.quorate.transport.redis.MarkerCommands.Step;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -90,13 +91,18 @@ final class Witness {
         }
     }
 
-    /** Makes a mark if the server has stored something since the last one, and tells it the news. */
+    /** Makes a mark if the server has stored something since the last one, and tells it the news. Either way, finds out if it has lost keys. */
     void keepUp() {
         if (hasStored) {
             hasStored = false;
             mark(Step.MARK, null, () -> {});
         } else {
-            tell(all.markers());
+            final List<Sighting> news = marker.newsFrom(all.markers());
+            if (news.isEmpty()) {
+                ask(MarkerCommands.read(), 0, () -> {});
+            } else {
+                note(Step.NEWS_ONLY, news, null, () -> {});
+            }
         }
     }
 
@@ -114,22 +120,51 @@ final class Witness {
     }
 
     private void note(final Step step, final List<Sighting> news, final @Nullable Facts facts, final Runnable then) {
+        ask(
+                MarkerCommands.note(marker.requireStore(), process, step, news, facts),
+                step == Step.NEWS_ONLY ? 0 : 1,
+                then);
+    }
+
+    private void ask(final Consumer<RespWriter> command, final int newMarks, final Runnable then) {
         if (isDismissed()) {
             return;
         }
-        SideCall.send(
-                connection,
-                MarkerCommands.note(marker.requireStore(), process, step, news, facts),
-                patienceNs,
-                Marker::decode,
-                now -> {
-                    if (now != null) {
-                        learn(now);
-                    }
-                    if (!isDismissed()) {
-                        then.run();
-                    }
-                });
+        // Before the question, so that the answer must have all of them.
+        final long marksSeen = marksSeen() + newMarks;
+        SideCall.send(connection, command, patienceNs, Marker::decode, now -> {
+            if (now != null) {
+                checkForLoss(now, marksSeen);
+                learn(now);
+            }
+            if (!isDismissed()) {
+                then.run();
+            }
+        });
+    }
+
+    /** The most marks that this process of the server is known to have had. */
+    private long marksSeen() {
+        final Marker own = marker;
+        long most = 0;
+        for (final Marker other : all.markers()) {
+            final Sighting seen = other.sightingOf(String.valueOf(own.name()));
+            if (seen != null && seen.tag() == own.requireStore().tag() && seen.process() == process) {
+                most = Math.max(most, seen.count());
+            }
+        }
+        return most;
+    }
+
+    private void checkForLoss(final Marker now, final long marksSeen) {
+        final StoreId store = now.store();
+        if (store != null && store.revocation() == Revocation.EVICTED) {
+            dismiss(NoVote.because(Revocation.EVICTED.text()));
+        } else if (now.hasStore(marker.requireStore()) && now.marks() != null && now.markCount() < marksSeen) {
+            // It has gone back without a restart: by SWAPDB, DEBUG RELOAD, or as a replica of an old copy.
+            marker = now;
+            dismiss(NoVote.revoked(Revocation.WENT_BACK));
+        }
     }
 
     /** Takes a marker that the server has sent. Another store is none of this witness's business: the session ends when it sees that. */

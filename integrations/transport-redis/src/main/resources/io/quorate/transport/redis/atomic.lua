@@ -1,15 +1,18 @@
 -- Serves a request for an atomic key. A script is one step, so no other request comes between its two records.
--- Returns the identity, the vote, the state, the promise and the time in milliseconds. Of a record that it was given, it returns only the header
+-- Returns the identity, the vote, the state, the promise, the time in milliseconds and the floor. Of a record that it was given, it returns only the header
 -- that the key has afterwards. Returns {id} if this is not the store that the sender means, and {id, vote} if it has no vote on atomic keys.
--- KEYS: the identity's key, the vote's, the state's, the promise's. ARGV: identity, number of the key to store or 0, record.
-local id = redis.call('GET', KEYS[1])
-if id ~= ARGV[1] then return {id or ''} end
+-- KEYS: the identity's key, the vote's, the state's, the promise's, the ledger's. ARGV: identity, number of the key to store or 0, record.
+-- Script.load gives it no ledger.
+if #KEYS < 5 then return {''} end
+local ledger = readLedger()
+local id = identity(ledger)
+if id ~= ARGV[1] then return {id} end
 local vote = redis.call('GET', KEYS[2]) or ''
 if vote ~= sub(id, 9) .. 'v' then return {id, vote} end
 
 -- All that may fail comes before the store, so that an error means that nothing was stored.
 local time = redis.call('TIME')
-local reply, own, new = {id, vote, '', '', time[1] * 1000 + math.floor(time[2] / 1000)}, tonumber(ARGV[2]), ARGV[3]
+local reply, own, new = {id, vote, '', '', time[1] * 1000 + math.floor(time[2] / 1000), ledger.floor}, tonumber(ARGV[2]), ARGV[3]
 for i = 3, 4 do
   if i ~= own then
     reply[i] = redis.call('GET', KEYS[i]) or ''
@@ -18,9 +21,25 @@ for i = 3, 4 do
   end
 end
 if own == 0 then return reply end
+if not isAbove(new, ledger.floor) then
+  -- The floor stands in for all promises that were deleted, so it is told as one.
+  reply[3], reply[4] = '', ledger.floor .. string.rep('\255', 8) .. '\17'
+  return reply
+end
 
+local before = own == 3 and redis.call('GETRANGE', KEYS[3], 0, 18)
 local held, isPurged = store(KEYS[own], new, '16')
 if type(held) == 'table' then return held end
 local isStored = not isPurged and (held == '' or byte(held, 17) % 8 > 3 or isNewer(new, held))
 reply[own] = isStored and sub(new, 1, 17) or held
+
+-- 1 for a key that will need a sweep: it has a record, but no value that lasts for ever (flags, format, and the start of AtomicStates.NEVER).
+local function pending(state, promise)
+  return (state ~= '' or promise ~= '') and sub(state, 17, 19) ~= '\16\1\127' and 1 or 0
+end
+local change = own == 3 and pending(new, reply[4]) - pending(before, reply[4]) or pending(reply[3], new) - pending(reply[3], held)
+if isStored and change ~= 0 then
+  ledger.pending = math.max(0, ledger.pending + change)
+  writeLedger(ledger, redis.pcall)
+end
 return reply

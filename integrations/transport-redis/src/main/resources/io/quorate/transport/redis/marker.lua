@@ -1,5 +1,5 @@
--- Returns the marker: identity, ring, facts, marks and vote on atomic keys. Every script that changes the marker ends with this one.
+-- Returns the marker: identity, ring, facts, marks, vote on atomic keys and ledger. Every script that changes the marker ends with this one.
 -- KEYS: those of the marker.
-local marker = {}
-for i, key in ipairs(KEYS) do marker[i] = redis.call('GET', key) or '' end
+local marker = {identity(readLedger())}
+for i = 2, #KEYS do marker[i] = redis.call('GET', KEYS[i]) or '' end
 return marker

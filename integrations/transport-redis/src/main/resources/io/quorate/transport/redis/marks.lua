@@ -25,4 +25,9 @@ if string.sub(redis.call('GET', KEYS[1]) or '', 9) == ARGV[1] then
   -- Facts first: a store whose process is vouched for does not ask the others for them again.
   if ARGV[7] ~= '' then redis.call('SET', KEYS[3], ARGV[7]) end
   if now ~= before then redis.call('SET', KEYS[4], now) end
+  if ARGV[4] == '1' then
+    local ledger = readLedger()
+    ledger.marks = math.min(ledger.marks, count) + 1
+    writeLedger(ledger)
+  end
 end

@@ -25,6 +25,7 @@ import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -298,6 +299,135 @@ class RedisAtomicKeysTest {
                 "vv", use(keys -> keys.get("later").text() + keys.get("never").text()));
         assertTrue(use(keys -> keys.putIfAbsent("gone-7", "new")).applied());
         assertEquals(0, sweep());
+    }
+
+    private Version oldBallot(final int rank) {
+        return new Version(HybridLogicalClock.of(nowMs - 120_000, rank), 1 << 16);
+    }
+
+    private long records(final int... servers) {
+        return IntStream.of(servers)
+                .mapToLong(
+                        server -> Long.parseLong(cluster.run(server, "EVAL", "return #redis.call('KEYS', 'q:*')", "0")))
+                .sum();
+    }
+
+    private String report(final RedisSweep sweep) throws Exception {
+        final StringBuilder lines = new StringBuilder();
+        sweep.run(cluster.nodes(A), lines::append);
+        return lines.toString();
+    }
+
+    @Test
+    void shouldDeleteDeadRecordsAndKeepTheirPromisesWhenSwept() throws Exception {
+        found(3);
+        final byte[] live = {'l'};
+        link(A).ask(accept(KEY, oldBallot(1), AtomicStates.NEVER));
+        link(B).ask(accept(KEY, oldBallot(2), nowMs - 1));
+        link(C).ask(prepare(KEY, oldBallot(4)));
+        link(C).ask(prepare(new byte[] {'p'}, oldBallot(1)));
+        link(A).ask(accept(new byte[] {'t'}, oldBallot(1), AtomicStates.NEVER));
+        link(B).ask(TestRequest.of(ReplicaRequest.ACCEPT, new byte[] {'t'}, new byte[0], oldBallot(2))
+                .withFlags(ReplicaRequest.FLAG_TOMBSTONE));
+        // These stay: a value, the promise which says that it may not be chosen, and a round under way.
+        link(A).ask(accept(live, oldBallot(1), AtomicStates.NEVER));
+        link(B).ask(prepare(live, oldBallot(2)));
+        link(C).ask(prepare(new byte[] {'y'}, new Version(HybridLogicalClock.of(System.currentTimeMillis(), 0), 0)));
+
+        sweep();
+
+        assertEquals(List.of(1L, 1L, 1L), List.of(records(A), records(B), records(C)));
+        cluster.run(C, "FLUSHALL");
+        cluster.rebuild();
+        for (int server = A; server <= C; server++) {
+            final Link link = link(server);
+            assertTrue(promiseOf(link.ask(accept(KEY, oldBallot(3), AtomicStates.NEVER)))
+                            .compareTo(oldBallot(4))
+                    >= 0);
+            final TestReply pair = link.ask(readPair(KEY));
+            assertEquals(ReplicaReply.ABSENT, pair.previous());
+            assertEquals(oldBallot(4).timestamp(), pair.previousTimestamp());
+        }
+        assertTrue(use(keys -> keys.putIfAbsent("k", "new")).applied());
+    }
+
+    @Test
+    void shouldBringNoSweptValueBackWhenAServerIsRebuiltOnOldFiles() throws Exception {
+        found(3);
+        link(C).ask(accept(KEY, oldBallot(1), AtomicStates.NEVER));
+        link(A).ask(accept(new byte[] {'l'}, oldBallot(1), AtomicStates.NEVER));
+        final Path old = cluster.copyOf(cluster.folder(C));
+        link(A).ask(accept(KEY, oldBallot(2), nowMs - 1));
+        sweep();
+        cluster.restartOn(C, old);
+        cluster.run(C, "DEL", Script.ID_KEY);
+
+        cluster.rebuild();
+
+        assertEquals(ReplicaReply.ABSENT, link(C).ask(readPair(KEY)).previous());
+        assertEquals(1, records(C));
+    }
+
+    @Test
+    void shouldBringNoSweptValueBackWhenAFormerMemberReturns() throws Exception {
+        found(4);
+        link(C).ask(accept(KEY, oldBallot(1), AtomicStates.NEVER));
+        cluster.init(new RedisRing(cluster.nodes(A, B, D), RingConfig.DEFAULT, false, 2, cluster.env), USUAL, A, B, D);
+        link(A).ask(accept(KEY, oldBallot(2), nowMs - 1));
+        sweep();
+
+        cluster.init(new RedisRing(cluster.nodes(A, B, C), RingConfig.DEFAULT, false, 3, cluster.env), USUAL, A, B, C);
+
+        assertEquals(0, records(A, B, C));
+    }
+
+    @Test
+    void shouldSayWhyRecordsStayWhenAMemberAnUpgradeOrARightIsMissing() throws Exception {
+        found(3);
+        link(A).ask(prepare(KEY, oldBallot(1)));
+        cluster.stop(C);
+        assertRefused("were not swept", this::sweep);
+        cluster.restart(C);
+        for (int server = A; server <= C; server++) {
+            cluster.run(
+                    server,
+                    ("ACL SETUSER op on >secret -@all +get +set +mget +getrange +evalsha +eval +info +time"
+                                    + " +config|get +scan +strlen ~q:* ~quorate.*")
+                            .split(" ", -1));
+        }
+        final RedisSweep sweep = new RedisSweep(RingConfig.DEFAULT, USUAL.withLogin("op", "secret"), cluster.env);
+        // As if an earlier release had made the marks.
+        cluster.run(B, "DEL", Script.LEDGER_KEY);
+        cluster.visit();
+
+        assertSays("--all-upgraded", report(sweep));
+        assertSays("grant +del", report(sweep.withAllUpgraded()));
+        cluster.run(A, "ACL", "SETUSER", "op", "+del");
+        cluster.visit();
+        assertSays("records deleted: 1", report(sweep));
+    }
+
+    @Test
+    void shouldWarnARunningClientWhenASweepIsDue() throws Exception {
+        found(3);
+        try (QuorateClient client = cluster.client(USUAL).connect()) {
+            final Link link = link(A);
+            link.ask(prepare(KEY, ballot(1)));
+            link.ask(accept(KEY, ballot(1), AtomicStates.NEVER));
+            assertEquals(0, cluster.marker(A).ledger().pending());
+            long last = link.post(accept(KEY, ballot(2), nowMs - 1));
+            for (int i = 1; i < 1_000; i++) {
+                last = link.post(prepare(("key-" + i).getBytes(StandardCharsets.US_ASCII), oldBallot(1)));
+            }
+            link.listener.await(last, Link.PATIENCE_NS);
+            Deployment.await(
+                    "a warning",
+                    () -> String.valueOf(client.ringHealth().warning()).contains("quorate redis sweep"));
+
+            sweep();
+
+            Deployment.await("no warning", () -> client.ringHealth().warning() == null);
+        }
     }
 
     @Test

@@ -63,7 +63,7 @@ final class ScriptedServer implements AutoCloseable {
         return switch (command) {
             case "INFO" -> bulk(INFO);
             case "CONFIG" -> "*2\r\n" + bulk("appendfsync") + bulk("always");
-            case "EVAL" -> "*5\r\n" + bulk(new String(STORE.bytes(), StandardCharsets.ISO_8859_1)) + bulk("").repeat(4);
+            case "EVAL" -> "*6\r\n" + bulk(new String(STORE.bytes(), StandardCharsets.ISO_8859_1)) + bulk("").repeat(5);
             case "TIME" -> "*2\r\n" + bulk("1") + bulk("1");
             default -> "-" + error + "\r\n";
         };

@@ -141,10 +141,15 @@ public final class RedisServers {
     }
 
     /** Frees the expired values of atomic keys. */
-    public void sweep(final List<NodeDescriptor> servers, final RingConfig placement, final Consumer<String> progress)
+    public void sweep(
+            final List<NodeDescriptor> servers,
+            final RingConfig placement,
+            final boolean isAllUpgraded,
+            final Consumer<String> progress)
             throws InterruptedException {
         try (Env env = new SystemEnv("redis-sweep")) {
-            new RedisSweep(placement, options, env).run(servers, progress);
+            final RedisSweep sweep = new RedisSweep(placement, options, env);
+            (isAllUpgraded ? sweep.withAllUpgraded() : sweep).run(servers, progress);
         } catch (final IOException e) {
             throw failure(e);
         } catch (final IllegalArgumentException e) {

@@ -6,14 +6,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Frees expired values. */
 @Command(
         name = "sweep",
         description = {
-            "Frees the values of atomic keys that have expired. Works on a live cluster: run it regularly if keys with a TTL"
-                    + " are left to expire.",
+            "Frees the space of atomic keys that are expired, released or deleted. Works on a live cluster: run it regularly.",
             "A value has expired when the clocks of a majority of its replicas say so. No client sees it, swept or not."
         },
         footer = {"", "Example:", "  quorate redis sweep --target a:6379"})
@@ -29,10 +29,21 @@ public final class SweepCommand implements Callable<Integer> {
     @Mixin
     private RingOptions ring;
 
+    @Option(
+            names = "--all-upgraded",
+            description =
+                    "Declares that no client or tool of release 1b7e5a47 or earlier is in use any more. If one has used"
+                            + " the servers, sweeps delete no records until this is given once.")
+    private boolean isAllUpgraded;
+
     @Override
     public Integer call() throws InterruptedException {
         members.connect()
-                .sweep(members.servers(), ring.config(), spec.commandLine().getOut()::println);
+                .sweep(
+                        members.servers(),
+                        ring.config(),
+                        isAllUpgraded,
+                        spec.commandLine().getOut()::println);
         return ExitCode.OK;
     }
 }

@@ -1,0 +1,209 @@
+package io.quorate.transport.redis;
+
+import io.quorate.redis.RespReply;
+import io.quorate.ring.AtomicNames;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.redis.ExpiredValues.Tombstone;
+import io.quorate.version.Version;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the states and promises of atomic keys that have no value.
+ *
+ * <p><b>Why it is safe.</b> Each witness first raises its {@link Ledger#floor}, and then shows that it has no value of the key. It takes no
+ * ballot up to the floor any more. So the floor keeps every promise that is deleted, and no value can appear that a deleted tombstone would have
+ * hidden. Records above the floor stay.
+ *
+ * <p><b>Threads.</b> One; methods block.
+ */
+final class DeadRecords {
+    private final Placement placement;
+    private final List<Server> witnesses;
+    private final boolean isSweep;
+    private long deleted;
+
+    /** The header of a state. */
+    private record Held(Version version, boolean isValue) {}
+
+    private DeadRecords(final Placement placement, final List<Server> witnesses, final boolean isSweep) {
+        this.placement = placement;
+        this.witnesses = witnesses;
+        this.isSweep = isSweep;
+    }
+
+    /** Deletes the dead records up to a timestamp. Needs all members. Returns false if some must stay. */
+    static boolean sweep(
+            final Placement placement, final List<Server> members, final long upTo, final Consumer<String> progress)
+            throws IOException, InterruptedException {
+        final DeadRecords dead = new DeadRecords(placement, members, true);
+        final String obstacle = dead.deleteFrom(members, upTo);
+        progress.accept(
+                "records deleted: " + dead.deleted + (obstacle == null ? "" : "; others stay, because " + obstacle));
+        return obstacle == null;
+    }
+
+    /**
+     * Comes before records are copied. Passes the floor on, and deletes from servers that were out of date what sweeps have deleted meanwhile:
+     * no tombstone is left to hide those values.
+     *
+     * @param witnesses servers that together have every chosen state; none if there are too few, so that nothing is deleted
+     * @param all the sources and targets of the copy, which no sweep can change any more
+     */
+    static void catchUp(final Placement placement, final List<Server> witnesses, final List<Server> all)
+            throws IOException, InterruptedException {
+        final long floor = all.stream()
+                .mapToLong(server -> server.marker().ledger().floor())
+                .max()
+                .orElse(0);
+        if (floor == 0) {
+            return;
+        }
+        for (final Server server : all) {
+            raiseAndRead(server, floor, List.of());
+        }
+        final List<Server> outdated = all.stream()
+                .filter(server -> !witnesses.contains(server))
+                .distinct()
+                .toList();
+        final String obstacle =
+                witnesses.isEmpty() ? null : new DeadRecords(placement, witnesses, false).deleteFrom(outdated, floor);
+        if (obstacle != null) {
+            throw new IOException("deleted atomic keys would come back, because " + obstacle);
+        }
+    }
+
+    /** Returns why it has stopped early, or null. */
+    private @Nullable String deleteFrom(final List<Server> servers, final long upTo)
+            throws IOException, InterruptedException {
+        for (final Server server : servers) {
+            String cursor = StoreFiller.FIRST_PAGE;
+            do {
+                final StoreFiller.Page page = ask(
+                        server,
+                        Script.OLD,
+                        StoreFiller.Page::read,
+                        cursor.getBytes(StandardCharsets.US_ASCII),
+                        placement.pattern(RecordNames.ATOMIC),
+                        MarkerCommands.bytes(upTo));
+                final String obstacle = page.records().hasRemaining() ? deletePage(server, page.records()) : null;
+                if (obstacle != null) {
+                    return obstacle;
+                }
+                cursor = page.cursor();
+            } while (!cursor.equals(StoreFiller.FIRST_PAGE));
+        }
+        return null;
+    }
+
+    private @Nullable String deletePage(final Server server, final ByteBuffer page)
+            throws IOException, InterruptedException {
+        final List<byte[]> names = new ArrayList<>();
+        // No higher than a ballot that was used, so that no wrong clock of a server blocks later ones.
+        long floor = 0;
+        while (page.hasRemaining()) {
+            names.add(ExpiredValues.next(page));
+            floor = Math.max(floor, page.getLong());
+        }
+        final List<byte[]> dead = withoutValue(names, floor);
+        if (dead.isEmpty()) {
+            return null;
+        }
+        // Only now: whoever begins to read or copy later finds no value that it could bring back.
+        final String obstacle = isSweep ? obstacle() : null;
+        if (obstacle != null) {
+            return obstacle;
+        }
+        final long count =
+                ask(server, Script.DELETE, reply -> reply.number(0), MarkerCommands.bytes(floor), pack(dead));
+        deleted += Math.max(0, count);
+        return count < 0 ? "the user may not delete keys on " + server.address() + ": grant +del" : null;
+    }
+
+    private @Nullable String obstacle() throws IOException, InterruptedException {
+        for (final Server member : witnesses) {
+            member.refresh();
+            if (member.atomicVote() != AtomicVote.VOTING) {
+                return member.address() + " has no vote on atomic keys: finish the change of members, or run "
+                        + AtomicVote.REBUILD;
+            }
+            // Each release brings its own scripts, and theirs take any ballot.
+            if (member.marker().markCount() != member.marker().ledger().marks()) {
+                return "release 1b7e5a47 or an earlier one has used " + member.address() + ", and needs them: when"
+                        + " all clients and tools are upgraded, run quorate redis sweep --all-upgraded once";
+            }
+        }
+        return null;
+    }
+
+    /** The records of whose keys no witness has a value. A sweep first replaces values that have missed their tombstones. */
+    private List<byte[]> withoutValue(final List<byte[]> names, final long floor)
+            throws IOException, InterruptedException {
+        final List<byte[]> states = names.stream()
+                .map(name -> AtomicNames.stateOf(AtomicNames.keyOf(name)))
+                .toList();
+        final List<ByteBuffer> headers = new ArrayList<>();
+        for (final Server witness : witnesses) {
+            headers.add(raiseAndRead(witness, floor, states));
+        }
+        final List<byte[]> dead = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            final int offset = i * Records.HEADER_BYTES;
+            final List<Held> held =
+                    headers.stream().map(page -> held(page, offset)).toList();
+            final Held newest =
+                    held.stream().max(Comparator.comparing(Held::version)).orElseThrow();
+            if (isSweep ? newest.isValue() : held.stream().anyMatch(Held::isValue)) {
+                continue;
+            }
+            for (int witness = 0; witness < held.size(); witness++) {
+                if (held.get(witness).isValue()) {
+                    ExpiredValues.store(
+                            witnesses.get(witness), List.of(new Tombstone(states.get(i), newest.version(), List.of())));
+                }
+            }
+            dead.add(names.get(i));
+        }
+        return dead;
+    }
+
+    private static Held held(final ByteBuffer headers, final int offset) {
+        return new Held(
+                new Version(headers.getLong(offset), headers.getLong(offset + Long.BYTES)),
+                Records.state(headers, offset, Records.HEADER_BYTES) == ReplicaReply.VALUE);
+    }
+
+    private static ByteBuffer raiseAndRead(final Server server, final long floor, final List<byte[]> names)
+            throws IOException, InterruptedException {
+        return ask(
+                server, Script.FLOOR, reply -> StoreFiller.bytes(reply, 0), MarkerCommands.bytes(floor), pack(names));
+    }
+
+    private static byte[] pack(final List<byte[]> names) {
+        final ByteBuffer packed = ByteBuffer.allocate(
+                names.stream().mapToInt(name -> Integer.BYTES + name.length).sum());
+        names.forEach(name -> packed.putInt(name.length).put(name));
+        return packed.array();
+    }
+
+    private static <T> T ask(
+            final Server server, final Script script, final Function<RespReply, T> reader, final byte[]... arguments)
+            throws IOException, InterruptedException {
+        final byte[] id = server.marker().requireStore().bytes();
+        return server.link()
+                .ask(
+                        writer -> MarkerCommands.arguments(
+                                MarkerCommands.arguments(script.callOnMarker(writer), id), arguments),
+                        reply -> {
+                            StoreFiller.checkStore(reply);
+                            return reader.apply(reply);
+                        });
+    }
+}
