@@ -144,6 +144,7 @@ public final class NodeServer implements AutoCloseable {
         if (whyNoAtomicKeys != null) {
             node.refuseAtomicKeys(whyNoAtomicKeys);
         }
+        settings.limitAtomicRecords(node);
         sync.onAdvice(settings.onWaiting());
         NodeWarmup.once(config.placement(), settings.warmup());
         try {

@@ -2,6 +2,7 @@ package io.quorate.server;
 
 import io.quorate.node.DiskOptions;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
 import io.quorate.ring.HostPort;
@@ -161,6 +162,19 @@ record NodeSettings(
                 ? null
                 : "atomic keys need --sync always, and this node runs with --sync " + syncText()
                         + ": restart it without";
+    }
+
+    /**
+     * Without a ring's source, members can change while no key moves, so plain tombstones must stay. Atomic keys do not survive such a change
+     * anyway, and would otherwise grow with every lease and session.
+     */
+    void limitAtomicRecords(final StorageNode node) {
+        if (ring == null
+                && tombstoneGrace == null
+                && sync.equals(SyncMode.ALWAYS)
+                && syncOptions.repairEveryNs() != SyncOptions.NEVER) {
+            node.purgeAtomicKeysAfter(DEFAULT_GRACE.toMillis());
+        }
     }
 
     private long tombstoneGraceMs() {

@@ -15,12 +15,18 @@ import io.grpc.health.v1.HealthGrpc;
 import io.quorate.QuorateClient;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeReply;
+import io.quorate.node.NodeRequest;
+import io.quorate.node.RepairScope;
+import io.quorate.node.ReplySink;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeStartException.Step;
+import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
+import io.quorate.version.HybridLogicalClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -34,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,6 +109,58 @@ class NodeServerTest {
         try (NodeServer node = builder.start();
                 QuorateClient client = clientOf(node)) {
             assertEquals("value", client.get("key").text());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldForgetAnOldPromiseWhenItHasNoRingSource() throws Exception {
+        final String address = freeAddresses(1).get(0);
+        try (NodeServer keeping = NodeServer.builder()
+                .listen(address)
+                .placement(ONE_COPY)
+                .data(temp)
+                .tombstoneGrace(Duration.ZERO)
+                .start()) {
+            keeping.awaitReady(LONG);
+            final long old = HybridLogicalClock.of(
+                    keeping.node().wallMs() - Duration.ofDays(11).toMillis(), 0);
+            keeping.node()
+                    .handle(
+                            new NodeRequest()
+                                    .begin(ReplicaRequest.PREPARE)
+                                    .version(old, 0)
+                                    .key(new byte[] {'k'}),
+                            new NodeReply(),
+                            new ReplySink() {
+                                @Override
+                                public void onReply(final NodeReply reply) {}
+
+                                @Override
+                                public void onFailure(
+                                        final NodeReply reply, final int fate, final int code, final String detail) {}
+                            });
+            awaitRecords(keeping, 1);
+        }
+        final NodeServer node =
+                start(NodeServer.builder().listen(address).placement(ONE_COPY).data(temp));
+        node.awaitReady(LONG);
+
+        node.node().repair(RepairScope.DEFAULT);
+
+        awaitRecords(node, 0);
+    }
+
+    private static void awaitRecords(final NodeServer node, final int count) {
+        final long startNs = System.nanoTime();
+        while (true) {
+            final List<byte[]> names = new ArrayList<>();
+            node.node().scan(new byte[0], new byte[0], 10, false, (name, entry) -> names.add(name));
+            if (names.size() == count) {
+                return;
+            }
+            assertTrue(System.nanoTime() - startNs < 2 * LONG.toNanos(), names.size() + " records");
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

@@ -160,6 +160,20 @@ public final class StorageNode implements AutoCloseable {
         whyNoAtomicKeys = Objects.requireNonNull(reason, "reason");
     }
 
+    /**
+     * Lets the {@link StoreSync} of a node that keeps its tombstones for ever purge those of atomic keys, and their promises.
+     *
+     * @param graceMs how long they stay, in milliseconds; the same for all nodes
+     * @throws IllegalArgumentException if that is below 1, or the node has a tombstone grace
+     */
+    public void purgeAtomicKeysAfter(final long graceMs) {
+        if (graceMs < 1 || store.grace().isFinite()) {
+            throw new IllegalArgumentException(
+                    "graceMs=" + graceMs + " must be 1 or more, on a node with KEEP_TOMBSTONES");
+        }
+        store.grace().setAtomicGraceMs(graceMs);
+    }
+
     private static ReplicaRequest onlyIfHeld(final ReplicaRequest request) {
         return new NodeRequest().copyOf(request).flags(request.flags() | StorageEngine.FLAG_IF_HELD);
     }

@@ -12,6 +12,7 @@ import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
+import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayList;
@@ -528,6 +529,42 @@ class StoreSyncTest extends SyncedNodes {
 
         disks[0].isUnreadable = timestamp -> false;
         assertEquals(2, keyCount(0), "the promise and its state");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,false", "3,false", "3,true"})
+    void shouldForgetDeadAtomicKeysWhenPromisesStandAloneOrAboveTheirStates(
+            final int count, final boolean purgesPlainKeys) {
+        final long graceMs = 3_600_000;
+        members = MEMBERS.subList(0, count);
+        tombstoneGraceMs = purgesPlainKeys ? graceMs : NodeConfig.KEEP_TOMBSTONES;
+        startAll();
+        run(SECOND_NS);
+        if (!purgesPlainKeys) {
+            IntStream.range(0, count).forEach(number -> node(number).purgeAtomicKeysAfter(graceMs));
+        }
+        final byte[] expired = {AtomicStates.FORMAT, 0, 0, 0, 0, 0, 0, 0, 1};
+        codeOf(
+                0,
+                new NodeRequest()
+                        .begin(ReplicaRequest.ACCEPT)
+                        .version(timestamp(1), 1)
+                        .keyAndValue(bytes("expired"), expired));
+        for (final String key : List.of("expired", "absent")) {
+            codeOf(
+                    0,
+                    new NodeRequest()
+                            .begin(ReplicaRequest.PREPARE)
+                            .version(timestamp(2), 0)
+                            .key(bytes(key)));
+        }
+        delete(0, "plain", timestamp(3));
+        assertEquals(4, keyCount(0));
+
+        env.setWallMs(TestEnv.START_WALL_MS + graceMs + 10);
+        run(5 * 86_400 * SECOND_NS);
+
+        IntStream.range(0, count).forEach(number -> assertEquals(purgesPlainKeys ? 0 : 1, keyCount(number)));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorate.transport.inprocess;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
+import io.quorate.node.InProcessSweep;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p><b>Threads.</b> Thread-safe. One daemon thread handles delayed messages and deadlines. <b>Guarantee.</b> Nodes are real
+ * <p><b>Threads.</b> Thread-safe. One daemon thread handles delayed messages and deadlines, and frees dead atomic keys. <b>Guarantee.</b> Nodes are real
  * {@link StorageNode}s. The same seed and the same sequence of messages give the same faults.
  */
 public final class EmbeddedCluster implements AutoCloseable {
@@ -40,6 +41,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     private final EmbeddedClusterConfig config;
     private final Env env;
     private final Scheduler scheduler;
+    private final InProcessSweep sweep = new InProcessSweep();
 
     /**
      * Guards changes of the cluster, and is held during a join. A client's callback may run on the thread that the join
@@ -250,6 +252,7 @@ public final class EmbeddedCluster implements AutoCloseable {
             }
         }
         scheduler.start();
+        scheduler.schedule(new SweepTask(this, scheduler, sweep), env.nowNs() + SweepTask.PASS_PAUSE_NS);
         return this;
     }
 
@@ -349,7 +352,9 @@ public final class EmbeddedCluster implements AutoCloseable {
             throw new IllegalStateException("node " + self.name() + " has left the ring: add a node instead");
         }
         final NodeConfig nodeConfig = nodeConfig(self);
-        return new StorageNode(nodeConfig, config.engines().open(nodeConfig, env), env);
+        final StorageNode storage = new StorageNode(nodeConfig, config.engines().open(nodeConfig, env), env);
+        sweep.admit(storage);
+        return storage;
     }
 
     private NodeConfig nodeConfig(final NodeDescriptor self) {

@@ -64,7 +64,6 @@ class FaultsTest {
         link.reply(link.send(Link.storing("k", "v", 1)));
 
         link.assertHolds("k", "v");
-        assertFalse(env.isWakeWanted());
     }
 
     @Test

@@ -187,9 +187,8 @@ public final class PeerRequestHandler {
     }
 
     private Result forget(final List<PeerEntry> tombstones) {
-        final List<PeerEntry> old = tombstones.stream()
-                .filter(key -> store.grace().isOverFor(key.timestamp()))
-                .toList();
+        final List<PeerEntry> old =
+                tombstones.stream().filter(key -> store.grace().isOverFor(key)).toList();
         history.notePurge(old);
         // No need to wait: the next purge finds those that are left.
         store.forgetAll(old, gone -> {});

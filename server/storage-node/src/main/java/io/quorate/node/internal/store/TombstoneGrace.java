@@ -2,7 +2,9 @@ package io.quorate.node.internal.store;
 
 import io.quorate.node.ClusterHistory;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
@@ -24,7 +26,14 @@ public final class TombstoneGrace {
     /** As in {@link ClusterHistory}. It applies even if this start was given a longer grace, or none. */
     private volatile long purgedUpTo;
 
+    /** The grace for the records of atomic keys, which may be finite where the other is not. */
+    private volatile long atomicGraceMs;
+
+    /** Like {@link #purgedUpTo}, for a store without a history, and only for atomic keys. */
+    private volatile long ballotFloor;
+
     TombstoneGrace(final long graceMs, final Env env) {
+        this.atomicGraceMs = graceMs;
         this.graceMs = graceMs;
         this.env = env;
     }
@@ -33,30 +42,45 @@ public final class TombstoneGrace {
         purgedUpTo = timestamp;
     }
 
+    public void setAtomicGraceMs(final long newGraceMs) {
+        atomicGraceMs = newGraceMs;
+    }
+
+    public void setBallotFloor(final long timestamp) {
+        ballotFloor = timestamp;
+    }
+
+    /** No record of an atomic key with a higher timestamp has been purged. */
     public long purgedUpTo() {
-        return purgedUpTo;
+        return ballotFloor == 0 ? purgedUpTo : ballotFloor;
     }
 
     /** Whether a promise above this prepare or accept may have been purged, or may be before the request is stored. */
     public boolean isTooOldForBallot(final long timestamp) {
-        return Long.compareUnsigned(timestamp, purgedUpTo) <= 0 || (isFinite() && ageMs(timestamp) > graceMs / 2);
+        return Long.compareUnsigned(timestamp, purgedUpTo()) <= 0 || ageMs(timestamp) > atomicGraceMs / 2;
     }
 
     /** A timestamp for a client to beat whose ballot is too old. It is not below that ballot's. */
     public long youngTimestampAbove(final long timestamp) {
         final long now = HybridLogicalClock.of(Math.max(0, env.wallMs()), 0);
-        final long limit = Long.compareUnsigned(now, purgedUpTo) > 0 ? now : purgedUpTo;
+        final long limit = Long.compareUnsigned(now, purgedUpTo()) > 0 ? now : purgedUpTo();
         return Long.compareUnsigned(limit, timestamp) > 0 ? limit : timestamp;
     }
 
-    /** False if tombstones are kept for ever. */
+    /** False if the records of atomic keys are kept for ever. */
+    public boolean isFiniteForAtomicKeys() {
+        return atomicGraceMs != NodeConfig.KEEP_TOMBSTONES;
+    }
+
+    /** False if the tombstones of plain keys are kept for ever. */
     public boolean isFinite() {
         return graceMs != NodeConfig.KEEP_TOMBSTONES;
     }
 
     /** Whether a tombstone is old enough to be purged. */
-    public boolean isOverFor(final long timestamp) {
-        return isFinite() && ageMs(timestamp) > graceMs;
+    public boolean isOverFor(final PeerEntry tombstone) {
+        final byte[] name = tombstone.key();
+        return ageMs(tombstone.timestamp()) > (AtomicNames.isReserved(name, 0, name.length) ? atomicGraceMs : graceMs);
     }
 
     /** The highest timestamp that a node with some grace can have purged by now. */

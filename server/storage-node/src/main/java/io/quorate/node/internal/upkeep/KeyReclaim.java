@@ -112,7 +112,7 @@ final class KeyReclaim implements KeySweep.Rules {
     public boolean confirms(final PeerEntry own, final @Nullable PeerEntry held, final String member, final int slot) {
         if (held == null) {
             // The replicas have purged this tombstone already.
-            return own.tombstone() && store.grace().isOverFor(own.timestamp());
+            return own.tombstone() && store.grace().isOverFor(own);
         }
         return Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
     }

@@ -82,7 +82,8 @@ final class TombstonePurge implements KeySweep.Rules {
      * Sweeps all tombstones once, then runs the callback. Waits at most {@code maxWaitNs} for peers that cannot answer.
      */
     void run(final long maxWaitNs, final Runnable callback) {
-        if (!store.grace().isFinite()) {
+        final boolean hasAtomicKeys = history.get().hasAtomicKeys() && store.mayHaveAtomicKeys();
+        if (!store.grace().isFinite() && !(hasAtomicKeys && store.grace().isFiniteForAtomicKeys())) {
             callback.run();
             return;
         }
@@ -116,7 +117,7 @@ final class TombstonePurge implements KeySweep.Rules {
 
     @Override
     public boolean isCandidate(final PeerEntry own) {
-        return own.tombstone() && store.grace().isOverFor(own.timestamp());
+        return own.tombstone() && store.grace().isOverFor(own);
     }
 
     /** The look-up that follows carries the history. So every member records the purge before any tombstone is gone. */

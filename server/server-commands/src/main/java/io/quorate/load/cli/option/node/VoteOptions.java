@@ -79,7 +79,7 @@ public final class VoteOptions {
             description =
                     "How long nodes remember deleted keys, the same for all nodes; 0s: for ever. A write that is older"
                             + " than half of it, or dated so by a wrong clock, cannot create a key (default: 240h; without"
-                            + " --ring, or with a --sync that can lose writes: for ever).")
+                            + " --ring, or with a --sync that can lose writes: plain keys for ever).")
     private @Nullable Duration tombstoneGrace;
 
     @Option(
