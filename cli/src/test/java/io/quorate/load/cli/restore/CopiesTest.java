@@ -11,6 +11,7 @@ import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StoreReader.DamageListener;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
@@ -135,6 +136,30 @@ class CopiesTest {
                 merged(new Source(List.of(old, keeping, damaged), Order.RING, 2))
                         .get(0)
                         .fate());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 1", "2, 2, 1", "3, 1, 3", "3, 2, 2", "3, 3, 2", "4, 4, 2", "5, 4, 3", "7, 7, 4"})
+    void shouldMeetEveryMajorityWhenTheClusterMayHaveAtomicKeys(final int n, final int w, final int needed) {
+        final RingSnapshot ring = RingSnapshot.build(members(0, 7), RingConfig.DEFAULT.withReplicationFactor(n), 1);
+
+        assertEquals(needed, new Source(ofUnknownAge(ring, HISTORY).copies(), Order.RING, w).neededCopies());
+        assertEquals(n - w + 1, new Source(ofUnknownAge(ring, null).copies(), Order.RING, w).neededCopies());
+    }
+
+    @Test
+    void shouldNotTakeAnAtomicKeyForDeletedWhenOnlyAMinorityLacksIt() throws IOException {
+        final PeerEntry plain = value("k", 100);
+        final PeerEntry atomic =
+                new PeerEntry(AtomicNames.stateOf(plain.key()), false, plain.timestamp(), 0, plain.value());
+        final List<Copy> copies = List.of(
+                copy(THREE, "m0:1", daysOld(30), List.of(plain, atomic)), copy(THREE, "m1:1", daysOld(0), List.of()));
+
+        assertEquals(
+                List.of(Merge.Fate.DELETED, Merge.Fate.DOUBTFUL),
+                merged(new Source(copies, Order.RING, 3)).stream()
+                        .map(Merge.Merged::fate)
+                        .toList());
     }
 
     @Test

@@ -22,11 +22,13 @@ final class Coverage {
     record Part(TokenRange range, int copyCount) {}
 
     private final int neededCount;
+    private final int neededPlainCount;
     private final List<Part> parts = new ArrayList<>();
     private final SortedSet<String> missingMembers = new TreeSet<>();
 
     Coverage(final Source source) {
         this.neededCount = source.neededCopies();
+        this.neededPlainCount = source.neededPlainCopies();
         final RingSnapshot newest = source.newestRing();
         long first = 0;
         for (final long last : endsOfRanges(source.copies())) {
@@ -135,6 +137,9 @@ final class Coverage {
     private String verdictOn(final int copyCount) {
         if (copyCount >= neededCount) {
             return "has every acknowledged write";
+        }
+        if (copyCount >= neededPlainCount) {
+            return "may lack acknowledged writes of atomic keys, but of no others";
         }
         return copyCount == 0 ? "keys are missing" : "may lack acknowledged writes";
     }

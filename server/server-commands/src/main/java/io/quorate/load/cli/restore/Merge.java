@@ -1,6 +1,7 @@
 package io.quorate.load.cli.restore;
 
 import io.quorate.node.PeerEntry;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Versions;
@@ -48,7 +49,6 @@ final class Merge {
 
     private final Source source;
     private final KeyHash hash;
-    private final int neededCopies;
     private final byte[] after;
     private final PriorityQueue<Head> heads =
             new PriorityQueue<>((one, other) -> Arrays.compareUnsigned(one.position(), other.position()));
@@ -58,7 +58,6 @@ final class Merge {
     Merge(final Source source, final byte[] after) throws IOException {
         this.source = source;
         this.hash = source.hash();
-        this.neededCopies = source.neededCopies();
         this.after = after;
         for (final Copy copy : source.copies()) {
             copy.records().seek(after, copy::noteDamage);
@@ -129,6 +128,8 @@ final class Merge {
         witnesses.removeIf(witness -> !witness.age().isExact());
         final boolean isOrderKnown =
                 holders.stream().allMatch(holder -> holder.age().isExact());
+        final int neededCopies =
+                AtomicNames.isState(highest.record().key()) ? source.neededCopies() : source.neededPlainCopies();
         return isOrderKnown && Coverage.membersAt(witnesses, highest.token()).size() >= neededCopies
                 ? Fate.DELETED
                 : Fate.DOUBTFUL;

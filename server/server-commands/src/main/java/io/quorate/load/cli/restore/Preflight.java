@@ -147,7 +147,11 @@ final class Preflight {
         }
         return Coverage.shareOf(coverage.gaps()) + " of the ring is covered less than "
                 + Numbers.counted(coverage.neededCount(), "time")
-                + ", which it takes to have every write that was acknowledged with W = " + source.writeQuorum()
+                + ", which it takes to have every write "
+                + (coverage.neededCount() > source.neededPlainCopies()
+                        ? "of atomic keys, as these reach only a majority even"
+                        : "that was acknowledged")
+                + " with W = " + source.writeQuorum()
                 + ": add the data of more of the members " + coverage.missingMembers()
                 + ", or add --accept-loss to restore what is there";
     }

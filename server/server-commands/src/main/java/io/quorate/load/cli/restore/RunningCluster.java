@@ -63,10 +63,16 @@ final class RunningCluster {
                 if (next != null) {
                     orders.add(orderOf(next, ring.config().hash()));
                 }
+                final ClusterFacts cluster = own.cluster();
                 copies.add(new Copy(
                         member.name(),
                         first.store().toString(),
-                        new Copy.Origin(member.name(), null, Placements.fingerprintOf(state), ring, true),
+                        new Copy.Origin(
+                                member.name(),
+                                cluster == null ? null : cluster.history(),
+                                Placements.fingerprintOf(state),
+                                ring,
+                                true),
                         Copy.Age.LIVE,
                         new Scan(member.name(), calls, ring.epoch(), next != null)));
                 say.accept(member.name() + ": running node, epoch " + ring.epoch());

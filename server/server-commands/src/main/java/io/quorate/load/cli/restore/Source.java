@@ -43,16 +43,29 @@ record Source(List<Copy> copies, Order order, int writeQuorum) {
     }
 
     /**
-     * Returns how many replicas of a key must be read to be sure of its last acknowledged write. W replicas have that
+     * Returns how many replicas of a plain key must be read to be sure of its last acknowledged write. W replicas have that
      * write, so at most W - 1 may be left out.
      */
+    int neededPlainCopies() {
+        return Math.max(1, replicaCount() - writeQuorum + 1);
+    }
+
+    /**
+     * The same for keys of any kind. Atomic keys reach only a majority, whatever W is. A copy without any proves nothing,
+     * since its member may have missed them all; but a cluster without a history ID cannot have them.
+     */
     int neededCopies() {
-        final int replicas = copies.stream()
+        final boolean mayHaveAtomicKeys =
+                copies.stream().anyMatch(copy -> copy.origin().history() != null);
+        return Math.max(neededPlainCopies(), mayHaveAtomicKeys ? (replicaCount() + 1) / 2 : 1);
+    }
+
+    private int replicaCount() {
+        return copies.stream()
                 .map(copy -> copy.origin().ring())
                 .mapToInt(ring -> Math.max(ring.replicaCount(), ring.formerReplicaCount()))
                 .max()
                 .orElseThrow();
-        return Math.max(1, replicas - writeQuorum + 1);
     }
 
     List<String> names() {

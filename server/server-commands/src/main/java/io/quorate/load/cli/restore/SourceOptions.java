@@ -46,7 +46,8 @@ final class SourceOptions {
             paramLabel = "W",
             description =
                     "The smallest W that clients of the old cluster have used. Each key needs the data of N - W + 1"
-                            + " replicas (default: what was declared, or else " + DEFAULT_WRITE_QUORUM + ").")
+                            + " replicas, and an atomic key of at least half of them (default: what was declared, or else "
+                            + DEFAULT_WRITE_QUORUM + ").")
     private @Nullable Integer writeQuorum;
 
     @Option(
