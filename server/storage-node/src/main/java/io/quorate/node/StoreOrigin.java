@@ -27,11 +27,13 @@ public final class StoreOrigin {
     private final boolean isUnchangedBackup;
     private final boolean mayHavePurgedUnnoted;
     private final boolean isComplete;
+    private final boolean predatesAtomicKeys;
 
     private StoreOrigin(final StoreFacts facts) {
         final String text = facts.recall(StoreHistory.FACT);
         final StoreRoster.Summary store = StoreRoster.summaryOf(facts);
         this.history = text == null ? null : StoreHistory.parse(text);
+        this.predatesAtomicKeys = text == null || StoreHistory.isStale(text, facts.bootCount());
         this.ring = StoredRing.ringOf(facts);
         this.servedRing = facts.recall(ServedEpoch.FACT);
         this.lacksData = store != null && store.phase() != Phase.VOTED;
@@ -129,6 +131,11 @@ public final class StoreOrigin {
      */
     public boolean mayHavePurged() {
         return history == null || history.purgedUpTo() != 0 || mayHavePurgedUnnoted;
+    }
+
+    /** {@return whether the last node that ran on this data may have been of a release without atomic keys} */
+    public boolean predatesAtomicKeys() {
+        return predatesAtomicKeys;
     }
 
     /** {@return the smallest W that an operator has declared for the cluster; 0 if none has} */

@@ -48,6 +48,16 @@ public interface StoreReader extends AutoCloseable {
     @Nullable
     PeerEntry next() throws IOException;
 
+    /**
+     * Tells where the record that was read last is stored.
+     *
+     * @param token the token that today's hash gives its key
+     * @return true if the release that wrote the record gave it another token
+     */
+    default boolean isMisplaced(final long token) {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -122,6 +122,11 @@ final class RocksReader implements StoreReader {
         return null;
     }
 
+    @Override
+    public boolean isMisplaced(final long expected) {
+        return token != expected;
+    }
+
     /** An iterator that meets damage ends as if there were no more keys. */
     private void endOrSkipDamage(final RocksIterator ended) throws IOException {
         try {

@@ -38,6 +38,7 @@ final class StoreFolder implements AutoCloseable {
     private final @Nullable FolderLock lock;
     private final StoreIdentity identity;
     private final boolean isNew;
+    private List<byte[]> reservedTombstones = List.of();
 
     private StoreFolder(
             final Path path, final @Nullable FolderLock lock, final StoreIdentity identity, final boolean isNew) {
@@ -166,6 +167,7 @@ final class StoreFolder implements AutoCloseable {
             OwnerOnly.createFolder(database);
         } else {
             requireUsable(memoryBytes);
+            reservedTombstones = ReservedKeys.requireDeleted(this, memoryBytes);
         }
         final Database.Access existing = damageMark().isSet() ? Database.Access.OPEN_DAMAGED : Database.Access.OPEN;
         try {
@@ -243,6 +245,7 @@ final class StoreFolder implements AutoCloseable {
      */
     StoreSummary countBoot(final Database database, final boolean alwaysSyncs) throws IOException {
         try {
+            ReservedKeys.remove(reservedTombstones, database);
             final StoreSummary before = StoreSummary.read(database.db());
             // A restored backup is a new store, whatever its database has counted.
             final long boots = identity.bootCount() == 0 ? 1 : before.bootCount() + 1;

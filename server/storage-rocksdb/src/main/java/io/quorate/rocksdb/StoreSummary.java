@@ -3,6 +3,7 @@ package io.quorate.rocksdb;
 import java.nio.ByteBuffer;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 /**
  * A record in the database that counts its keys and the starts of its node. It is written together with what it counts. Its place is shorter than a
@@ -30,8 +31,15 @@ record StoreSummary(long bootCount, long keyCount) {
 
     /** Writes it, synced. */
     void write(final Database database) throws RocksDBException {
-        final ByteBuffer bytes = ByteBuffer.allocate(BYTES).putLong(bootCount).putLong(keyCount);
-        database.db().put(database.synced(), PLACE, bytes.array());
+        database.db().put(database.synced(), PLACE, bytes());
+    }
+
+    void addTo(final WriteBatch batch) throws RocksDBException {
+        batch.put(PLACE, bytes());
+    }
+
+    private byte[] bytes() {
+        return ByteBuffer.allocate(BYTES).putLong(bootCount).putLong(keyCount).array();
     }
 
     static ByteBuffer newPlace() {

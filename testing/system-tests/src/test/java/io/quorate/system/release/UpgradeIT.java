@@ -14,6 +14,7 @@ import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.quorum.Consistency;
 import io.quorate.redis.TestRedis;
+import io.quorate.ring.AtomicNames;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -163,6 +165,50 @@ class UpgradeIT {
                     cluster.start(1, withoutAtomicKeys, peers, "--data=data-1").end();
             assertTrue(back.exitCode() != 0 && back.err().contains("has format 2"), back::toString);
         }
+    }
+
+    @Test
+    void shouldNameAKeyAndRefuseToHideItWhenItsNameIsNowReserved() throws Exception {
+        final String hex = HexFormat.of().formatHex(AtomicNames.stateOf(new byte[] {'k'}));
+        final String[] alone = {"--replication-factor=1", "--data=data"};
+        final String data = temp.resolve("data").toString();
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            final String[] names = cluster.target().split(",", -1);
+            final String options = PATIENT
+                    + " --timeout=30s --replication-factor=1 --read-quorum=1 --write-quorum=1 --binary --target="
+                    + names[0];
+            cluster.start(1, today, "--replication-factor=1");
+            cluster.start(0, second, alone).awaitErr(VOTES);
+            cluster.succeed(second, "put --key-hex " + hex + " value" + options);
+            cluster.node(1).awaitErr(VOTES);
+            assertNames(
+                    hex,
+                    1,
+                    Cli.run(
+                            "cluster",
+                            "restore",
+                            "--from=" + names[0],
+                            "--target=" + names[1],
+                            "--checkpoint=" + temp.resolve("checkpoint")));
+            cluster.stop(0);
+
+            assertNames(hex, 2, cluster.start(0, today, alone).end());
+            assertNames(hex, 2, Cli.run("cluster", "restore", "--dry-run", data));
+            assertNames(hex, 0, Cli.run("cluster", "restore", "--dry-run", "--accept-loss", data));
+
+            cluster.start(0, second, alone).awaitErr(VOTES);
+            cluster.succeed(second, "delete --key-hex " + hex + options);
+            cluster.stop(0);
+            assertNames("0 values and 0 tombstones", 0, Cli.run("cluster", "restore", "--dry-run", data));
+            cluster.start(0, today, alone).awaitErr(VOTES);
+            cluster.stop(0);
+            assertNames("0 keys", 0, Cli.run("node", "check", "--data=" + data));
+        }
+    }
+
+    private static void assertNames(final String text, final int exitCode, final Cli.Result result) {
+        assertEquals(exitCode, result.exitCode(), result::toString);
+        assertTrue((result.out() + result.err()).contains(text), result::toString);
     }
 
     private static void assertNamesTheStep(final QuorateClient client) throws InterruptedException {

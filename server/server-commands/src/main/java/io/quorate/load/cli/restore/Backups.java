@@ -146,6 +146,11 @@ final class Backups implements AutoCloseable {
             public @Nullable PeerEntry next() throws IOException {
                 return reader.next();
             }
+
+            @Override
+            public boolean isPlain(final long token) {
+                return reader.isMisplaced(token);
+            }
         };
     }
 

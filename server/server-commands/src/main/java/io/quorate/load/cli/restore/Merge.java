@@ -93,6 +93,11 @@ final class Merge {
                 record != null;
                 record = copy.records().next()) {
             final long token = hash.hash(record.key(), 0, record.key().length);
+            if (AtomicNames.isReserved(record.key(), 0, record.key().length)
+                    && copy.records().isPlain(token)) {
+                source.reservedKeys().merge(record.key(), record, (one, other) -> isHigher(one, other) ? one : other);
+                continue;
+            }
             final byte[] position = source.order().positionOf(token, record.key());
             if (previous != null && Arrays.compareUnsigned(position, previous) <= 0) {
                 throw new IOException(copy.name() + " does not list its keys in the same order as the others");

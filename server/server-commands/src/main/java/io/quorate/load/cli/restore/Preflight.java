@@ -3,12 +3,16 @@ package io.quorate.load.cli.restore;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.PeerEntry;
 import io.quorate.transport.grpc.RestoreCalls.Description;
+import io.quorate.validation.KeyText;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +117,7 @@ final class Preflight {
         }
         checkCoverage(source);
         survey.print();
+        checkReservedKeys(source, Preflight::refusal);
         if (survey.doubtfulCount > 0 && doubtful == DoubtfulKeys.REFUSE) {
             throw refusal("newer backups lack " + Numbers.counted(survey.doubtfulCount, "key")
                     + " of older ones, which may have been deleted in between: use backups of one day, or add "
@@ -154,6 +159,21 @@ final class Preflight {
                 + " with W = " + source.writeQuorum()
                 + ": add the data of more of the members " + coverage.missingMembers()
                 + ", or add --accept-loss to restore what is there";
+    }
+
+    /** Names the keys that a merge has left out because of their names, and fails unless the loss is accepted. */
+    void checkReservedKeys(final Source source, final Function<String, CommandFailure> failure) {
+        final List<byte[]> keys = source.reservedKeys().values().stream()
+                .filter(record -> !record.tombstone())
+                .map(PeerEntry::key)
+                .toList();
+        keys.forEach(key -> say.accept("left out: key " + KeyText.of(key) + " (--key-hex "
+                + HexFormat.of().formatHex(key) + ")"));
+        if (!keys.isEmpty() && !acceptsLoss) {
+            throw failure.apply(Numbers.counted(keys.size(), "key") + ", such as " + KeyText.of(keys.get(0))
+                    + ", cannot be restored, since the last 8 bytes are now reserved for atomic keys: with the release that"
+                    + " wrote them, copy them to other names and delete them; or add --accept-loss to go without them");
+        }
     }
 
     private Survey survey(final Source source) throws IOException {

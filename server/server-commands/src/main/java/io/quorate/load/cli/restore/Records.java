@@ -14,4 +14,12 @@ interface Records {
     /** Returns the next record, or null at the end. */
     @Nullable
     PeerEntry next() throws IOException;
+
+    /**
+     * Whether the last record, which has this token and the name of an atomic key's record, is a plain key. Releases
+     * without atomic keys allowed such names, and placed them by all their bytes.
+     */
+    default boolean isPlain(final long token) {
+        return false;
+    }
 }

@@ -219,6 +219,10 @@ public final class RestoreCommand implements Callable<Integer> {
             if (!gaps.isEmpty()) {
                 throw new CommandFailure(ExitCode.FAILED, "backups were damaged during the restore, so " + gaps);
             }
+            if (from.folders().isEmpty()) {
+                // A running cluster is read only once, so these were not known before.
+                preflight.checkReservedKeys(source, problem -> new CommandFailure(ExitCode.FAILED, problem));
+            }
         }
         say("restored " + Numbers.counted(restoredCount, "key") + " into "
                 + Numbers.counted(destination.descriptions().size(), "node"));

@@ -5,6 +5,7 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StoreReader.DamageListener;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.NodeDescriptor;
@@ -58,12 +59,16 @@ final class RunningCluster {
                 final RingState own = Nodes.ringOf(member, calls);
                 reportedRings.add(own);
                 requireVote(own, state);
+                final ClusterFacts cluster = own.cluster();
                 final RestoreCalls.Page first = calls.scan(FIRST, 1);
-                final byte[] next = first.next();
+                byte[] next = first.next();
+                // Such a name tells no order, since that release gives it another token.
+                while (cluster == null && next != null && AtomicNames.isReserved(next, 0, next.length)) {
+                    next = calls.scan(next, 1).next();
+                }
                 if (next != null) {
                     orders.add(orderOf(next, ring.config().hash()));
                 }
-                final ClusterFacts cluster = own.cluster();
                 copies.add(new Copy(
                         member.name(),
                         first.store().toString(),
@@ -74,7 +79,7 @@ final class RunningCluster {
                                 ring,
                                 true),
                         Copy.Age.LIVE,
-                        new Scan(member.name(), calls, ring.epoch(), next != null)));
+                        new Scan(member.name(), calls, ring.epoch(), next != null, cluster == null)));
                 say.accept(member.name() + ": running node, epoch " + ring.epoch());
             } catch (final IOException e) {
                 say.accept(member.name() + " is left out: " + e.getMessage());
@@ -151,14 +156,21 @@ final class RunningCluster {
         /** False if the node has too few keys to reveal its order. */
         private final boolean canSeek;
 
+        private final boolean predatesAtomicKeys;
         private final Queue<PeerEntry> page = new ArrayDeque<>();
         private byte @Nullable [] next;
 
-        Scan(final String member, final RestoreCalls calls, final long epoch, final boolean canSeek) {
+        Scan(
+                final String member,
+                final RestoreCalls calls,
+                final long epoch,
+                final boolean canSeek,
+                final boolean predatesAtomicKeys) {
             this.member = member;
             this.calls = calls;
             this.epoch = epoch;
             this.canSeek = canSeek;
+            this.predatesAtomicKeys = predatesAtomicKeys;
         }
 
         @Override
@@ -186,6 +198,11 @@ final class RunningCluster {
                 next = read.next();
             }
             return page.poll();
+        }
+
+        @Override
+        public boolean isPlain(final long token) {
+            return predatesAtomicKeys;
         }
     }
 }

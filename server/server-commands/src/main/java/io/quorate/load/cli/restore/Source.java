@@ -1,18 +1,27 @@
 package io.quorate.load.cli.restore;
 
+import io.quorate.node.PeerEntry;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingSnapshot;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The copies of one cluster, which are merged.
  *
  * @param copies one or more
  * @param writeQuorum the smallest W that the cluster's clients have used
+ * @param reservedKeys the highest version of each {@linkplain Records#isPlain plain key with a reserved name} met so far
  */
-record Source(List<Copy> copies, Order order, int writeQuorum) {
+record Source(List<Copy> copies, Order order, int writeQuorum, SortedMap<byte[], PeerEntry> reservedKeys) {
+
+    Source(final List<Copy> copies, final Order order, final int writeQuorum) {
+        this(copies, order, writeQuorum, new TreeMap<>(Arrays::compareUnsigned));
+    }
 
     /** Groups backups by cluster. */
     static List<Source> ofBackups(final List<Copy> backups, final int writeQuorum) {
