@@ -121,7 +121,8 @@ public final class Program implements AutoCloseable {
         return command;
     }
 
-    private static Program start(
+    /** Any command line. */
+    public static Program start(
             final Path folder, final String name, final List<String> command, final Map<String, String> environment)
             throws IOException {
         final Path out = Files.createTempFile(folder, name, ".out");

@@ -36,21 +36,27 @@ import picocli.CommandLine.Spec;
             "75:another process has held the lease during all of --wait",
             "76:the lease was lost while the command ran",
             "127:the command cannot be started",
-            "130:interrupted"
+            "130:lock got INT, TERM or HUP before the command was started, or the command died of it"
         },
         footer = {
             "",
             "Example:",
             "  quorate lock --target 127.0.0.1:7001 --wait 0s nightly-backup -- ./backup.sh --full",
             "",
-            "The command finds the fencing token in " + GuardedProcess.TOKEN_VARIABLE + ".",
+            "The command gets the environment, descriptors and signals of lock, and the fencing token in "
+                    + GuardedProcess.TOKEN_VARIABLE + ". A second TERM kills it.",
             "If the lease is lost, the command and its descendants get TERM, and KILL a twentieth of the TTL later."
-                    + " On Ctrl-C they get TERM, and on a second one KILL; the lease is released when they have ended.",
-            "If lock itself is paused or killed, the command may go on beside the next holder. Only a resource that"
-                    + " refuses a lower token than it has seen is safe from that."
+                    + " When the command ends, or lock is killed, even by kill -9, what is left of them gets TERM, and KILL"
+                    + " after 5s. Then the lease is released.",
+            "All that needs the script quorate, on Linux with bash 4.4. Elsewhere, and with java -jar, the command gets"
+                    + " no QUIT and no descriptors above 2, may get Ctrl-C twice, and its descendants survive kill -9 of lock.",
+            "If the JVM of lock is paused, or all its processes are killed at once, the command may go on beside the next"
+                    + " holder. Only a resource that refuses a lower token than it has seen is safe from that."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class LockCommand implements Callable<Integer> {
+    static final String EARLY = "interrupted before the command was started";
+
     private static final Duration SHORTEST_TTL = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofHours(24);
 
@@ -97,17 +103,18 @@ public final class LockCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         check();
-        final Interruption interruption = Interruption.listen(this::say);
-        final String early = "interrupted before the command was started";
-        try (QuorateClient connected = interruption.whileOpening(() -> target.connect(client), early);
-                Lease lease = interruption.whileOpening(() -> acquire(connected), early)) {
+        final Interruption interruption = Interruption.listen(message -> {});
+        // The launcher and its end may both ask to stop. That must not skip the release of a lease.
+        Signals.handle(signal -> interruption.request());
+        final String launcher = System.getenv(LauncherChild.VARIABLE);
+        final Child child = launcher == null ? new JvmChild() : new LauncherChild(launcher, interruption::request);
+        try (QuorateClient connected = interruption.whileOpening(() -> target.connect(client), EARLY);
+                Lease lease = interruption.whileOpening(() -> acquire(connected), EARLY)) {
             final GuardedProcess process = new GuardedProcess(lease, ttl.dividedBy(GRACES_PER_TTL), this::say);
-            // From here on, a second signal must not end this program before the command.
-            Signals.handle(process::onSignal);
             if (interruption.isRequested()) {
-                throw new CommandFailure(ExitCode.INTERRUPTED, early);
+                throw new CommandFailure(ExitCode.INTERRUPTED, EARLY);
             }
-            return process.run(command);
+            return process.run(child, command);
         }
     }
 

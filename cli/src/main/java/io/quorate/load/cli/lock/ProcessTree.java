@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A process and its descendants, also those whose parents have ended since they were seen.
+ * A process and its descendants, also those whose parents have ended: by a mark that they inherit on Linux, and
+ * elsewhere if they were seen before.
  *
  * <p><b>Threads.</b> One.
  */
@@ -17,7 +18,13 @@ final class ProcessTree {
     /** Parents come before their children, so that none replaces a child that was stopped. */
     private final Set<ProcessHandle> known = new LinkedHashSet<>();
 
-    ProcessTree(final ProcessHandle root) {
+    private final String markFile;
+    private final String mark;
+
+    /** Descendants have the text {@code mark} in the file {@code markFile} of their folder in /proc. */
+    ProcessTree(final ProcessHandle root, final String markFile, final String mark) {
+        this.markFile = markFile;
+        this.mark = mark;
         known.add(root);
     }
 
@@ -34,14 +41,22 @@ final class ProcessTree {
         known.addAll(found);
     }
 
-    boolean isAlive() {
+    /** Also finds orphans, which takes a file of every process of the machine. */
+    private void refreshAll() {
         refresh();
+        ProcessHandle.allProcesses()
+                .filter(process -> read(process, markFile).contains(mark) && isRunning(process))
+                .forEach(known::add);
+    }
+
+    boolean isAlive() {
+        refreshAll();
         return !known.isEmpty();
     }
 
     /** Sends TERM to all. */
     void terminate() {
-        refresh();
+        refreshAll();
         known.forEach(ProcessHandle::destroy);
     }
 
@@ -55,17 +70,17 @@ final class ProcessTree {
     }
 
     /** Java calls a zombie alive. In a container, there may be nobody who ever takes its exit code. */
-    private static boolean isRunning(final ProcessHandle process) {
-        if (!process.isAlive()) {
-            return false;
-        }
+    static boolean isRunning(final ProcessHandle process) {
+        final String stat = read(process, "stat");
+        return !stat.startsWith(") Z", stat.lastIndexOf(')')) && process.isAlive();
+    }
+
+    private static String read(final ProcessHandle process, final String file) {
         try {
-            final String stat = Files.readString(
-                    Path.of("/proc", Long.toString(process.pid()), "stat"), StandardCharsets.ISO_8859_1);
-            return !stat.startsWith(") Z", stat.lastIndexOf(')'));
+            return Files.readString(Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1);
         } catch (final IOException e) {
-            // Only Linux has it.
-            return process.isAlive();
+            // The process has ended or is another account's, or this is not Linux.
+            return "";
         }
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.load.cli.lock;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
@@ -12,7 +13,12 @@ import io.quorate.load.cli.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,12 +28,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Commands are shells that report and wait through files in the test's folder. Each ends by itself within minutes. */
 @Timeout(180)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a shell and signals")
 class LockCommandTest {
     private static final String AWAIT_GO = "n=0; until [ -e go ] || [ $n = 2000 ]; do n=$((n+1)); sleep 0.05; done";
+
+    private enum Parent {
+        LAUNCHER,
+        JVM
+    }
 
     private static TestNodes nodes;
 
@@ -59,8 +73,46 @@ class LockCommandTest {
     }
 
     /** In a process of its own, which can be sent signals. */
-    private Program start(final String... args) throws IOException {
+    private Program start(final Parent parent, final String... args) throws IOException {
+        if (parent == Parent.LAUNCHER) {
+            return startInShell("exec \"$@\"", args);
+        }
         return Program.startClass(folder, "-XX:TieredStopAtLevel=1", Quorate.class, args);
+    }
+
+    /** Runs a script whose arguments are the launcher and these. The launcher's jar points to the classes of this test. */
+    private Program startInShell(final String script, final String... args) throws IOException {
+        assumeTrue(OS.LINUX.isCurrentOs(), "only on Linux is the launcher the parent");
+        final Path launcher = Files.createDirectory(folder.resolve("bin")).resolve("quorate");
+        Files.copy(Path.of("..", "quorate"), launcher, StandardCopyOption.COPY_ATTRIBUTES);
+        final Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Main-Class", Quorate.class.getName());
+        manifest.getMainAttributes()
+                .putValue(
+                        "Class-Path",
+                        Stream.of(System.getProperty("java.class.path").split(":", -1))
+                                .map(entry -> Path.of(entry).toUri().toString())
+                                .collect(Collectors.joining(" ")));
+        final Path jar = Files.createDirectory(folder.resolve("lib")).resolve("quorate.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        return Program.start(
+                folder,
+                "lock",
+                Stream.concat(Stream.of("sh", "-c", script, "sh", launcher.toString()), Stream.of(args))
+                        .toList(),
+                Map.of(
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "QUORATE_CDS",
+                        "off",
+                        "QUORATE_JAVA_OPTS",
+                        "-XX:TieredStopAtLevel=1"));
+    }
+
+    private static ProcessHandle awaitChild(final Program holder) throws InterruptedException {
+        return ProcessHandle.of(Long.parseLong(holder.awaitOut("child (\\d+)\n").group(1)))
+                .orElseThrow();
     }
 
     private static Cli.Result tryLock(final String name, final String... command) {
@@ -88,35 +140,43 @@ class LockCommandTest {
         assertEquals(ExitCode.OK, tryLock("missing", "true").exitCode());
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource
     @Tag("slow")
-    void shouldKillTheCommandAndItsDescendantsWhenTheLeaseIsLost() throws Exception {
-        final String script = "sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' & wait";
-        try (Program holder = start(lock("--ttl=5s", "lost", "sh", "-c", script))) {
-            final long child = Long.parseLong(holder.awaitOut("child (\\d+)\n").group(1));
-            final ProcessTree deaf = new ProcessTree(ProcessHandle.of(child).orElseThrow());
+    void shouldKillTheCommandAndItsDescendantsWhenTheLeaseIsLost(final Parent parent) throws Exception {
+        assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
+        final String script = "(sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' &); sleep 150";
+        try (Program holder = start(parent, lock("--ttl=5s", "lost" + parent, "sh", "-c", script))) {
+            final ProcessHandle deaf = awaitChild(holder);
             try {
                 assertEquals(
                         ExitCode.OK,
-                        Cli.run("atomic", "put", "--target=" + nodes.target(), "--timeout=20s", "lost", "another")
+                        Cli.run(
+                                        "atomic",
+                                        "put",
+                                        "--target=" + nodes.target(),
+                                        "--timeout=20s",
+                                        "lost" + parent,
+                                        "another")
                                 .exitCode());
 
                 final Cli.Result result = holder.end();
                 assertEquals(ExitCode.LEASE_LOST, result.exitCode(), result.toString());
                 assertTrue(result.err().contains("was lost"), result.toString());
-                assertFalse(deaf.isAlive());
+                assertFalse(ProcessTree.isRunning(deaf));
             } finally {
-                deaf.kill();
+                deaf.destroyForcibly();
             }
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource
     @Tag("slow")
-    void shouldReleaseOnlyAfterTheCommandHasEndedWhenInterrupted() throws Exception {
-        final String script =
-                "finish() { echo stopping; " + AWAIT_GO + "; exit; }; trap finish TERM; sleep 150 & echo started; wait";
-        try (Program holder = start(lock("--ttl=60s", "slow", "sh", "-c", script))) {
+    void shouldReleaseOnlyAfterTheCommandHasEndedWhenInterrupted(final Parent parent) throws Exception {
+        final String script = "finish() { echo stopping; " + AWAIT_GO
+                + "; exit 7; }; trap finish TERM; sleep 150 & echo started; wait";
+        try (Program holder = start(parent, lock("--ttl=60s", "slow", "sh", "-c", script))) {
             holder.awaitOut("started");
             holder.signal("TERM");
             holder.awaitOut("stopping");
@@ -127,23 +187,84 @@ class LockCommandTest {
                 Files.createFile(folder.resolve("go"));
             }
 
-            assertEquals(ExitCode.INTERRUPTED, holder.end().exitCode());
+            assertEquals(7, holder.end().exitCode());
             assertEquals(ExitCode.OK, tryLock("slow", "true").exitCode());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void shouldKillTheCommandWhenInterruptedTwice(final Parent parent) throws Exception {
+        final String script = "trap 'echo deaf' TERM; echo started; " + AWAIT_GO;
+        try (Program holder = start(parent, lock("--ttl=60s", "deaf", "sh", "-c", script))) {
+            holder.awaitOut("started");
+            holder.signal("TERM");
+            holder.awaitOut("deaf");
+            holder.signal("TERM");
+
+            assertEquals(ExitCode.INTERRUPTED, holder.end(60).exitCode());
+            assertEquals(ExitCode.OK, tryLock("deaf", "true").exitCode());
         }
     }
 
     @Test
     @Tag("slow")
-    void shouldKillTheCommandWhenInterruptedTwice() throws Exception {
-        final String script = "trap '' TERM; echo started; exec sleep 150";
-        try (Program holder = start(lock("--ttl=60s", "deaf", "sh", "-c", script))) {
-            holder.awaitOut("started");
-            holder.signal("TERM");
-            holder.awaitErr("interrupt again");
-            holder.signal("TERM");
+    void shouldChangeNothingButTheTokenWhenTheLauncherRunsTheCommand() throws Exception {
+        Files.writeString(
+                folder.resolve("probe"),
+                "tr '\\0' '\\n' </proc/$$/environ | grep -v ^QUORATE_LEASE_TOKEN= | sort | cksum\n"
+                        + "ls /proc/self/fd; grep SigIgn /proc/self/status; cat; echo seven >&7");
+        final String script = "export LC_ALL=C root=mine OLDPWD=/none PS1=x; unset SHLVL;"
+                + " echo in | env sh probe >bare 7>&1; echo in | env \"$@\" 7>&1";
+        try (Program holder = startInShell(script, lock("--ttl=60s", "same", "sh", "probe"))) {
+            final Cli.Result result = holder.end();
+            assertEquals(Files.readString(folder.resolve("bare")), result.out(), result::toString);
+        }
+    }
 
-            assertEquals(ExitCode.INTERRUPTED, holder.end(60).exitCode());
-            assertEquals(ExitCode.OK, tryLock("deaf", "true").exitCode());
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void shouldPassSignalsOnAndStopOrphansWhenTheCommandEnds(final Parent parent) throws Exception {
+        assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
+        final String script = "for s in USR1 USR2 ALRM; do trap \"echo got $s\" $s; done; (sleep 150 & echo child $!); "
+                + AWAIT_GO + "; exit 143";
+        try (Program holder = start(parent, lock("--ttl=60s", "signals", "sh", "-c", script))) {
+            final ProcessHandle orphan = awaitChild(holder);
+            for (final String signal : List.of("USR1", "USR2", "ALRM")) {
+                holder.signal(signal);
+                holder.awaitOut("got " + signal);
+            }
+            Files.createFile(folder.resolve("go"));
+
+            assertEquals(143, holder.end().exitCode());
+            assertFalse(ProcessTree.isRunning(orphan));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LAUNCHER, false", "LAUNCHER, true", "JVM, false"})
+    @Tag("slow")
+    void shouldStopTheCommandWhenLockIsKilled(final Parent parent, final boolean onlyItsJvm) throws Exception {
+        final String script = "trap 'echo child $$; exec sleep 150' USR1; echo started; " + AWAIT_GO;
+        try (Program holder = start(parent, lock("--ttl=60s", "killed" + parent + onlyItsJvm, "sh", "-c", script))) {
+            holder.awaitOut("started");
+            // Its arrival shows that lock has finished the start.
+            holder.signal("USR1");
+            final ProcessHandle command = awaitChild(holder);
+            if (onlyItsJvm) {
+                ProcessHandle.of(holder.pid())
+                        .orElseThrow()
+                        .descendants()
+                        .filter(process -> process.info().command().orElse("").endsWith("/java"))
+                        .forEach(ProcessHandle::destroyForcibly);
+                assertEquals(ExitCode.LEASE_LOST, holder.end().exitCode());
+            } else {
+                holder.kill();
+            }
+
+            assertTrue(Program.eventually(60, () -> !ProcessTree.isRunning(command)));
         }
     }
 }

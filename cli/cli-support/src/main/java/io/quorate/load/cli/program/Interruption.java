@@ -98,6 +98,11 @@ public final class Interruption {
         }
     }
 
+    /** Asks for an orderly stop. Unlike a second signal, a second call does nothing. */
+    public void request() {
+        onSignal(Signals.HANG_UP);
+    }
+
     /** Handles a signal. */
     void onSignal(final String signal) {
         final List<Runnable> due;

@@ -2,6 +2,7 @@ package io.quorate.load.cli.program;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,12 @@ public final class Signals {
 
     /** Calls the handler with the name of each of these signals, on a JVM thread. */
     public static void handle(final Consumer<String> handler) {
-        for (final String name : new String[] {INTERRUPT, TERMINATE, HANG_UP}) {
+        handle(List.of(INTERRUPT, TERMINATE, HANG_UP), handler);
+    }
+
+    /** The same for any signals. Those that the system lacks or the JVM needs are skipped. */
+    public static void handle(final List<String> names, final Consumer<String> handler) {
+        for (final String name : names) {
             try {
                 register(name, () -> handler.accept(name));
             } catch (final ReflectiveOperationException e) {

@@ -1,0 +1,15 @@
+package io.quorate.load.cli.lock;
+
+import java.util.List;
+
+/** The command of a lock. Whoever is its parent passes signals to it. */
+interface Child {
+    /** Starts it. {@code wake} may be run on any thread, when it may have ended. */
+    ProcessTree start(List<String> command, long token, Runnable wake);
+
+    /** Whether it has ended, or nobody waits for it any more. */
+    boolean isOver();
+
+    /** {@return the exit code of this JVM, once the command is over} */
+    int exitCode();
+}

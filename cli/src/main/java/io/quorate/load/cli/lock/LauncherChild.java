@@ -1,0 +1,81 @@
+package io.quorate.load.cli.lock;
+
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.Signals;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A process that the script {@code quorate} has forked, and that becomes the command when it reads the token from a
+ * pipe. The script passes signals on, and returns the command's exit code if this JVM exits with 0.
+ */
+final class LauncherChild implements Child {
+    /** The process ids of the script and its child, the descriptor of the pipe, and the mark of all descendants. */
+    static final String VARIABLE = "QUORATE_LOCK_LAUNCHER";
+
+    private static final long WATCH_MS = 50;
+
+    private final ProcessHandle launcher;
+    private final ProcessHandle process;
+    private final Path pipe;
+    private final String mark;
+    private volatile Runnable onOver;
+
+    /** {@code giveUp} is run if the script or its child ends before the start. */
+    LauncherChild(final String description, final Runnable giveUp) {
+        final String[] words = description.split(" ", -1);
+        this.launcher = find(words[0]);
+        this.process = find(words[1]);
+        this.pipe = Path.of("/proc/self/fd", words[2]);
+        this.mark = words[3];
+        this.onOver = giveUp;
+        watch();
+    }
+
+    private static ProcessHandle find(final String pid) {
+        return ProcessHandle.of(Long.parseLong(pid))
+                .orElseThrow(() -> new CommandFailure(ExitCode.INTERRUPTED, LockCommand.EARLY));
+    }
+
+    /** {@link ProcessHandle#onExit} would notice the end of another's child up to five seconds late. */
+    private void watch() {
+        if (isOver()) {
+            onOver.run();
+        } else {
+            CompletableFuture.delayedExecutor(WATCH_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(this::watch);
+        }
+    }
+
+    @Override
+    public ProcessTree start(final List<String> command, final long token, final Runnable wake) {
+        onOver = wake;
+        // A service manager signals every process. The lease must last while the command shuts down.
+        Signals.handle(signal -> wake.run());
+        if (isOver()) {
+            throw new CommandFailure(ExitCode.INTERRUPTED, LockCommand.EARLY);
+        }
+        try {
+            Files.writeString(pipe, token + " " + command.size() + "\n", StandardOpenOption.WRITE);
+        } catch (final IOException e) {
+            throw new CommandFailure(ExitCode.CANNOT_START, "cannot start " + command.get(0) + ": " + e, e);
+        }
+        return new ProcessTree(process, "limits", " " + mark + " ");
+    }
+
+    @Override
+    public boolean isOver() {
+        return !ProcessTree.isRunning(process) || !ProcessTree.isRunning(launcher);
+    }
+
+    @Override
+    public int exitCode() {
+        return ExitCode.OK;
+    }
+}
