@@ -75,6 +75,7 @@ public final class RedisSettings {
                     writeQuorum(recorded, writeQuorum, newest),
                     keyPrefix(servers, recorded, keyPrefix));
             if (turnsAtomicKeysOn) {
+                ReservedNames.requireUnused(servers, facts, options);
                 turnAtomicKeysOn(servers);
             }
             for (final Server server : servers) {
