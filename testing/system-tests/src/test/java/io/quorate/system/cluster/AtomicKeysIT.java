@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Atomic keys on RocksDB nodes that are killed, paused, wiped and replaced. Each fault comes at least once;
  * {@code quorate.atomic.seconds} repeats them for so long, and {@code quorate.atomic.seed} chooses them.
+ * Clients are behind a {@link DelayingRelay}.
  */
 @Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
@@ -52,7 +53,7 @@ final class AtomicKeysIT {
             cluster.init(3, NODE);
             try (QuorateClient grpc = connect(NodeTransport.GRPC, cluster, 2_000);
                     QuorateClient direct = connect(NodeTransport.DIRECT, cluster, 2_000);
-                    QuorateClient hasty = connect(NodeTransport.DIRECT, cluster, 200);
+                    QuorateClient hasty = connect(NodeTransport.DIRECT, cluster, 400);
                     AtomicLoad load = new AtomicLoad(List.of(grpc, direct, hasty), SEED)) {
                 load.awaitProgress();
                 final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
@@ -77,8 +78,11 @@ final class AtomicKeysIT {
 
     private static QuorateClient connect(
             final NodeTransport transport, final RingProcesses cluster, final long timeoutMs) {
-        return transport
-                .client(cluster.name(0) + "," + cluster.name(1))
+        final Duration patient = Duration.ofSeconds(60);
+        return QuorateClient.builder()
+                .target(cluster.name(0) + "," + cluster.name(1))
+                .transport(DelayingRelay.around(transport.create(patient, null, null), SEED))
+                .dialTimeout(patient)
                 .consistency(Consistency.LINEARIZABLE)
                 .attemptTimeout(Duration.ofMillis(timeoutMs / 4))
                 .requestTimeout(Duration.ofMillis(timeoutMs))

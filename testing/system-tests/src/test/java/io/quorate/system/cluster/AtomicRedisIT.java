@@ -33,6 +33,7 @@ import org.junit.jupiter.api.condition.OS;
 /**
  * Atomic keys on Redis servers that are killed, paused, wiped and replaced. Each fault comes at least once;
  * {@code quorate.atomic.seconds} repeats them for so long, and {@code quorate.atomic.seed} chooses them.
+ * Clients are behind a {@link DelayingRelay}.
  */
 @Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
@@ -69,7 +70,7 @@ class AtomicRedisIT {
         writeRing(1);
         try (QuorateClient first = connect(2_000);
                 QuorateClient second = connect(2_000);
-                QuorateClient hasty = connect(200);
+                QuorateClient hasty = connect(400);
                 AtomicLoad load = new AtomicLoad(List.of(first, second, hasty), SEED)) {
             load.awaitProgress();
             final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
@@ -118,7 +119,7 @@ class AtomicRedisIT {
     private QuorateClient connect(final long timeoutMs) {
         return QuorateClient.builder()
                 .seeds(nodes().stream().map(NodeDescriptor::address).toList())
-                .transport(RedisTransport.create(OPTIONS))
+                .transport(DelayingRelay.around(RedisTransport.create(OPTIONS), SEED))
                 .dialTimeout(Duration.ofSeconds(20))
                 .attemptTimeout(Duration.ofMillis(timeoutMs / 4))
                 .requestTimeout(Duration.ofMillis(timeoutMs))

@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  * only what every release has, and talks to the test in types of the JDK.
  */
 public final class ClientOfAnyRelease
-        implements Function<List<String>, Map<String, Object>>, BooleanSupplier, AutoCloseable {
+        implements Function<List<String>, Map<String, Object>>,
+                BiConsumer<LongConsumer, LongConsumer>,
+                BooleanSupplier,
+                AutoCloseable {
 
     private static final Duration PATIENT = Duration.ofSeconds(60);
 
@@ -87,6 +92,12 @@ public final class ClientOfAnyRelease
             answer.put("timestamp", version.timestamp());
             answer.put("writer", version.writerId());
         }
+    }
+
+    /** Takes a turn as a {@link Rival}. */
+    @Override
+    public void accept(final LongConsumer tokens, final LongConsumer counts) {
+        Rival.takeTurn(client, tokens, counts);
     }
 
     /** Whether every node is connected and well. */

@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The client library in the jar of a program, loaded beside today's, so that the operations of both go into one history with one clock. */
@@ -75,6 +77,11 @@ final class ReleasedClient implements AutoCloseable {
         final String seen = kind == Kind.GET ? (String) answer.get("value") : value;
         return new Operation(
                 process, key, kind, seen, version, invokedNs, endedNs, End.valueOf(String.valueOf(answer.get("end"))));
+    }
+
+    @SuppressWarnings("unchecked") // as above
+    void takeTurn(final LongConsumer tokens, final LongConsumer counts) {
+        ((BiConsumer<LongConsumer, LongConsumer>) client).accept(tokens, counts);
     }
 
     boolean reachesAllNodes() {

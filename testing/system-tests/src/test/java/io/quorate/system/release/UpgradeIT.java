@@ -25,8 +25,16 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -44,6 +52,7 @@ class UpgradeIT {
     private static final long PATIENCE_S = 120;
     private static final String VOTES = " votes: ";
     private static final String RING = "--ring=file:ring.json";
+    private static final String RESERVED_HEX = HexFormat.of().formatHex(AtomicNames.stateOf(new byte[] {'k'}));
     private static final String COLD = "--warmup=0s";
     private static final Duration LEASE_TTL = Duration.ofHours(1);
     private static final String PATIENT = " --consistency=linearizable --dial-timeout=60s";
@@ -90,10 +99,59 @@ class UpgradeIT {
                             String.valueOf(++count),
                             cluster.succeed(last, "atomic increment counter --target=" + url)
                                     .strip());
+                    assertReleasesExcludeEachOther(cluster.target(), false);
                 }
                 load.finish();
             }
         }
+    }
+
+    @Test
+    void shouldExcludeEachOtherWhenClientsOfTwoReleasesCompeteOnRedis() throws Exception {
+        try (TestRedis one = TestRedis.start(DURABLE);
+                TestRedis two = TestRedis.start(DURABLE);
+                TestRedis three = TestRedis.start(DURABLE);
+                MixedCluster commands = new MixedCluster(temp)) {
+            final String target = String.join(",", one.address(), two.address(), three.address());
+            commands.succeed(last, "redis init --linearizable-puts --target=" + target);
+            assertReleasesExcludeEachOther(target, true);
+        }
+    }
+
+    /** Two callers of each release, so that today's also queue behind each other. All start each round together. */
+    private void assertReleasesExcludeEachOther(final String target, final boolean onRedis) throws Exception {
+        final List<Long> tokens = new CopyOnWriteArrayList<>();
+        final List<Long> counts = new CopyOnWriteArrayList<>();
+        final Duration timeout = Duration.ofSeconds(30);
+        final ExecutorService threads = Executors.newCachedThreadPool();
+        try (ReleasedClient old = ReleasedClient.connect(last, target, onRedis, timeout);
+                ReleasedClient own = ReleasedClient.connect(today, target, onRedis, timeout)) {
+            final List<Callable<Object>> turns = Stream.of(old, own, old, own)
+                    .map(client -> Executors.callable(() -> client.takeTurn(tokens::add, counts::add)))
+                    .toList();
+            for (int round = 0; round < 5; round++) {
+                for (final Future<Object> turn : threads.invokeAll(turns, PATIENCE_S, TimeUnit.SECONDS)) {
+                    turn.get();
+                }
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        assertEquals(
+                tokens.stream()
+                        .map(Math::abs)
+                        .distinct()
+                        .sorted()
+                        .flatMap(token -> Stream.of(token, -token))
+                        .toList(),
+                tokens,
+                "each holder leaves before one with a higher token enters");
+        counts.sort(null);
+        assertEquals(
+                LongStream.range(counts.get(0), counts.get(0) + counts.size())
+                        .boxed()
+                        .toList(),
+                counts);
     }
 
     @Test
@@ -169,7 +227,6 @@ class UpgradeIT {
 
     @Test
     void shouldNameAKeyAndRefuseToHideItWhenItsNameIsNowReserved() throws Exception {
-        final String hex = HexFormat.of().formatHex(AtomicNames.stateOf(new byte[] {'k'}));
         final String[] alone = {"--replication-factor=1", "--data=data"};
         final String data = temp.resolve("data").toString();
         try (MixedCluster cluster = new MixedCluster(temp)) {
@@ -179,10 +236,10 @@ class UpgradeIT {
                     + names[0];
             cluster.start(1, today, "--replication-factor=1");
             cluster.start(0, second, alone).awaitErr(VOTES);
-            cluster.succeed(second, "put --key-hex " + hex + " value" + options);
+            cluster.succeed(second, "put --key-hex " + RESERVED_HEX + " value" + options);
             cluster.node(1).awaitErr(VOTES);
             assertNames(
-                    hex,
+                    RESERVED_HEX,
                     1,
                     Cli.run(
                             "cluster",
@@ -192,12 +249,12 @@ class UpgradeIT {
                             "--checkpoint=" + temp.resolve("checkpoint")));
             cluster.stop(0);
 
-            assertNames(hex, 2, cluster.start(0, today, alone).end());
-            assertNames(hex, 2, Cli.run("cluster", "restore", "--dry-run", data));
-            assertNames(hex, 0, Cli.run("cluster", "restore", "--dry-run", "--accept-loss", data));
+            assertNames(RESERVED_HEX, 2, cluster.start(0, today, alone).end());
+            assertNames(RESERVED_HEX, 2, Cli.run("cluster", "restore", "--dry-run", data));
+            assertNames(RESERVED_HEX, 0, Cli.run("cluster", "restore", "--dry-run", "--accept-loss", data));
 
             cluster.start(0, second, alone).awaitErr(VOTES);
-            cluster.succeed(second, "delete --key-hex " + hex + options);
+            cluster.succeed(second, "delete --key-hex " + RESERVED_HEX + options);
             cluster.stop(0);
             assertNames("0 values and 0 tombstones", 0, Cli.run("cluster", "restore", "--dry-run", data));
             cluster.start(0, today, alone).awaitErr(VOTES);
@@ -327,6 +384,14 @@ class UpgradeIT {
 
                 one.run("FLUSHALL");
                 commands.succeed(today, "redis rebuild --target=" + target);
+                final String reserved = " --transport=redis --binary --write-quorum=3 --timeout=30s" + PATIENT
+                        + " --target=" + target + " --key-hex=" + RESERVED_HEX;
+                commands.succeed(second, "put" + reserved + " value");
+                assertNames(
+                        RESERVED_HEX,
+                        3,
+                        Cli.run("redis", "configure", "--atomic", "--redis-prefix=q:", "--target=" + target));
+                commands.succeed(second, "delete" + reserved);
                 commands.succeed(today, "redis configure --atomic --redis-prefix=q: --target=" + target);
                 final String increment = "atomic increment --transport=redis --timeout=30s" + PATIENT + " --target="
                         + target + " counter";
