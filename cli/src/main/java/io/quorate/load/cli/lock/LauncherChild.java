@@ -16,12 +16,14 @@ import java.util.concurrent.TimeUnit;
  * pipe. The script passes signals on, and returns the command's exit code if this JVM exits with 0.
  */
 final class LauncherChild implements Child {
-    /** The process ids of the script and its child, the descriptor of the pipe, and the mark of all descendants. */
+    /** Has the four fields below, separated by spaces. */
     static final String VARIABLE = "QUORATE_LOCK_LAUNCHER";
 
     private static final long WATCH_MS = 50;
 
-    private final ProcessHandle launcher;
+    /** A descriptor of the script, open until its child ends. The child itself may be hidden, if it changes its user. */
+    private final Path running;
+
     private final ProcessHandle process;
     private final Path pipe;
     private final String mark;
@@ -30,7 +32,7 @@ final class LauncherChild implements Child {
     /** {@code giveUp} is run if the script or its child ends before the start. */
     LauncherChild(final String description, final Runnable giveUp) {
         final String[] words = description.split(" ", -1);
-        this.launcher = find(words[0]);
+        this.running = Path.of(words[0]);
         this.process = find(words[1]);
         this.pipe = Path.of("/proc/self/fd", words[2]);
         this.mark = words[3];
@@ -71,7 +73,7 @@ final class LauncherChild implements Child {
 
     @Override
     public boolean isOver() {
-        return !ProcessTree.isRunning(process) || !ProcessTree.isRunning(launcher);
+        return !Files.exists(running);
     }
 
     @Override
