@@ -5,7 +5,6 @@ import io.quorate.node.StoreOrigin;
 import io.quorate.node.StoreRefusedException;
 import io.quorate.ring.AtomicNames;
 import io.quorate.transport.ReplicaReply;
-import io.quorate.validation.KeyText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -64,8 +63,8 @@ final class ReservedKeys {
     }
 
     private static StoreRefusedException refusal(final StoreFolder folder, final byte[] key) {
-        return new StoreRefusedException(folder.path() + " has the key " + KeyText.of(key) + " (--key-hex "
-                + HexFormat.of().formatHex(key) + "), which this release would not find, since its last 8 bytes are now"
+        return new StoreRefusedException(folder.path() + " has the key --key-hex "
+                + HexFormat.of().formatHex(key) + ", which this release would not find, since its last 8 bytes are now"
                 + " reserved for atomic keys: start the earlier release again, copy the key to another name, delete it"
                 + " with a --write-quorum of all replicas, then upgrade. 'quorate cluster restore --dry-run --accept-loss "
                 + folder.path() + "' lists all such keys");
