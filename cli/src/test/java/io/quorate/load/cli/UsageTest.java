@@ -145,6 +145,8 @@ class UsageTest {
                 "atomic put --if-absent --if-version=2026-11-23T00:30:00.123Z+5@9f86d081884c7d65 k v|cannot both hold",
                 "atomic put --ttl=0s k v|--ttl=0s must be 1ms to 100 years",
                 "atomic increment --ttl=5124096h k|must be 1ms to 100 years",
+                "atomic increment --initial-ttl=0s k|--initial-ttl=0s must be 1ms to 100 years",
+                "atomic increment --initial-ttl=1s --ttl=1s k|give only one of them",
                 "atomic increment --by=1.5 k|--by",
                 "lock name|quorate lock NAME -- COMMAND",
                 "lock name true|quorate lock NAME -- COMMAND",
@@ -165,6 +167,7 @@ class UsageTest {
             value = {
                 "--ttl=99ms name -- true|--ttl=0.099s must be at least 100ms",
                 "--wait=25h name -- true|--wait=90000s must be at most 24h",
+                "--at-least=25h name -- true|--at-least=90000s must be at most 24h",
                 "a[b] -- true|square bracket",
                 "name true -- x|quorate lock NAME -- COMMAND",
             })

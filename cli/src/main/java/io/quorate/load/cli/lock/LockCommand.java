@@ -90,6 +90,16 @@ public final class LockCommand implements Callable<Integer> {
                     "How long to wait while another process holds the lease; 0s tries once (default: ${DEFAULT-VALUE}).")
     private Duration wait;
 
+    @Option(
+            names = "--at-least",
+            paramLabel = "TIME",
+            defaultValue = "0s",
+            converter = Durations.class,
+            description =
+                    "Keep the name taken for this long, even if the command ends sooner or fails; lock does not wait for"
+                            + " that. With --wait 0s, a job that several machines start runs once (default: ${DEFAULT-VALUE}).")
+    private Duration atLeast;
+
     @Parameters(index = "0", paramLabel = "NAME", description = "The atomic key that stands for the lease.")
     private String name;
 
@@ -132,6 +142,9 @@ public final class LockCommand implements Callable<Integer> {
         if (wait.compareTo(LONGEST) > 0) {
             throw new UsageError(spec, "--wait=" + Durations.text(wait) + " must be at most 24h");
         }
+        if (atLeast.compareTo(LONGEST) > 0) {
+            throw new UsageError(spec, "--at-least=" + Durations.text(atLeast) + " must be at most 24h");
+        }
         final Charset platform = FileNames.platformCharset();
         if (File.separatorChar == '/'
                 && !platform.equals(StandardCharsets.UTF_8)
@@ -146,7 +159,7 @@ public final class LockCommand implements Callable<Integer> {
     private Lease acquire(final QuorateClient connected) {
         return connected
                 .atomic()
-                .acquire(name, ttl, wait)
+                .acquire(name, ttl, wait, atLeast)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.LEASE_TAKEN,
                         "another process holds the lease " + name + ", and --wait=" + Durations.text(wait)

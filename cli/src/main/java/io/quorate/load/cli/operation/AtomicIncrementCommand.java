@@ -3,7 +3,10 @@ package io.quorate.load.cli.operation;
 import io.quorate.AtomicKeys;
 import io.quorate.AtomicValue;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.program.ExitCode;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,11 +37,21 @@ final class AtomicIncrementCommand extends KeyCommand {
             description = "What to add; may be negative (default: ${DEFAULT-VALUE}).")
     private long delta;
 
+    @Option(
+            names = "--initial-ttl",
+            paramLabel = "TIME",
+            converter = Durations.class,
+            description =
+                    "Let the counter expire this long after its creation, as for a rate limit. One that exists keeps its expiry.")
+    private @Nullable Duration initialTtl;
+
     @Override
     int call(final byte[] key) {
-        ttl.check();
+        ttl.check(initialTtl);
         try (QuorateClient connected = connect()) {
-            final AtomicKeys keys = ttl.applyTo(connected.atomic());
+            final AtomicKeys keys = initialTtl == null
+                    ? ttl.applyTo(connected.atomic())
+                    : connected.atomic().withInitialTtl(initialTtl);
             final AtomicValue after = AtomicOperations.change(keys, key, () -> keys.increment(key, delta))
                     .after();
             if (after == null) {

@@ -27,10 +27,23 @@ final class TtlOption {
 
     /** Checks the option before anything is opened. */
     void check() {
-        if (ttl != null && (ttl.compareTo(SHORTEST) < 0 || ttl.compareTo(LONGEST) > 0)) {
+        checkRange("--ttl", ttl);
+    }
+
+    /** The same for a command that also has {@code --initial-ttl}. */
+    void check(final @Nullable Duration initialTtl) {
+        check();
+        checkRange("--initial-ttl", initialTtl);
+        if (ttl != null && initialTtl != null) {
+            throw new UsageError(spec, "--ttl renews the expiry, and --initial-ttl keeps it: give only one of them");
+        }
+    }
+
+    private void checkRange(final String option, final @Nullable Duration time) {
+        if (time != null && (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0)) {
             throw new UsageError(
                     spec,
-                    "--ttl=" + Durations.text(ttl)
+                    option + "=" + Durations.text(time)
                             + " must be 1ms to 100 years: leave it out for a value that never expires");
         }
     }

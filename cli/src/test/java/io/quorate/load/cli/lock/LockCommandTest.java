@@ -134,6 +134,12 @@ class LockCommandTest {
     }
 
     @Test
+    void shouldKeepTheNameTakenWhenTheCommandEndsBeforeTheMinimumHold() {
+        assertEquals(new Cli.Result(0, "", ""), Cli.run(lock("--at-least=1h", "cron", "true")));
+        assertEquals(ExitCode.LEASE_TAKEN, tryLock("cron", "true").exitCode());
+    }
+
+    @Test
     void shouldReleaseTheLeaseWhenTheCommandCannotBeStarted() {
         final Cli.Result result = tryLock("missing", folder.resolve("none").toString());
         assertEquals(ExitCode.CANNOT_START, result.exitCode(), result.toString());

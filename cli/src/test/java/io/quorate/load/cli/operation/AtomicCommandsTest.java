@@ -115,6 +115,16 @@ class AtomicCommandsTest {
     }
 
     @Test
+    void shouldSetAnInitialTtlOnlyWhenTheCounterIsCreated() throws InterruptedException {
+        succeed("atomic", "increment", "kept");
+        succeed("atomic", "increment", "--initial-ttl=1ms", "kept");
+        succeed("atomic", "increment", "--initial-ttl=1ms", "window");
+
+        assertTrue(Program.eventually(60, () -> run("atomic", "get", "window").exitCode() == ExitCode.FAILED));
+        assertEquals("2", succeed("atomic", "get", "kept").strip());
+    }
+
+    @Test
     @Tag("slow")
     void shouldChangeAKeyOnlyWhenTheConditionHolds() {
         final String put = succeed("atomic", "put", "--if-absent", "name", "ada");
