@@ -43,7 +43,8 @@ public record AtomicValue(
      * Reads a counter.
      *
      * @return its number, 0 if there is no value
-     * @throws ValidationException if the value is no whole number
+     * @throws ValidationException if the value is no whole number. Its outcome says nothing of the call that has returned
+     *     this value
      */
     public long number() {
         return bytes == null ? 0 : Changes.numberOf(bytes);

@@ -106,7 +106,8 @@ public final class Lease implements AutoCloseable {
 
     /**
      * Tells of the loss of the lease: it could not be renewed in time, its key was changed, or the client was closed.
-     * It may be polled: after some calls, it returns futures that it has returned before, and on which nothing depends.
+     * It may be polled: after 64 calls, it returns futures that it has returned before, and on which nothing depends.
+     * So a program that polls must cancel, complete or time out only a {@code copy()}.
      *
      * @return completes with the reason, on a thread that the client needs; never if the lease is closed first
      */

@@ -450,8 +450,9 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public PutResult resume(final byte[] key, final byte[] value, final Version version, final CallOptions options) {
-        return blocking.call(
+        return blocking.resume(
                 "resume",
+                version,
                 (long) key.length + value.length,
                 futures.timeoutNs(options),
                 Results.RESUMED_PUT,
@@ -469,8 +470,9 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException if no client can have created this version
      */
     public DeleteResult resumeDelete(final byte[] key, final Version version, final CallOptions options) {
-        return blocking.call(
+        return blocking.resume(
                 "resumeDelete",
+                version,
                 key.length,
                 futures.timeoutNs(options),
                 Results.RESUMED_DELETE,

@@ -7,6 +7,7 @@ import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
+import io.quorate.version.Version;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -156,6 +157,36 @@ public record BlockingCalls(Calls calls, long marginNs) {
                     .retry(call, bytes, timeoutNs, leftNs -> starter.start(leftNs, BlockingCall.HANDLER, call));
         }
         return result(what, call, token, timeoutNs);
+    }
+
+    /**
+     * Like {@link #call(String, long, long, ResultReader, Starter)}, for a write that may have been applied before.
+     *
+     * @param <T> the result
+     * @param what name of the called method, for messages
+     * @param version of the write
+     * @param bytes of its key and value
+     * @param timeoutNs timeout from now
+     * @param reader creates the result
+     * @param starter starts it
+     * @return the result
+     */
+    public <T> T resume(
+            final String what,
+            final Version version,
+            final long bytes,
+            final long timeoutNs,
+            final ResultReader<T> reader,
+            final Starter starter) {
+        try {
+            return call(what, bytes, timeoutNs, reader, starter);
+        } catch (final OperationCancelledException e) {
+            throw e.outcome() == Outcome.INDETERMINATE
+                    ? e
+                    : new OperationCancelledException(
+                            e.getMessage() + "; the write may have been applied before",
+                            new ErrorDetails(Outcome.INDETERMINATE, version, true, List.of(), e));
+        }
     }
 
     private <T> T result(final String what, final BlockingCall<T> call, final long token, final long timeoutNs) {

@@ -12,6 +12,7 @@ import io.quorate.AtomicKeys;
 import io.quorate.AtomicMap;
 import io.quorate.AtomicResult;
 import io.quorate.AtomicValue;
+import io.quorate.CallOptions;
 import io.quorate.CallbackQuorateClient;
 import io.quorate.Codec;
 import io.quorate.GetResult;
@@ -21,6 +22,8 @@ import io.quorate.PutResult;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateMap;
 import io.quorate.error.InDoubtException;
+import io.quorate.error.Outcome;
+import io.quorate.error.QuorateException;
 import io.quorate.error.UndecodableValueException;
 import io.quorate.error.ValidationException;
 import io.quorate.version.Version;
@@ -115,6 +118,21 @@ class EveryMethodTest {
                     throw new AssertionError("seed " + SEED + ": " + target.method + " with " + arguments, e);
                 }
             }
+        }
+    }
+
+    @Test
+    void shouldStayInDoubtWhenAnInterruptedThreadResumesAWrite() {
+        final byte[] key = {'k'};
+        final Version version = client.put(key, key).version();
+        for (final Executable resume : List.<Executable>of(
+                () -> client.resume(key, key, version, CallOptions.DEFAULT),
+                () -> client.resumeDelete(key, version, CallOptions.DEFAULT))) {
+            Thread.currentThread().interrupt();
+            final QuorateException error = assertThrows(QuorateException.class, resume);
+            assertTrue(Thread.interrupted());
+            assertEquals(Outcome.INDETERMINATE, error.outcome());
+            assertEquals(version, error.version());
         }
     }
 

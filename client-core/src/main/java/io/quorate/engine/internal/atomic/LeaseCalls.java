@@ -6,10 +6,11 @@ import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The operations and timers of a lease. They pass the limit of operations in flight, or a busy client would lose its
- * leases. A lease has at most two at a time.
+ * The operations and timers of a lease. They are exempt from the limit of operations in flight, or a busy client would lose its
+ * leases. A lease has only a few at a time.
  *
  * <p><b>Threads.</b> Only {@link #post} and {@link #env} outside the {@link Mailbox}. Futures complete within it.
  */
@@ -17,6 +18,7 @@ final class LeaseCalls {
     private final AtomicEngine engine;
     private final Lanes lanes;
     private final long timeoutNs;
+    private @Nullable AtomicCall last;
 
     LeaseCalls(final AtomicEngine engine, final Lanes lanes, final long timeoutNs) {
         this.engine = engine;
@@ -56,12 +58,19 @@ final class LeaseCalls {
         return start(key, change, limitNs, true);
     }
 
+    /** Cancels the latest operation, unless it has ended. */
+    void cancelLast() {
+        if (last != null) {
+            engine.cancel(last);
+        }
+    }
+
     private CompletableFuture<Verdict> start(
             final byte[] key, final Change change, final long limitNs, final boolean isUrgent) {
         final CompletableFuture<Verdict> future = new CompletableFuture<>();
         final Patient patient = new Patient();
         patient.turn(Patient.Turn.HOLDS_ROOM);
-        engine.beginUnchecked(key, change, Math.min(timeoutNs, limitNs), new AtomicCall.Handler() {
+        last = engine.beginUnchecked(key, change, Math.min(timeoutNs, limitNs), new AtomicCall.Handler() {
             @Override
             public void onVerdict(final Verdict verdict) {
                 future.complete(verdict);

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Claims a lease, renews it, and releases it.
  *
- * <p>The key's value names the holder. All three depend on that value, not on a version, so each can simply be repeated
- * if it was in doubt.
+ * <p>The key's value names the holder. Claim, renewal and release depend on that value, not on a version, so each can be
+ * repeated if it was in doubt.
  *
  * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
  */

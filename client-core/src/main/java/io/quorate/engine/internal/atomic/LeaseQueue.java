@@ -34,7 +34,7 @@ final class LeaseQueue {
 
     private static final int PLACE_BYTES = 3 * Long.BYTES;
 
-    /** No text has its first byte. */
+    /** 0xFF never occurs in UTF-8, so no text key has this suffix. */
     private static final byte[] SUFFIX = {(byte) 0xFF, 'q', 'u', 'e', 'u', 'e'};
 
     private static final int LONGEST_WHOLE_NAME = 120;

@@ -9,11 +9,9 @@ import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
 import io.quorate.version.Version;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +50,9 @@ public final class LeaseWaiter {
     private static final long SHORTEST_GRACE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int GRACE_ROUND_TRIPS = 32;
 
+    /** A failed wait gives its clean-up this long, since the caller may close the client next. */
+    private static final long CLEAN_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /** Several reads fit into a grace period, so a live waiter is in time. */
     private static final int READS_PER_GRACE = 4;
 
@@ -78,6 +79,11 @@ public final class LeaseWaiter {
     private boolean isQueued;
     private boolean mayBeQueued;
 
+    /** Whether somebody who was not ahead has got the lease, and so may have removed this waiter from the queue. */
+    private boolean mayBeSkipped;
+
+    private boolean hasFailed;
+
     /** False if the queue refuses this client for good. It then waits in no order. */
     private boolean hasQueue = true;
 
@@ -90,9 +96,12 @@ public final class LeaseWaiter {
     private long holderSinceNs;
     private long readNs;
 
-    /** The lease's latest changes, and for how long it was seen to be free after them. */
+    /** The latest changes of the lease, if the last read has found it free. */
     private @Nullable List<Version> changes;
 
+    private @Nullable UUID head;
+
+    /** For how long the lease was seen to be free since {@link #head} is first in the queue. */
     private long freeNs;
 
     /** The most clients that were ahead in that time. If it shrank, two waiters could be due at once. */
@@ -128,7 +137,7 @@ public final class LeaseWaiter {
     }
 
     private void poll(final @Nullable CompletableFuture<Verdict> queue) {
-        if (result.isDone()) {
+        if (hasEnded()) {
             return;
         }
         if (mayHold) {
@@ -145,7 +154,7 @@ public final class LeaseWaiter {
             claim();
         } else if (lease.after() != null) {
             keepWaiting(lease);
-        } else if (!hasQueue || (isQueued && ahead.isEmpty())) {
+        } else if (!hasQueue || (isQueued && !mayBeSkipped && ahead.isEmpty())) {
             claim();
         } else {
             then(
@@ -168,9 +177,6 @@ public final class LeaseWaiter {
         if (held == null && lease.lineage().attempts().equals(changes)) {
             // During an outage, the waiters ahead could not claim it either.
             freeNs += Math.min(nowNs - readNs, graceNs() / 2);
-        } else {
-            freeNs = 0;
-            graceCount = 0;
         }
         changes = held == null ? lease.lineage().attempts() : null;
         readNs = nowNs;
@@ -178,6 +184,7 @@ public final class LeaseWaiter {
         final UUID present = held == null ? null : LeaseHolder.idOf(held.value());
         if (!Objects.equals(present, holder)) {
             holder = present;
+            mayBeSkipped |= present != null && LeaseQueue.indexOf(ahead, present) < 0;
             holderSinceNs = nowNs;
         }
         ahead.subList(0, LeaseQueue.indexOf(ahead, present) + 1).clear();
@@ -188,6 +195,7 @@ public final class LeaseWaiter {
         final List<Place> places = LeaseQueue.decode(queue.after());
         ahead.clear();
         hasQueue = places != null;
+        mayBeSkipped = false;
         if (places != null) {
             final int own = LeaseQueue.indexOf(places, id);
             isQueued = own >= 0;
@@ -204,6 +212,12 @@ public final class LeaseWaiter {
     }
 
     private void onFree(final Verdict lease, final long clientsAhead) {
+        final UUID first = ahead.isEmpty() ? null : ahead.get(0).id();
+        if (!Objects.equals(first, head)) {
+            head = first;
+            freeNs = 0;
+            graceCount = 0;
+        }
         graceCount = Math.max(graceCount, clientsAhead);
         // A caller that does not wait cannot watch the lease, so it goes by the date of the release.
         final long unusedNs = leftNs() > 0
@@ -288,16 +302,16 @@ public final class LeaseWaiter {
         if (!mayBeQueued && skipped.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        final Set<UUID> ids = new HashSet<>(List.of(id));
+        final List<UUID> ids = new ArrayList<>(List.of(id));
         skipped.forEach(place -> ids.add(place.id()));
         return calls.runUrgently(queueKey, LeaseQueue.remove(ids), Long.MAX_VALUE);
     }
 
     /** Only so that others need not wait for the TTL. */
-    private void undoClaim() {
-        if (mayHold) {
-            calls.runUrgently(key, LeaseHolder.free(LeaseHolder.valueOf(id)), Long.MAX_VALUE);
-        }
+    private CompletableFuture<?> undoClaim() {
+        return mayHold
+                ? calls.runUrgently(key, LeaseHolder.free(LeaseHolder.valueOf(id)), Long.MAX_VALUE)
+                : CompletableFuture.completedFuture(null);
     }
 
     private void onError(final QuorateException error) {
@@ -309,12 +323,23 @@ public final class LeaseWaiter {
     }
 
     private void fail(final Throwable error) {
-        if (!result.isDone()) {
-            undoClaim();
-            leave(List.of());
-            result.completeExceptionally(
-                    mayHold && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error);
+        if (hasEnded()) {
+            return;
         }
+        hasFailed = true;
+        // First, or the clean-up could overtake a claim or a join that waits in the backlog.
+        calls.cancelLast();
+        final Throwable told =
+                mayHold && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error;
+        final Runnable cancelTimer = calls.after(CLEAN_UP_NS, () -> result.completeExceptionally(told));
+        CompletableFuture.allOf(undoClaim(), leave(List.of())).whenComplete((none, ignored) -> {
+            cancelTimer.run();
+            result.completeExceptionally(told);
+        });
+    }
+
+    private boolean hasEnded() {
+        return hasFailed || result.isDone();
     }
 
     private static boolean mayPass(final QuorateException error) {
@@ -331,9 +356,9 @@ public final class LeaseWaiter {
             final Consumer<QuorateException> onError) {
         operation.whenComplete((verdict, error) -> {
             try {
-                if (!result.isDone() && error == null) {
+                if (!hasEnded() && error == null) {
                     onVerdict.accept(verdict);
-                } else if (!result.isDone()) {
+                } else if (!hasEnded()) {
                     onError.accept((QuorateException) error);
                 }
             } catch (final Throwable fault) {

@@ -50,6 +50,9 @@ final class Failures {
         if (refusal instanceof ClientClosedException) {
             return new ClientClosedException(message, details);
         }
+        if (refusal instanceof OperationCancelledException) {
+            return new OperationCancelledException(message, details);
+        }
         if (refusal instanceof NoNodesException) {
             return new NoNodesException(message, details);
         }

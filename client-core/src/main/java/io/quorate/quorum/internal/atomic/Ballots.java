@@ -3,6 +3,7 @@ package io.quorate.quorum.internal.atomic;
 import io.quorate.transport.AtomicStates;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Ballots and their steps. A ballot is a version whose writer id ends in 16 zero bits. These bits count its steps, so
@@ -30,6 +31,11 @@ public final class Ballots {
     /** How many steps may follow. The last one is kept for {@link AtomicStates#afterExpiry}. */
     static long stepsLeft(final Version step) {
         return STEP_MASK - 1 - (step.writerId() & STEP_MASK);
+    }
+
+    /** Takes the counter of a timestamp as the fraction of its millisecond. */
+    static long laterBy(final long timestamp, final long ns) {
+        return timestamp + ns * (HybridLogicalClock.MAX_COUNTER + 1L) / TimeUnit.MILLISECONDS.toNanos(1);
     }
 
     static long wallMsOf(final Version step) {

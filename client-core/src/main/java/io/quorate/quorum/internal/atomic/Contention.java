@@ -5,7 +5,7 @@ import io.quorate.version.Version;
 /**
  * What a client knows of its rivals for one key, and how long it backs off.
  *
- * <p>The pause is random, below a bound that grows with every round of another client that this one meets, and shrinks
+ * <p>The pause is random, below a bound that grows with every other client that is in the way, and shrinks
  * with every read that finds the key free. A win does not reset it, which would favour the last winner.
  */
 final class Contention {
@@ -31,8 +31,9 @@ final class Contention {
 
     private Version seenPromise = Version.NONE;
 
-    void onRival(final KeyEffects out) {
-        rivals = isContended(out) ? Math.min(rivals + 1, MAX_RIVALS) : 1;
+    /** Another client was in the way. The count is 0 if that was the same one as before. */
+    void onRivals(final int count, final KeyEffects out) {
+        rivals = isContended(out) ? Math.min(rivals + count, MAX_RIVALS) : 1;
         hasMetRival = true;
         metNs = out.nowNs();
         activeNs = metNs;
@@ -49,6 +50,11 @@ final class Contention {
 
     boolean isContended(final KeyEffects out) {
         return hasMetRival && out.nowNs() - metNs < MEMORY_ROUND_TRIPS * out.roundTripNs();
+    }
+
+    /** Whether a promise is a further ballot of the client whose promise the last read has found. */
+    boolean isSameRival(final Version promise) {
+        return promise.compareTo(seenPromise) > 0 && Ballots.writerOf(promise) == Ballots.writerOf(seenPromise);
     }
 
     /** Notes another client's promise that a read has found. Returns whether rivals have prepared since the last read. */

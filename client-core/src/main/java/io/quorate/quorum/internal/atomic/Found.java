@@ -25,7 +25,7 @@ public record Found(Envelope state, long nowMs) {
     /** For how long the key has had no value, and no round. {@link Long#MAX_VALUE} if it no longer remembers. */
     public long absentMs() {
         if (state.entry() != null) {
-            return 0;
+            return Math.max(0, nowMs - state.expiresAtMs());
         }
         return state.expiresAtMs() == AtomicStates.NEVER
                 ? Long.MAX_VALUE

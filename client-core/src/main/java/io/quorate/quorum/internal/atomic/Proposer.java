@@ -3,6 +3,7 @@ package io.quorate.quorum.internal.atomic;
 import io.quorate.error.QuorateException;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * dead. If the lineage cannot tell, the operation is in doubt, and is never applied again.
  *
  * <p><b>Reads between rounds.</b> A client that has met a rival reads the key before it prepares, and waits while another
- * round is open. Clients that find the key free at the same time all prepare, but nobody follows them, so the highest
+ * round is open. Clients that find the key free at the same time all prepare, but later clients wait, so the highest
  * ballot wins. A key therefore changes about every three round trips, however many clients compete. A chosen state that
- * such a read finds also tells the fate of lost attempts, and answers operations that would not change it. For the same
- * reason a read comes first where a prepare might create the records of a key that stays absent.
+ * such a read finds also tells the fate of lost attempts, and answers operations that would not change it. A read also
+ * comes first where a prepare might create the records of a key that stays absent.
  *
  * <p>Source: D. Rystsov, "CASPaxos: Replicated State Machines without logs", arXiv 1802.07000, 2018.
  */
@@ -43,6 +44,9 @@ public final class Proposer implements KeyMachine {
 
     /** A base that has rested so long was probably not lost to a client that still works on the key. */
     private static final int RESTED_ROUND_TRIPS = 4;
+
+    /** More than a read, a prepare and an accept. */
+    private static final int LEAD_ROUND_TRIPS = 4;
 
     private final Set<Proposal> waiting = new LinkedHashSet<>();
 
@@ -91,10 +95,11 @@ public final class Proposer implements KeyMachine {
         }
         waiting.add(proposal);
         if (proposal.isGet()) {
-            // Its reader has just found that no live round is open.
+            // Its reader has just found an abandoned round or an expired value, so a second read adds nothing.
             outbid(proposal.outbidTimestamp);
             mayPrepare = turn == null;
         }
+        // A pause that was chosen for other operations must not use up the time of this one.
         isPaused &= !proposal.isGet()
                 && !proposal.isUrgent()
                 && proposal.deadlineNs - pausedUntilNs > proposal.timeoutNs / 2;
@@ -221,15 +226,20 @@ public final class Proposer implements KeyMachine {
             answerUnchanged(ended.proposals(), read, chosen, out);
         }
         final boolean isOwn = read.promise().equals(ownBallot);
+        final boolean isSameRival = !isOwn && contention.isSameRival(read.promise());
+        if (isSameRival) {
+            outbidNextBallot(read, out);
+        }
         final boolean hasRival = !isOwn && contention.isNew(read.promise(), out);
         if (isIdle()) {
             return;
         }
-        // A state that is half written under a new ballot is an open round too. Under the last one, it is a series of
-        // steps.
+        // A half-written state under a new ballot is an open round too. Under a ballot that was seen before, its
+        // owner writes without prepares and may never pause, so waiting would not help.
         if (!isOwn && (read.showsOpenRound() || (hasRival && !read.isWon()))) {
             otherRound.observe(read, out);
             if (!otherRound.isAbandoned(mostPressing().timeoutNs, out)) {
+                contention.onRivals(isSameRival ? 0 : 1, out);
                 backOff(out);
                 return;
             }
@@ -323,11 +333,24 @@ public final class Proposer implements KeyMachine {
             // A state with the same timestamp has refused it, and others now wait for this round.
             mayPrepare = true;
         } else if (!ended.mayBeOutdated()) {
+            contention.onRivals(1, out);
             backOff(out);
         } else if (isPrepare) {
-            contention.onRival(out);
+            contention.onRivals(1, out);
         } else {
             mayPrepare = !contention.isContended(out);
+        }
+    }
+
+    /**
+     * One rival prepares again and again. If its clock is ahead, its next ballot would always beat one that is just above
+     * its last. The lead is at most the time that its two rounds have taken, so ballots do not run away from the clocks.
+     */
+    private void outbidNextBallot(final PhaseResult.Answered read, final KeyEffects out) {
+        final long next = Ballots.laterBy(read.outbidTimestamp(), LEAD_ROUND_TRIPS * out.roundTripNs());
+        if (HybridLogicalClock.wallMsOf(next) - read.clocks().earliestMs(out.nowNs(), out.wallMs())
+                < HybridLogicalClock.DEFAULT_MAX_AHEAD_MS) {
+            outbid(next);
         }
     }
 
@@ -337,7 +360,6 @@ public final class Proposer implements KeyMachine {
 
     /** Another client is at work. Its round does all that gets need, so they return to reading. */
     private void backOff(final KeyEffects out) {
-        contention.onRival(out);
         for (final Proposal proposal : nextRound()) {
             if (proposal.isGet()) {
                 drop(proposal);
@@ -349,6 +371,10 @@ public final class Proposer implements KeyMachine {
 
     /** Operations that are in doubt go on while that may help. The others fail, as plain operations would. */
     private void onFailed(final Turn ended, final PhaseResult.Failed failed, final KeyEffects out) {
+        if (isLastReadAmongRivals(ended, out)) {
+            // It had too little time, so its error would blame the replicas. The deadline fails the operations.
+            return;
+        }
         lastError = failed.error();
         if (ended.attempt() != null && !failed.mayBeStored()) {
             final Version withdrawn = ended.attempt().version();
@@ -362,6 +388,12 @@ public final class Proposer implements KeyMachine {
         }
         contention.onFailure();
         pause(out);
+    }
+
+    private boolean isLastReadAmongRivals(final Turn ended, final KeyEffects out) {
+        return ended.phase().kind() == ReplicaRequest.READ_PAIR
+                && out.nowNs() - ended.deadlineNs() >= 0
+                && contention.isTooLate(ended.proposals().get(0), out);
     }
 
     private void pause(final KeyEffects out) {

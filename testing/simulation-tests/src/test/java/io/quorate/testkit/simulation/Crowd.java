@@ -33,18 +33,22 @@ final class Crowd {
     final long roundTripNs;
 
     Crowd(final int clientCount, final int roundTripMs, final long skewMs) {
+        this(clientCount, roundTripMs, skewMs, TimeUnit.MILLISECONDS.toNanos(roundTripMs) / 2);
+    }
+
+    Crowd(final int clientCount, final int roundTripMs, final long skewMs, final long jitterNs) {
         roundTripNs = TimeUnit.MILLISECONDS.toNanos(roundTripMs);
         final SimulationOptions options = SimulationOptions.builder(SEED)
                 .quorums(3, 2, 2)
                 .spareNodes(0)
                 .load(clientCount, 1, 1, 1)
-                .minDelayNs(roundTripNs / 4)
+                .minDelayNs((roundTripNs - jitterNs) / 2)
                 .maxSkewMs(skewMs)
                 .faults(EnumSet.noneOf(FaultClass.class))
                 .build();
         cluster = new SimulatedCluster(
                 world, options, List.of(), KeyValuePolicy.original(), EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
-        clients = cluster.newCrowd(roundTripNs / 2);
+        clients = cluster.newCrowd(jitterNs);
         run(2 * SECOND_NS);
         clients.forEach(client -> client.start(() -> {}));
         run(SECOND_NS);

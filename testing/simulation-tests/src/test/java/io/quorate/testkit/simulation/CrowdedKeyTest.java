@@ -11,6 +11,7 @@ import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.version.HybridLogicalClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -91,6 +92,23 @@ final class CrowdedKeyTest {
         }
     }
 
+    @Test
+    void shouldGetItsTurnsWhenItsClockIsBehindARivalThatAlwaysPrepares() {
+        final Crowd crowd = new Crowd(2, 10, 0, 1_000);
+        crowd.cluster.clientClocks().get(0).jump(Crowd.SECOND_NS);
+
+        final List<Object> ends =
+                crowd.repeat(0, Changes.increment(1, Ttl.of(60_000)), Crowd.TIMEOUT_NS, 20 * Crowd.SECOND_NS);
+
+        assertAllSucceed(crowd, ends);
+        final Verdict last = (Verdict) ends.get(ends.size() - 1);
+        assertEquals(
+                1_000,
+                (int) (HybridLogicalClock.wallMsOf(last.after().version().timestamp())
+                        - last.found().nowMs()),
+                200);
+    }
+
     private static double countPerRoundTrip(final Crowd crowd) {
         final int roundTrips = 1_500;
         final long endMs = crowd.cluster.nodes().get(0).clock().wallMs() + roundTrips * crowd.roundTripNs / 1_000_000;
@@ -120,6 +138,11 @@ final class CrowdedKeyTest {
         System.out.println(report);
 
         assertTrue(applied <= total && total <= applied + inDoubt, report);
+        assertTrue(
+                ends.stream()
+                        .noneMatch(end -> end instanceof Throwable error
+                                && error.getMessage().contains("atomic get")),
+                "blames the nodes");
         assertTrue(100 * inDoubt < ends.size(), report);
         assertAllSucceed(crowd, gets);
         return rate;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -188,6 +190,45 @@ final class CrowdedLeaseTest {
         crowd.await(release(take(2)));
 
         assertTrue(take(3).isHeld());
+    }
+
+    @Test
+    void shouldPassADeadWaiterAtOnceWhenTheLeaseHasExpiredLongAgo() {
+        take(0);
+        queue(LONG_NS, 1);
+        crowd.cut(0, 1);
+        crowd.cut(1, 1);
+        crowd.run(15 * SECOND_NS);
+
+        assertTrue(take(2).isHeld());
+    }
+
+    @Test
+    void shouldPassADeadWaiterWhenAClientWithoutAQueueTakesShortTurns() {
+        final LeaseHolder first = take(0);
+        final var live = queue(LONG_NS, 1, 2).get(1);
+        crowd.cut(1, 1);
+        crowd.await(release(first));
+
+        for (int turn = 0; turn < 4; turn++) {
+            crowd.await(crowd.call(3, Changes.ifAbsent(Changes.put(Crowd.KEY, Ttl.of(20))), Crowd.TIMEOUT_NS));
+            crowd.run(SECOND_NS / 2);
+        }
+
+        assertTrue(live.isDone());
+    }
+
+    @Test
+    void shouldLeaveTheNameFreeWhenAWaitIsCancelledAtAnyMoment() {
+        for (long afterNs = 0; afterNs < 2 * crowd.roundTripNs; afterNs += crowd.roundTripNs / 5) {
+            final LeaseWaiter waiter = crowd.newWaiter(0, LONG_NS, 0);
+            final var wait = waiter.start();
+            crowd.run(afterNs);
+            waiter.cancel();
+            crowd.await(wait::isCompletedExceptionally);
+
+            crowd.await(release(take(1)));
+        }
     }
 
     @ParameterizedTest

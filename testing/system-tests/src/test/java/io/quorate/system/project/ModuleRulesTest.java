@@ -51,7 +51,7 @@ class ModuleRulesTest {
             "version",
             "time",
             "ring",
-            "error",
+            "error..",
             "validation",
             "transport",
             "transport.frame",
