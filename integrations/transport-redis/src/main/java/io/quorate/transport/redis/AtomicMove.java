@@ -76,6 +76,14 @@ final class AtomicMove {
         if (former != null) {
             requireHalf(former, ring, sources);
         }
+        final List<Server> moved = sources.stream()
+                .filter(server -> server.marker().requireStore().epoch() >= ring.epoch() && placesAs(server, ring))
+                .toList();
+        final int replicas = Placement.replicaCount(ring);
+        if (replicas - (ring.nodes().size() - moved.size()) >= AtomicVote.sourcesNeeded(replicas)) {
+            // The ring that a latecomer still has may be older than the former one, so it proves nothing.
+            return new AtomicMove(ring, targets, sources, moved);
+        }
         final List<Server> witnesses = sources.stream()
                 .filter(server -> former == null
                         || server.marker().requireStore().epoch() >= ring.epoch()

@@ -27,7 +27,7 @@ final class ServerChecks {
             return "it runs " + info.version() + ": Quorate needs Redis " + OLDEST_VERSION + " or newer, or Valkey";
         }
         final String eviction = info.eviction();
-        // The volatile policies evict nothing while no key has a time to live.
+        // Records have no time to live, so the volatile policies never pick them.
         return eviction != null && eviction.startsWith("allkeys")
                 ? "it deletes keys when its memory is full: set maxmemory-policy noeviction"
                 : null;
@@ -122,10 +122,6 @@ final class ServerChecks {
             warnings.add("it may forget acknowledged writes in a crash (" + info.persistence()
                     + "), so it loses its vote when it restarts. To avoid that: appendonly yes, appendfsync"
                     + " always");
-        }
-        if (info.eviction() != null) {
-            warnings.add("it loses its vote when it evicts any key (maxmemory-policy " + info.eviction()
-                    + "): set maxmemory-policy noeviction");
         }
         if (hasReplicas(info)) {
             warnings.add("it has " + info.field("connected_slaves")

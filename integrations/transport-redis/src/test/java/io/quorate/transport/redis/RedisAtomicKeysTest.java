@@ -382,6 +382,24 @@ class RedisAtomicKeysTest {
     }
 
     @Test
+    void shouldBringNoSweptValueBackWhenAFormerMemberGetsTheRingLast() throws Exception {
+        found(4);
+        link(C).ask(accept(KEY, oldBallot(1), AtomicStates.NEVER));
+        link(C).ask(accept(new byte[] {'l'}, oldBallot(1), AtomicStates.NEVER));
+        cluster.init(new RedisRing(cluster.nodes(A, B, D), RingConfig.DEFAULT, false, 2, cluster.env), USUAL, A, B, D);
+        link(A).ask(accept(KEY, oldBallot(2), nowMs - 1));
+        sweep();
+        final RedisRing back = new RedisRing(cluster.nodes(A, B, C), RingConfig.DEFAULT, false, 3, cluster.env);
+        cluster.stop(C);
+        cluster.init(back, USUAL, A, B);
+        cluster.restart(C);
+
+        cluster.init(back, USUAL, A, B, C);
+
+        assertEquals(List.of(1L, 1L, 1L), List.of(records(A), records(B), records(C)));
+    }
+
+    @Test
     void shouldSayWhyRecordsStayWhenAMemberAnUpgradeOrARightIsMissing() throws Exception {
         found(3);
         link(A).ask(prepare(KEY, oldBallot(1)));
