@@ -5,7 +5,7 @@
 -- Script.load gives it no ledger.
 if #KEYS < 5 then return {''} end
 local ledger = readLedger()
-local id = identity(ledger)
+local id = identity(ledger, true)
 if id ~= ARGV[1] then return {id} end
 local vote = redis.call('GET', KEYS[2]) or ''
 if vote ~= sub(id, 9) .. 'v' then return {id, vote} end

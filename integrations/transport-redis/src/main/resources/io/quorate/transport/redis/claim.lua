@@ -8,5 +8,6 @@ if identity(ledger) == ARGV[1] then
   -- A new store answers only for later evictions, and a revoked one for none.
   local evicted, commands = evictions()
   ledger.evicted, ledger.commands = evicted or 0, commands or 0
+  ledger.process, ledger.policy, ledger.sets = settings()
   writeLedger(ledger)
 end

@@ -4,10 +4,12 @@ import static io.quorate.transport.redis.Deployment.USUAL;
 import static io.quorate.transport.redis.Deployment.assertSays;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,14 +41,66 @@ class LostKeysTest {
         return cluster.run(server, command.split(" ", -1));
     }
 
-    /** By a volatile policy, since another one might pick the marker. Leaves the settings as they were. */
+    /** By a volatile policy, since another one might pick the marker. The server is too full meanwhile to record which it was. */
     private void evict(final int server) {
         run(server, "SET cache page EX 1000");
-        run(server, "CONFIG SET maxmemory-policy volatile-lru");
         run(server, "CONFIG SET maxmemory 1");
+        run(server, "CONFIG SET maxmemory-policy volatile-lru");
         Deployment.await("an eviction", () -> run(server, "EXISTS cache").equals("0"));
-        run(server, "CONFIG SET maxmemory 0");
         run(server, "CONFIG SET maxmemory-policy noeviction");
+        run(server, "CONFIG SET maxmemory 0");
+    }
+
+    private void shareWithACache() throws Exception {
+        run(0, "CONFIG SET maxmemory-policy volatile-lru");
+        run(0, "CONFIG SET maxmemory 16mb");
+        assertAllVote();
+    }
+
+    private void overfillTheCache() {
+        run(0, "SET cache page EX 1000");
+        run(0, "SETRANGE cache 20000000 end");
+        Deployment.await("an eviction", () -> run(0, "EXISTS cache").equals("0"));
+    }
+
+    private void assertAllVote() throws Exception {
+        assertSays("nothing to do", cluster.rebuild());
+    }
+
+    @Test
+    void shouldKeepItsVoteWhenItEvictsOnlyKeysWithATtl() throws Exception {
+        shareWithACache();
+        // Without a ledger, it is as an earlier release has left it.
+        for (final String command :
+                List.of("PING", "DEL quorate.ledger", "CONFIG RESETSTAT", "CONFIG SET maxmemory 15mb")) {
+            run(0, command);
+            overfillTheCache();
+            assertAllVote();
+        }
+        try (QuorateClient client = cluster.client(USUAL).connect()) {
+            overfillTheCache();
+            client.atomic().putIfAbsent("name", "owner");
+        }
+        overfillTheCache();
+        run(0, "CONFIG SET maxmemory-policy noeviction");
+        assertAllVote();
+    }
+
+    @Test
+    void shouldLoseItsVoteWhenThePolicyWasAnotherBetweenTwoLooks() throws Exception {
+        shareWithACache();
+        assumeFalse(run(0, "INFO server").contains("redis_version:6."), "Redis 6 does not count CONFIG SET");
+        overfillTheCache();
+        run(0, "CONFIG SET maxmemory-policy allkeys-lru");
+        run(0, "CONFIG SET maxmemory-policy volatile-lru");
+        assertSays(EVICTED, cluster.whyNoVote(0));
+    }
+
+    @Test
+    void shouldLoseItsVoteWhenItsLedgerIsEvictedToo() {
+        evict(0);
+        run(0, "DEL quorate.ledger");
+        assertSays(EVICTED, cluster.whyNoVote(0));
     }
 
     private void awaitRevocation(final Revocation why) {
