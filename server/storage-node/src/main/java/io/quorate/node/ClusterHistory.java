@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.ring.RingConfig;
 import java.util.Objects;
 import java.util.UUID;
@@ -89,8 +90,9 @@ public record ClusterHistory(
      * @return the changed copy
      */
     public ClusterHistory withPurge(final long timestamp) {
-        return Long.compareUnsigned(timestamp, purgedUpTo) > 0
-                ? new ClusterHistory(id, origin, writeQuorum, timestamp, lossAcceptedMs, allowsAtomicKeys)
+        final long limit = PurgeLimits.merge(timestamp, purgedUpTo);
+        return limit != purgedUpTo
+                ? new ClusterHistory(id, origin, writeQuorum, limit, lossAcceptedMs, allowsAtomicKeys)
                 : this;
     }
 

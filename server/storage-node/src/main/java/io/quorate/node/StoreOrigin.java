@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.node.internal.history.BackupMark;
+import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;
@@ -127,10 +128,10 @@ public final class StoreOrigin {
     }
 
     /**
-     * {@return whether the cluster may have purged tombstones by the time of this data; true if the store cannot tell}
+     * {@return whether the cluster may have purged plain tombstones by the time of this data; true if the store cannot tell}
      */
     public boolean mayHavePurged() {
-        return history == null || history.purgedUpTo() != 0 || mayHavePurgedUnnoted;
+        return history == null || PurgeLimits.forPlainKeys(history.purgedUpTo()) != 0 || mayHavePurgedUnnoted;
     }
 
     /** {@return whether the last node that ran on this data may have been of a release without atomic keys} */

@@ -73,7 +73,7 @@ class StoreOriginTest extends SyncedNodes {
     void shouldHaveTheSameKeysWhenOnlyTombstonesWereForgotten() {
         final StoreOrigin before = StoreOrigin.of(disks[0]);
         new StoreHistory(disks[0].engine(), 0, StoreRoster.Phase.VOTED, history -> {})
-                .notePurge(List.of(new PeerEntry(new byte[1], true, 5, 1, new byte[0])));
+                .notePurge(List.of(new PeerEntry(new byte[1], true, 5, 1, new byte[0])), true);
 
         assertTrue(StoreOrigin.of(disks[0]).mayHavePurged());
         assertTrue(before.hasSameKeysAs(StoreOrigin.of(disks[0])));

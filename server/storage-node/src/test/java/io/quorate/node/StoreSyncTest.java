@@ -1,12 +1,16 @@
 package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.StorePull;
+import io.quorate.node.internal.store.StoreTally;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
@@ -565,6 +569,57 @@ class StoreSyncTest extends SyncedNodes {
         run(5 * 86_400 * SECOND_NS);
 
         IntStream.range(0, count).forEach(number -> assertEquals(purgesPlainKeys ? 0 : 1, keyCount(number)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void shouldKeepOldPlainValuesWhenOnlyAtomicKeysWerePurged(final boolean isRolledBack) {
+        final long graceMs = 3_600_000;
+        startAll();
+        run(SECOND_NS);
+        IntStream.range(0, 3).forEach(number -> node(number).purgeAtomicKeysAfter(graceMs));
+        codeOf(
+                0,
+                new NodeRequest()
+                        .begin(ReplicaRequest.PREPARE)
+                        .version(timestamp(2), 0)
+                        .key(bytes("dead")));
+        env.setWallMs(TestEnv.START_WALL_MS + graceMs + 10);
+        run(5 * 86_400 * SECOND_NS);
+        assertEquals(0, keyCount(2));
+        assertFalse(new RecordImport(node(2)).origin().mayHavePurged());
+        final NodeRequest old = new NodeRequest().begin(ReplicaRequest.STORE).version(timestamp(1), 1);
+
+        if (isRolledBack) {
+            final String stores = disks[2].facts.recall("stores");
+            startAgain(2);
+            run(SECOND_NS);
+            store(2, "last copy", timestamp(1));
+            final PeerEntry deleted =
+                    new PeerEntry(AtomicNames.stateOf(bytes("dead")), false, timestamp(1), 1, bytes("value"));
+            StoreTally.run(List.of(deleted), node(2).store()::put, tally -> {});
+            assertEquals(2, keyCount(2));
+            disks[2].facts.remember("stores", stores);
+            restart(2);
+            run(10 * SECOND_NS);
+        } else {
+            codeOf(
+                    2,
+                    old.keyAndValue(bytes("late"), bytes("value"))
+                            .origin(1, node(2).ringState().epoch())
+                            .roster(roster(2).number()));
+        }
+
+        assertEquals(Standing.VOTES, node(2).standing());
+        assertEquals(1, keyCount(2));
+    }
+
+    @Test
+    void shouldCoverPlainKeysWhenEitherPurgeLimitDoes() {
+        final long atomic = PurgeLimits.of(timestamp(2), false);
+        assertEquals(0, PurgeLimits.forPlainKeys(PurgeLimits.merge(0, atomic)));
+        assertTrue(PurgeLimits.forPlainKeys(PurgeLimits.merge(timestamp(1), atomic)) > atomic);
+        assertTrue(PurgeLimits.forPlainKeys(PurgeLimits.merge(atomic, timestamp(1))) > atomic);
     }
 
     @Test

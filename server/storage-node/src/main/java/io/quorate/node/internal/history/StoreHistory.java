@@ -146,10 +146,10 @@ public final class StoreHistory {
     }
 
     /** Records that these tombstones may be purged. Call it before any of them is. */
-    public synchronized void notePurge(final List<PeerEntry> tombstones) {
+    public synchronized void notePurge(final List<PeerEntry> tombstones, final boolean coversPlainKeys) {
         ClusterHistory next = history;
         for (final PeerEntry tombstone : tombstones) {
-            next = next.withPurge(tombstone.timestamp());
+            next = next.withPurge(PurgeLimits.of(tombstone.timestamp(), coversPlainKeys));
         }
         change(next, lossAtVoteMs);
     }

@@ -189,7 +189,7 @@ public final class PeerRequestHandler {
     private Result forget(final List<PeerEntry> tombstones) {
         final List<PeerEntry> old =
                 tombstones.stream().filter(key -> store.grace().isOverFor(key)).toList();
-        history.notePurge(old);
+        history.notePurge(old, store.grace().isFinite());
         // No need to wait: the next purge finds those that are left.
         store.forgetAll(old, gone -> {});
         return Result.DONE;

@@ -4,6 +4,7 @@ import io.quorate.node.ClusterHistory;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
+import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
@@ -93,7 +94,7 @@ public final class TombstoneGrace {
      * has a value, see {@link StorageEngine#refusesLateValue}.
      */
     public boolean isLate(final ReplicaRequest request, final RingState ring) {
-        final long purged = purgedUpTo;
+        final long purged = PurgeLimits.forPlainKeys(purgedUpTo);
         return (isFinite() || purged != 0)
                 // Clients of the plain contract send no epoch.
                 && request.ringEpoch() != 0

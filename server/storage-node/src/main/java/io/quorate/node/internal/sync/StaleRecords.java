@@ -4,11 +4,13 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PeerNetwork;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.PullPlan;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.upkeep.KeySweep;
+import io.quorate.ring.AtomicNames;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Versions;
 import java.time.Instant;
@@ -118,7 +120,8 @@ public final class StaleRecords implements KeySweep.Rules {
 
     @Override
     public boolean isCandidate(final PeerEntry own) {
-        return !own.tombstone() && Long.compareUnsigned(own.timestamp(), purgedUpTo) <= 0;
+        final long limit = AtomicNames.isState(own.key()) ? purgedUpTo : PurgeLimits.forPlainKeys(purgedUpTo);
+        return !own.tombstone() && limit != 0 && Long.compareUnsigned(own.timestamp(), limit) <= 0;
     }
 
     @Override

@@ -123,7 +123,7 @@ final class TombstonePurge implements KeySweep.Rules {
     /** The look-up that follows carries the history. So every member records the purge before any tombstone is gone. */
     @Override
     public void onCandidates(final List<PeerEntry> keys) {
-        history.notePurge(keys);
+        history.notePurge(keys, store.grace().isFinite());
         withoutState.clear();
         keys.removeIf(own -> AtomicNames.isPromise(own.key()) && !mayGoHere(own));
     }
