@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +25,9 @@ final class GuardedProcess {
 
     /** A process that waits for a dead disk outlives even KILL. */
     private static final Duration KILL_PATIENCE = Duration.ofSeconds(5);
+
+    /** From the command's own end to TERM, so that a consumer of its output can finish. */
+    private static final Duration LINGER = Duration.ofSeconds(10);
 
     /** From TERM to KILL, for what a command leaves behind. */
     private static final Duration LEFTOVER_GRACE = Duration.ofSeconds(5);
@@ -55,29 +59,41 @@ final class GuardedProcess {
             tree.refresh();
             awaitNews(WATCH);
         }
-        // No message until all have ended: a terminal or pipe may block.
+        // No message before KILL: a terminal or pipe may block.
+        final long termNs = System.nanoTime() + LINGER.toNanos();
+        awaitUnderLease(tree, () -> child.stop() == Child.Stop.NONE && System.nanoTime() - termNs < 0);
         tree.terminate();
         final List<Long> leftovers = tree.pids();
-        final long endNs = System.nanoTime() + LEFTOVER_GRACE.toNanos();
-        while (lease.isHeld() && System.nanoTime() - endNs < 0 && tree.isAlive()) {
-            awaitNews(WATCH_WHILE_STOPPING);
-        }
-        final boolean isLost = !lease.isHeld();
-        if (isLost) {
+        final long killNs = System.nanoTime() + LEFTOVER_GRACE.toNanos();
+        awaitUnderLease(tree, () -> switch (child.stop()) {
+            case ASKED -> true;
+            case FORCED -> false;
+            case NONE, ABANDONED -> System.nanoTime() - killNs < 0;
+        });
+        if (!lease.isHeld()) {
             awaitEnd(tree, grace, () -> {});
         }
         if (!awaitEnd(tree, KILL_PATIENCE, tree::kill)) {
-            say.accept(
-                    "the processes " + tree.pids() + " of the command cannot be killed, and go on without the lease");
+            say.accept("the processes " + tree.pids() + " of the command cannot be killed, and "
+                    + (lease.isHeld() ? "keep the lease until they end" : "go on without the lease"));
+            awaitUnderLease(tree, () -> true);
         }
+        final boolean isLost = !lease.isHeld();
         if (isLost) {
-            say.accept("the lease " + lease + " was lost, and the command was stopped: "
+            say.accept("the lease " + lease + " was lost, and the command "
+                    + (tree.isAlive() ? "still runs: " : "was stopped: ")
                     + lease.lost().getNow("it could not be renewed within its TTL"));
         } else if (!leftovers.isEmpty()) {
             say.accept("stopped the processes " + leftovers
                     + " of the command, which would have run on without the lease");
         }
         return isLost ? ExitCode.LEASE_LOST : child.exitCode();
+    }
+
+    private void awaitUnderLease(final ProcessTree tree, final BooleanSupplier isPatient) throws InterruptedException {
+        while (lease.isHeld() && isPatient.getAsBoolean() && tree.isAlive()) {
+            awaitNews(WATCH_WHILE_STOPPING);
+        }
     }
 
     /** Repeats an action until all processes have ended; false if they do not in time. */

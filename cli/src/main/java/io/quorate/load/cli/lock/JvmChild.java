@@ -2,6 +2,7 @@ package io.quorate.load.cli.lock;
 
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.Interruption;
 import io.quorate.load.cli.program.Signals;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -33,9 +34,16 @@ final class JvmChild implements Child {
     private static final String RELAY = "trap '' QUIT " + String.join(" ", SIGNALS)
             + "; read -r pid || exit; while read -r signal; do kill -s $signal $pid; done; kill -s KILL $pid";
 
+    private final Interruption early;
     private final Set<String> sent = new HashSet<>();
     private @Nullable Process process;
     private @Nullable Process relay;
+    private Stop stop = Stop.NONE;
+
+    /** {@code early} gets the signals until the start. */
+    JvmChild(final Interruption early) {
+        this.early = early;
+    }
 
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // it only wakes a thread
@@ -44,7 +52,7 @@ final class JvmChild implements Child {
         final Map<String, String> environment = builder.environment();
         final String id = UUID.randomUUID().toString();
         environment.put(GuardedProcess.TOKEN_VARIABLE, Long.toString(token));
-        environment.put(MARK, id);
+        environment.merge(MARK, id, (outer, own) -> outer + "," + own);
         final String locale = environment.remove(CALLERS_LOCALE);
         if (locale != null) {
             environment.compute("LC_ALL", (name, replaced) -> locale.isEmpty() ? null : locale.substring(1));
@@ -55,8 +63,9 @@ final class JvmChild implements Child {
             final Process started = builder.start();
             process = started;
             tellRelay(Long.toString(started.pid()));
+            early.onRequest(() -> onSignal(Signals.TERMINATE));
             started.onExit().thenRun(this::stopRelay).thenRun(wake);
-            return new ProcessTree(started.toHandle(), "environ", MARK + "=" + id);
+            return new ProcessTree(started.toHandle(), "environ", id);
         } catch (final IOException e) {
             stopRelay();
             final Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
@@ -99,13 +108,25 @@ final class JvmChild implements Child {
         if (process == null) {
             return;
         }
+        if (stop != Stop.FORCED && (signal.equals(Signals.TERMINATE) || signal.equals(Signals.INTERRUPT))) {
+            stop = isOver() && stop() == Stop.ASKED ? Stop.FORCED : Stop.ASKED;
+        }
         if (!sent.add(signal) && signal.equals(Signals.TERMINATE)) {
+            stop = Stop.FORCED;
             sent.add(KILL);
             process.destroyForcibly();
         } else if (!tellRelay(signal) && STOPS.containsKey(signal)) {
             sent.add(Signals.TERMINATE);
             process.destroy();
         }
+    }
+
+    @Override
+    public synchronized Stop stop() {
+        // HUP may only have asked for a reload, unless the command has died of it.
+        return stop == Stop.NONE && sent.contains(Signals.HANG_UP) && isOver() && exitCode() == ExitCode.INTERRUPTED
+                ? Stop.ASKED
+                : stop;
     }
 
     @Override

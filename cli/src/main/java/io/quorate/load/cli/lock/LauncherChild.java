@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * pipe. The script passes signals on, and returns the command's exit code if this JVM exits with 0.
  */
 final class LauncherChild implements Child {
-    /** Has the four fields below, separated by spaces. */
+    /** Has the six fields below, separated by spaces. */
     static final String VARIABLE = "QUORATE_LOCK_LAUNCHER";
 
     private static final long WATCH_MS = 50;
@@ -26,6 +26,10 @@ final class LauncherChild implements Child {
 
     private final ProcessHandle process;
     private final Path pipe;
+    /** Descriptors of the script, which become folders at the first and second request to stop. */
+    private final Path asked;
+
+    private final Path forced;
     private final String mark;
     private volatile Runnable onOver;
 
@@ -35,7 +39,9 @@ final class LauncherChild implements Child {
         this.running = Path.of(words[0]);
         this.process = find(words[1]);
         this.pipe = Path.of("/proc/self/fd", words[2]);
-        this.mark = words[3];
+        this.asked = running.resolveSibling(words[3]);
+        this.forced = running.resolveSibling(words[4]);
+        this.mark = words[5];
         this.onOver = giveUp;
         watch();
     }
@@ -69,6 +75,17 @@ final class LauncherChild implements Child {
             throw new CommandFailure(ExitCode.CANNOT_START, "cannot start " + command.get(0) + ": " + e, e);
         }
         return new ProcessTree(process, "limits", " " + mark + " ");
+    }
+
+    @Override
+    public Stop stop() {
+        if (Files.isDirectory(forced)) {
+            return Stop.FORCED;
+        }
+        if (Files.isDirectory(asked)) {
+            return Stop.ASKED;
+        }
+        return Files.exists(asked) ? Stop.NONE : Stop.ABANDONED;
     }
 
     @Override

@@ -46,8 +46,9 @@ import picocli.CommandLine.Spec;
             "The command gets the environment, descriptors and signals of lock, and the fencing token in "
                     + GuardedProcess.TOKEN_VARIABLE + ". A second TERM kills it.",
             "If the lease is lost, the command and its descendants get TERM, and KILL a twentieth of the TTL later."
-                    + " When the command ends, or lock is killed, even by kill -9, what is left of them gets TERM, and KILL"
-                    + " after 5s. Then the lease is released.",
+                    + " After kill -9 of lock, they get TERM, and KILL after 5s.",
+            "The lease is held until all descendants have ended. Those that outlive the command have 10s to finish, then get"
+                    + " TERM, and KILL after 5s. If lock was interrupted, they get TERM as the command ends, and KILL only at a second signal.",
             "All that needs the script quorate, on Linux with bash 4.4. Elsewhere, and with java -jar, the command gets"
                     + " no QUIT and no descriptors above 2, may get Ctrl-C twice, and its descendants survive kill -9 of lock.",
             "If the JVM of lock is paused, or all its processes are killed at once, the command may go on beside the next"
@@ -117,7 +118,8 @@ public final class LockCommand implements Callable<Integer> {
         // The launcher and its end may both ask to stop. That must not skip the release of a lease.
         Signals.handle(signal -> interruption.request());
         final String launcher = System.getenv(LauncherChild.VARIABLE);
-        final Child child = launcher == null ? new JvmChild() : new LauncherChild(launcher, interruption::request);
+        final Child child =
+                launcher == null ? new JvmChild(interruption) : new LauncherChild(launcher, interruption::request);
         try (QuorateClient connected = interruption.whileOpening(() -> target.connect(client), EARLY);
                 Lease lease = interruption.whileOpening(() -> acquire(connected), EARLY)) {
             final GuardedProcess process = new GuardedProcess(lease, ttl.dividedBy(GRACES_PER_TTL), this::say);

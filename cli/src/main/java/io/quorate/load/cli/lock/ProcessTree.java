@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A process and its descendants, also those whose parents have ended: by a mark that they inherit on Linux, and
@@ -15,16 +16,18 @@ import java.util.Set;
  * <p><b>Threads.</b> One.
  */
 final class ProcessTree {
+    /** A lock inside this one replaces the launcher's mark. Its JVM has the new one in its environment. */
+    private static final Pattern INNER_MARK = Pattern.compile(LauncherChild.VARIABLE + "=[^\\x00]*( \\d+)\\x00");
     /** Parents come before their children, so that none replaces a child that was stopped. */
     private final Set<ProcessHandle> known = new LinkedHashSet<>();
 
     private final String markFile;
-    private final String mark;
+    private final Set<String> marks = new LinkedHashSet<>();
 
     /** Descendants have the text {@code mark} in the file {@code markFile} of their folder in /proc. */
     ProcessTree(final ProcessHandle root, final String markFile, final String mark) {
         this.markFile = markFile;
-        this.mark = mark;
+        marks.add(mark);
         known.add(root);
     }
 
@@ -44,9 +47,19 @@ final class ProcessTree {
     /** Also finds orphans, which takes a file of every process of the machine. */
     private void refreshAll() {
         refresh();
-        ProcessHandle.allProcesses()
-                .filter(process -> read(process, markFile).contains(mark) && isRunning(process))
-                .forEach(known::add);
+        int markCount;
+        do {
+            markCount = marks.size();
+            ProcessHandle.allProcesses()
+                    .filter(process -> marks.stream().anyMatch(read(process, markFile)::contains) && isRunning(process))
+                    .forEach(known::add);
+            for (final ProcessHandle process : known) {
+                INNER_MARK
+                        .matcher(read(process, "environ"))
+                        .results()
+                        .forEach(inner -> marks.add(inner.group(1) + " "));
+            }
+        } while (marks.size() > markCount);
     }
 
     boolean isAlive() {

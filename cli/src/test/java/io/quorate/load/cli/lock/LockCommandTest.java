@@ -216,6 +216,60 @@ class LockCommandTest {
 
     @Test
     @Tag("slow")
+    void shouldLetADescendantFinishWhenTheCommandEndsByItself() {
+        final Path done = folder.resolve("done");
+        assertEquals(
+                new Cli.Result(0, "", ""), tryLock("tail", "sh", "-c", "(sleep 0.5; : >\"$0\") &", done.toString()));
+        assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
+        assertTrue(Files.exists(done));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void shouldKillADescendantOnlyAtTheSecondSignalWhenInterrupted(final Parent parent) throws Exception {
+        assumeTrue(OS.LINUX.isCurrentOs(), "only Linux shows the marks of orphans");
+        final String script = "(trap 'sleep 6; echo spared' TERM; echo started; " + AWAIT_GO + ") & wait";
+        try (Program holder = start(parent, lock("--ttl=60s", "spared", "sh", "-c", script))) {
+            holder.awaitOut("started");
+            holder.signal("TERM");
+            holder.awaitOut("spared");
+            holder.signal("TERM");
+            assertEquals(ExitCode.INTERRUPTED, holder.end(60).exitCode());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    @Tag("slow")
+    void shouldKillTheOrphanOfAnInnerLockWhenTheOuterOneFails(final boolean dies) throws Exception {
+        final String script = "(sh -c 'trap \"\" TERM; echo child $$; exec sleep 150' &); sleep 150";
+        final String[] args = Stream.concat(
+                        Stream.of(lock("--ttl=5s", "outer" + dies, "bin/quorate")),
+                        Stream.of(lock("--ttl=60s", "inner" + dies, "sh", "-c", script)))
+                .toArray(String[]::new);
+        try (Program outer = start(Parent.LAUNCHER, args)) {
+            final ProcessHandle orphan = awaitChild(outer);
+            if (dies) {
+                final ProcessHandle jvm = ProcessHandle.of(outer.pid())
+                        .orElseThrow()
+                        .children()
+                        .flatMap(ProcessHandle::children)
+                        .filter(process -> process.info().command().orElse("").endsWith("/java"))
+                        .findFirst()
+                        .orElseThrow();
+                jvm.parent().orElseThrow().destroyForcibly();
+                jvm.destroyForcibly();
+            } else {
+                Cli.run("atomic", "put", "--target=" + nodes.target(), "--timeout=20s", "outer" + dies, "another");
+            }
+            assertEquals(ExitCode.LEASE_LOST, outer.end().exitCode());
+            assertFalse(ProcessTree.isRunning(orphan));
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void shouldChangeNothingButTheTokenWhenTheLauncherRunsTheCommand() throws Exception {
         Files.writeString(
                 folder.resolve("probe"),
