@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.store.LocalStore;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
 import io.quorate.time.Env;
@@ -113,7 +114,9 @@ public final class StorageNode implements AutoCloseable {
                     }
                 }
                 case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> {
-                    if (validator.admitsStore(request, reply, current.epoch) && current.admits(request, reply, true)) {
+                    if (validator.admitsStore(request, reply, current.epoch)
+                            && current.admits(request, reply, true)
+                            && admitsName(request, reply)) {
                         final boolean isLate = store.grace().isLate(request, current.state);
                         engine.store(isLate ? onlyIfHeld(request) : request, reply);
                     }
@@ -135,6 +138,16 @@ public final class StorageNode implements AutoCloseable {
             reply.fail(
                     ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the storage engine failed: " + e);
         }
+    }
+
+    /** An old client may repair a plain key with a reserved name. Storing it would raise the folder's format. */
+    private boolean admitsName(final ReplicaRequest request, final NodeReply reply) {
+        if (hasClusterAtomicKeys
+                || !AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
+            return true;
+        }
+        reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, ATOMIC_KEYS_ARE_OFF);
+        return false;
     }
 
     private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {

@@ -1,18 +1,18 @@
 package io.quorate.rocksdb;
 
+import io.quorate.node.NodeConfig;
+import io.quorate.node.PeerEntry;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StoreOrigin;
 import io.quorate.node.StoreRefusedException;
 import io.quorate.ring.AtomicNames;
-import io.quorate.transport.ReplicaReply;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,50 +27,70 @@ final class ReservedKeys {
     private ReservedKeys() {}
 
     /**
-     * Reads all keys, if such a release was the last to use the folder. Changes nothing.
+     * Reads all keys, if an earlier release was the last to use the folder. Changes nothing.
      *
-     * @return the places of those that were deleted
-     * @throws StoreRefusedException if one has a value
+     * @return the places of those that were deleted, or that the node no longer owns
+     * @throws StoreRefusedException if another one has a value, and the last release could read it
      */
-    static List<byte[]> requireDeleted(final StoreFolder folder, final long memoryBytes) throws IOException {
+    static List<byte[]> requireDeleted(final StoreFolder folder, final NodeConfig config, final long memoryBytes)
+            throws IOException {
         final List<byte[]> places = new ArrayList<>();
-        if (folder.identity().allowsAtomicRecords()
-                || !StoreOrigin.of(folder.identity()).predatesAtomicKeys()) {
+        if (folder.identity().areNamesChecked()) {
             return places;
         }
-        LOG.info("{} is of an earlier release: checking the names of its keys, once", folder.path());
-        final StoredRecord record = new StoredRecord();
-        try (Database database = Database.open(folder.database(), Database.Access.READ_ONLY, memoryBytes);
-                ReadOptions options = new ReadOptions().setFillCache(false);
-                RocksIterator at = database.db().newIterator(options)) {
-            for (at.seek(new byte[Long.BYTES]); at.isValid(); at.next()) {
-                final byte[] place = at.key();
-                if (AtomicNames.isReserved(place, Long.BYTES, place.length - Long.BYTES)) {
-                    if (record.check(ByteBuffer.wrap(place), ByteBuffer.wrap(at.value()))
-                                    .state()
-                            == ReplicaReply.VALUE) {
-                        throw refusal(folder, RingPlace.keyOf(place));
+        LOG.info("checking the names of the keys in {}", folder.path());
+        try (Database database = Database.open(folder.database(), Database.Access.READ_ONLY, memoryBytes)) {
+            final RocksReader reader = RocksReader.of(folder, database);
+            try {
+                reader.seek(new byte[0], (first, last, problem) -> {
+                    // A node with a damaged block still serves its other keys.
+                    LOG.warn("not all names in {} can be checked: {}", folder.path(), problem);
+                    folder.identity().noteUnreadNames();
+                });
+                for (PeerEntry entry = reader.next(); entry != null; entry = reader.next()) {
+                    final byte[] key = entry.key();
+                    if (AtomicNames.isReserved(key, 0, key.length)
+                            && reader.isMisplaced(config.placement().hash().hash(key, 0, key.length))
+                            && (entry.tombstone() || mayDropValue(folder, config, key, reader.token()))) {
+                        places.add(RingPlace.of(reader.token(), key, key.length));
                     }
-                    places.add(place);
                 }
+            } finally {
+                reader.closeIterator();
             }
-            at.status();
-        } catch (final RocksDBException | DamagedRecordException e) {
-            // A node with a damaged block still serves its other keys.
-            LOG.warn("not all names in {} can be checked: {}", folder.path(), e.getMessage());
+        } catch (final RocksDBException e) {
+            throw StoreFolder.cannotOpen(folder.path(), e);
         }
         return places;
     }
 
-    private static StoreRefusedException refusal(final StoreFolder folder, final byte[] key) {
-        return new StoreRefusedException(folder.path() + " has the key --key-hex "
-                + HexFormat.of().formatHex(key) + ", which this release would not find, since its last 8 bytes are now"
-                + " reserved for atomic keys: start the earlier release again, copy the key to another name, delete it"
-                + " with a --write-quorum of all replicas, then upgrade. 'quorate cluster restore --dry-run --accept-loss "
-                + folder.path() + "' lists all such keys");
+    private static boolean mayDropValue(
+            final StoreFolder folder, final NodeConfig config, final byte[] key, final long token)
+            throws StoreRefusedException {
+        final String found =
+                folder.path() + " has the key --key-hex " + HexFormat.of().formatHex(key)
+                        + ", which this release does not find, since its last 8 bytes are now reserved for atomic keys";
+        final StoreOrigin origin = StoreOrigin.of(folder.identity());
+        if (folder.identity().allowsAtomicRecords() || !origin.predatesAtomicKeys()) {
+            // The last release has hidden it already, and there may be no way back.
+            LOG.warn("{}: only release 3a2051a3 reads it, from a folder or backup of format 1", found);
+            return false;
+        }
+        final RingState state = config.ringState(0);
+        final RingSnapshot ring = RingSnapshot.of(state, config.placement());
+        if (state.former().isEmpty()
+                && origin.hasLastServed(state.epoch())
+                && ring.rankOf(ring.slotOf(token), ring.indexOf(config.selfName())) < 0) {
+            LOG.warn("{}: dropping this copy, which the node no longer owns and no delete would reach", found);
+            return true;
+        }
+        throw new StoreRefusedException(found
+                + ": start the earlier release again, here and on every upgraded node, copy"
+                + " the key to another name, delete it with a --write-quorum of all replicas, then upgrade."
+                + " 'quorate cluster restore --dry-run --accept-loss " + folder.path() + "' lists all such keys");
     }
 
-    /** Removes tombstones that no purge would find, and that scans would list out of order. */
+    /** Removes records that no purge would find, and that scans would list out of order. */
     static void remove(final List<byte[]> places, final Database database)
             throws RocksDBException, DamagedRecordException {
         if (places.isEmpty()) {

@@ -41,7 +41,7 @@ public final class RocksEngines implements DiskEngines {
         Database database = null;
         boolean ok = false;
         try {
-            database = opened.openDatabase(options.memoryBytes());
+            database = opened.openDatabase(config, options.memoryBytes());
             final StoreSummary summary =
                     opened.countBoot(database, options.sync().equals(SyncMode.ALWAYS));
             final RocksEngine engine = new RocksEngine(

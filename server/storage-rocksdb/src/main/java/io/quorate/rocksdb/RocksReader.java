@@ -67,6 +67,16 @@ final class RocksReader implements StoreReader {
         }
     }
 
+    /** Reads a folder that the caller has opened. The caller closes folder and database, after {@link #closeIterator}. */
+    static RocksReader of(final StoreFolder folder, final Database database) {
+        return new RocksReader(folder, database);
+    }
+
+    /** The token under which the last record is stored. */
+    long token() {
+        return token;
+    }
+
     private void findLosses() throws IOException {
         folder.checkLogs(losses::add);
         try {
@@ -192,7 +202,7 @@ final class RocksReader implements StoreReader {
         return ByteBuffer.wrap(place).getLong();
     }
 
-    private void closeIterator() {
+    void closeIterator() {
         if (at != null) {
             at.close();
             at = null;

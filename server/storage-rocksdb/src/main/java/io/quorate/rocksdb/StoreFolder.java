@@ -38,7 +38,7 @@ final class StoreFolder implements AutoCloseable {
     private final @Nullable FolderLock lock;
     private final StoreIdentity identity;
     private final boolean isNew;
-    private List<byte[]> reservedTombstones = List.of();
+    private List<byte[]> deadReservedKeys = List.of();
 
     private StoreFolder(
             final Path path, final @Nullable FolderLock lock, final StoreIdentity identity, final boolean isNew) {
@@ -159,7 +159,7 @@ final class StoreFolder implements AutoCloseable {
     }
 
     /** Opens the database, or creates it in a new store. */
-    Database openDatabase(final long memoryBytes) throws IOException {
+    Database openDatabase(final NodeConfig config, final long memoryBytes) throws IOException {
         final Path database = path.resolve(DATABASE);
         if (isNew) {
             // A first start that was killed may have left a part; no node has served it.
@@ -167,7 +167,7 @@ final class StoreFolder implements AutoCloseable {
             OwnerOnly.createFolder(database);
         } else {
             requireUsable(memoryBytes);
-            reservedTombstones = ReservedKeys.requireDeleted(this, memoryBytes);
+            deadReservedKeys = ReservedKeys.requireDeleted(this, config, memoryBytes);
         }
         final Database.Access existing = damageMark().isSet() ? Database.Access.OPEN_DAMAGED : Database.Access.OPEN;
         try {
@@ -245,7 +245,7 @@ final class StoreFolder implements AutoCloseable {
      */
     StoreSummary countBoot(final Database database, final boolean alwaysSyncs) throws IOException {
         try {
-            ReservedKeys.remove(reservedTombstones, database);
+            ReservedKeys.remove(deadReservedKeys, database);
             final StoreSummary before = StoreSummary.read(database.db());
             // A restored backup is a new store, whatever its database has counted.
             final long boots = identity.bootCount() == 0 ? 1 : before.bootCount() + 1;

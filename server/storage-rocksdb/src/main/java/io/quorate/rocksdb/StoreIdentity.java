@@ -48,6 +48,9 @@ final class StoreIdentity implements StoreFacts {
     /** Among the facts, since earlier versions would copy any other line into later backups. */
     private static final String BACKUP_TIME = FACT + "backup-time-ms";
 
+    /** The last start that knew all names to be checked. Earlier releases count starts without it. */
+    private static final String NAMES_CHECKED = FACT + "names-checked";
+
     private static final String CHECKSUM = "checksum=";
     private static final Pattern FACT_NAME = Pattern.compile("[A-Za-z0-9.-]{1,100}");
     private static final boolean CAN_SYNC_FOLDERS =
@@ -57,6 +60,7 @@ final class StoreIdentity implements StoreFacts {
     private final @Nullable UUID store;
     private final Map<String, String> lines;
     private @Nullable FolderWatch watch;
+    private boolean hasUnreadNames;
 
     private StoreIdentity(final Path folder, final Map<String, String> lines) {
         this.folder = folder;
@@ -211,9 +215,21 @@ final class StoreIdentity implements StoreFacts {
         }
     }
 
+    synchronized boolean areNamesChecked() {
+        return line(NAMES_CHECKED).equals(line(BOOTS));
+    }
+
+    /** Makes the next start look for {@link ReservedKeys} again. */
+    synchronized void noteUnreadNames() {
+        hasUnreadNames = true;
+    }
+
     /** Counts a start. When this returns, the new count is durable. */
     synchronized void countBoot(final long count, final boolean alwaysSyncs) throws IOException {
         lines.put(BOOTS, Long.toString(count));
+        if (!hasUnreadNames) {
+            lines.put(NAMES_CHECKED, Long.toString(count));
+        }
         lines.put(ALWAYS_SYNCED, Boolean.toString(alwaysSyncs));
         write();
     }

@@ -253,6 +253,12 @@ class UpgradeIT {
             assertNames(RESERVED_HEX, 2, Cli.run("cluster", "restore", "--dry-run", data));
             assertNames(RESERVED_HEX, 0, Cli.run("cluster", "restore", "--dry-run", "--accept-loss", data));
 
+            cluster.start(0, Release.all().get(2).jar(), alone).awaitErr(VOTES);
+            cluster.stop(0);
+            cluster.start(0, today, alone).awaitErr(RESERVED_HEX);
+            cluster.node(0).awaitErr(VOTES);
+            cluster.stop(0);
+
             cluster.start(0, second, alone).awaitErr(VOTES);
             cluster.succeed(second, "delete --key-hex " + RESERVED_HEX + options);
             cluster.stop(0);
@@ -260,6 +266,27 @@ class UpgradeIT {
             cluster.start(0, today, alone).awaitErr(VOTES);
             cluster.stop(0);
             assertNames("0 keys", 0, Cli.run("node", "check", "--data=" + data));
+        }
+    }
+
+    @Test
+    void shouldKeepTheWayBackWhenOldPeersHaveADeletedKeyWithAReservedName() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(temp)) {
+            final String peers = "--peers=" + cluster.target();
+            for (int i = 0; i < 3; i++) {
+                cluster.start(i, second, peers, "--data=data" + i);
+            }
+            for (int i = 0; i < 3; i++) {
+                cluster.node(i).awaitErr(VOTES);
+            }
+            final String options =
+                    " --key-hex " + RESERVED_HEX + PATIENT + " --timeout=30s --binary --target=" + cluster.target();
+            cluster.succeed(second, "delete --write-quorum=3" + options);
+            cluster.stop(0);
+            cluster.start(0, today, peers, "--data=pulled").awaitErr(VOTES);
+            cluster.stop(0);
+            assertTrue(
+                    Files.readAllLines(temp.resolve("pulled/store.properties")).contains("format=1"));
         }
     }
 

@@ -134,6 +134,10 @@ final class Coverage {
         return lines;
     }
 
+    boolean hasAllPlainKeys() {
+        return parts.stream().allMatch(part -> part.copyCount() >= neededPlainCount);
+    }
+
     private String verdictOn(final int copyCount) {
         if (copyCount >= neededCount) {
             return "has every acknowledged write";

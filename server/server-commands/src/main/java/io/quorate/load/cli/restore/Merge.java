@@ -95,7 +95,7 @@ final class Merge {
             final long token = hash.hash(record.key(), 0, record.key().length);
             if (AtomicNames.isReserved(record.key(), 0, record.key().length)
                     && copy.records().isPlain(token)) {
-                source.reservedKeys().merge(record.key(), record, (one, other) -> isHigher(one, other) ? one : other);
+                noteReserved(copy, record);
                 continue;
             }
             final byte[] position = source.order().positionOf(token, record.key());
@@ -110,6 +110,16 @@ final class Merge {
                 return;
             }
             unownedCount++;
+        }
+    }
+
+    private void noteReserved(final Copy copy, final PeerEntry record) {
+        // Its release has hashed all its bytes. Today's hash leaves out one suffix, so it gets a second one.
+        final byte[] padded = AtomicNames.stateOf(record.key());
+        if (copy.rankAt(hash.hash(padded, 0, padded.length)) < 0) {
+            unownedCount++;
+        } else {
+            source.reservedKeys().merge(record.key(), record, (one, other) -> isHigher(one, other) ? one : other);
         }
     }
 

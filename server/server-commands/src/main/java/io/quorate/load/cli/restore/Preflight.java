@@ -107,8 +107,8 @@ final class Preflight {
             throw refusal("the stores of " + incomplete + " were incomplete: leave these backups out, or add"
                     + " --accept-loss to take what they have");
         }
-        if (!acceptsLoss && !new Coverage(source).gaps().isEmpty()) {
-            // Fail now, rather than after hours of reading.
+        if (!acceptsLoss && !new Coverage(source).hasAllPlainKeys()) {
+            // Fail now, rather than after hours of reading. But only reading shows that no plain key is lost.
             checkCoverage(source);
         }
         final Survey survey = survey(source);
@@ -153,12 +153,16 @@ final class Preflight {
         return Coverage.shareOf(coverage.gaps()) + " of the ring is covered less than "
                 + Numbers.counted(coverage.neededCount(), "time")
                 + ", which it takes to have every write "
-                + (coverage.neededCount() > source.neededPlainCopies()
+                + (coverage.hasAllPlainKeys()
                         ? "of atomic keys, as these reach only a majority even"
                         : "that was acknowledged")
                 + " with W = " + source.writeQuorum()
                 + ": add the data of more of the members " + coverage.missingMembers()
-                + ", or add --accept-loss to restore what is there";
+                + ", or add --accept-loss to restore what is there"
+                + (coverage.hasAllPlainKeys()
+                                && source.reservedKeys().values().stream().allMatch(PeerEntry::tombstone)
+                        ? ", which loses no plain key"
+                        : "");
     }
 
     /** Names the keys that a merge has left out because of their names, and fails unless the loss is accepted. */

@@ -10,6 +10,7 @@ import io.quorate.node.internal.pull.PullTask.Step;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.StoreTally;
+import io.quorate.ring.AtomicNames;
 import io.quorate.ring.StoreRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -301,7 +302,14 @@ public final class StorePull {
         private void storePage(final PeerAnswer page) {
             final long bytes = bytesOf(page.entries());
             store.pulls().begin();
-            StoreTally.run(page.entries(), store::put, tally -> {
+            // A release without a history has only plain keys. Here, one with a reserved name would pass for an atomic
+            // one.
+            final List<PeerEntry> entries = page.history() != null
+                    ? page.entries()
+                    : page.entries().stream()
+                            .filter(entry -> !AtomicNames.isReserved(entry.key(), 0, entry.key().length))
+                            .toList();
+            StoreTally.run(entries, store::put, tally -> {
                 store.pulls().add(tally.changedCount(), bytes);
                 store.pulls().end();
                 peers.after(0, () -> onStored(page, bytes, tally));
