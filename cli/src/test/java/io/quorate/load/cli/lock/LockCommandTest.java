@@ -261,7 +261,7 @@ class LockCommandTest {
                 jvm.parent().orElseThrow().destroyForcibly();
                 jvm.destroyForcibly();
             } else {
-                Cli.run("atomic", "put", "--target=" + nodes.target(), "--timeout=20s", "outer" + dies, "another");
+                Cli.run("atomic", "put", "--target=" + nodes.target(), "--timeout=20s", "outerfalse", "another");
             }
             assertEquals(ExitCode.LEASE_LOST, outer.end().exitCode());
             assertFalse(ProcessTree.isRunning(orphan));
