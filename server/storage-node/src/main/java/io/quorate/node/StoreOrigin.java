@@ -134,16 +134,6 @@ public final class StoreOrigin {
         return history == null || PurgeLimits.forPlainKeys(history.purgedUpTo()) != 0 || mayHavePurgedUnnoted;
     }
 
-    /**
-     * Tells which ring the store has served last, also under an older release.
-     *
-     * @param epoch that of a ring
-     * @return true if it was that one
-     */
-    public boolean hasLastServed(final long epoch) {
-        return servedRing != null && servedRing.startsWith(epoch + " ");
-    }
-
     /** {@return whether the last node that ran on this data may have been of a release without atomic keys} */
     public boolean predatesAtomicKeys() {
         return predatesAtomicKeys;

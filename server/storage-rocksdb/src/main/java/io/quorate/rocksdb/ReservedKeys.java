@@ -6,8 +6,6 @@ import io.quorate.node.RingPlace;
 import io.quorate.node.StoreOrigin;
 import io.quorate.node.StoreRefusedException;
 import io.quorate.ring.AtomicNames;
-import io.quorate.ring.RingSnapshot;
-import io.quorate.ring.RingState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -29,7 +27,7 @@ final class ReservedKeys {
     /**
      * Reads all keys, if an earlier release was the last to use the folder. Changes nothing.
      *
-     * @return the places of those that were deleted, or that the node no longer owns
+     * @return the places of those that were deleted
      * @throws StoreRefusedException if another one has a value, and the last release could read it
      */
     static List<byte[]> requireDeleted(final StoreFolder folder, final NodeConfig config, final long memoryBytes)
@@ -50,9 +48,12 @@ final class ReservedKeys {
                 for (PeerEntry entry = reader.next(); entry != null; entry = reader.next()) {
                     final byte[] key = entry.key();
                     if (AtomicNames.isReserved(key, 0, key.length)
-                            && reader.isMisplaced(config.placement().hash().hash(key, 0, key.length))
-                            && (entry.tombstone() || mayDropValue(folder, config, key, reader.token()))) {
-                        places.add(RingPlace.of(reader.token(), key, key.length));
+                            && reader.isMisplaced(config.placement().hash().hash(key, 0, key.length))) {
+                        if (entry.tombstone()) {
+                            places.add(RingPlace.of(reader.token(), key, key.length));
+                        } else {
+                            refuseOrWarn(folder, key);
+                        }
                     }
                 }
             } finally {
@@ -64,9 +65,7 @@ final class ReservedKeys {
         return places;
     }
 
-    private static boolean mayDropValue(
-            final StoreFolder folder, final NodeConfig config, final byte[] key, final long token)
-            throws StoreRefusedException {
+    private static void refuseOrWarn(final StoreFolder folder, final byte[] key) throws StoreRefusedException {
         final String found =
                 folder.path() + " has the key --key-hex " + HexFormat.of().formatHex(key)
                         + ", which this release does not find, since its last 8 bytes are now reserved for atomic keys";
@@ -74,19 +73,12 @@ final class ReservedKeys {
         if (folder.identity().allowsAtomicRecords() || !origin.predatesAtomicKeys()) {
             // The last release has hidden it already, and there may be no way back.
             LOG.warn("{}: only release 3a2051a3 reads it, from a folder or backup of format 1", found);
-            return false;
-        }
-        final RingState state = config.ringState(0);
-        final RingSnapshot ring = RingSnapshot.of(state, config.placement());
-        if (state.former().isEmpty()
-                && origin.hasLastServed(state.epoch())
-                && ring.rankOf(ring.slotOf(token), ring.indexOf(config.selfName())) < 0) {
-            LOG.warn("{}: dropping this copy, which the node no longer owns and no delete would reach", found);
-            return true;
+            return;
         }
         throw new StoreRefusedException(found
                 + ": start the earlier release again, here and on every upgraded node, copy"
                 + " the key to another name, delete it with a --write-quorum of all replicas, then upgrade."
+                + " A node that no longer owns the key drops its copy when its --reclaim-after has passed."
                 + " 'quorate cluster restore --dry-run --accept-loss " + folder.path() + "' lists all such keys");
     }
 
