@@ -105,10 +105,9 @@ public interface Engine {
     long getConfirmed(byte[] key, long timeoutNs, DecisionHandler handler, Object attachment);
 
     /**
-     * Starts a burst: sends of the next operations on this thread are batched per node until {@link #endBurst}, unless an earlier answer flushes
-     * them sooner.
+     * Starts a burst: sends of the next operations on this thread are batched per node until {@link #endBurst}.
      *
-     * @return true if this thread now has a burst, which it must end soon; false while another thread has one
+     * @return true if this thread now has a burst, which it must end soon; false if it needs none, or cannot have one
      */
     boolean beginBurst();
 

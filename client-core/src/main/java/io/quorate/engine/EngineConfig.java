@@ -129,7 +129,7 @@ public record EngineConfig(
     public record Reads(ReadFanOut fanOut, String zone, int largeValueBytes) {
 
         /** The defaults. */
-        public static final Reads DEFAULT = new Reads(ReadFanOut.ALL, "", 4_096);
+        public static final Reads DEFAULT = new Reads(ReadFanOut.ALL, "", 512);
     }
 
     /**

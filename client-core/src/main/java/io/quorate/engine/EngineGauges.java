@@ -2,8 +2,8 @@ package io.quorate.engine;
 
 import io.quorate.engine.internal.operation.RepairQueue;
 import io.quorate.engine.internal.slot.InFlight;
-import io.quorate.engine.internal.slot.Lingering;
 import io.quorate.metrics.Gauges;
+import java.util.function.IntSupplier;
 
 /**
  * The live gauges of an engine.
@@ -12,7 +12,7 @@ import io.quorate.metrics.Gauges;
  * @param decided decided operations whose last send has not ended
  * @param repairs read repairs
  */
-record EngineGauges(InFlight operations, Lingering decided, RepairQueue repairs) implements Gauges {
+record EngineGauges(InFlight operations, IntSupplier decided, RepairQueue repairs) implements Gauges {
 
     @Override
     public int inFlight() {
@@ -26,7 +26,7 @@ record EngineGauges(InFlight operations, Lingering decided, RepairQueue repairs)
 
     @Override
     public int lingering() {
-        return decided.count();
+        return decided.getAsInt();
     }
 
     @Override

@@ -1,14 +1,12 @@
 package io.quorate.engine;
 
 import io.quorate.engine.internal.atomic.AtomicEngine;
-import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
-import io.quorate.engine.internal.operation.Burst;
 import io.quorate.engine.internal.operation.Entrance;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.OperationCodes;
@@ -18,18 +16,15 @@ import io.quorate.engine.internal.operation.OperationStart;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.operation.ReadRepairer;
 import io.quorate.engine.internal.operation.RepairQueue;
-import io.quorate.engine.internal.operation.ReplyRouter;
 import io.quorate.engine.internal.operation.RetryBudget;
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.InFlight;
-import io.quorate.engine.internal.slot.Lingering;
-import io.quorate.engine.internal.slot.LingeringTable;
 import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
-import io.quorate.engine.internal.slot.Turns;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.metrics.ClientListener;
@@ -38,6 +33,7 @@ import io.quorate.metrics.OperationKind;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Transport;
+import io.quorate.transport.internal.LentLoop;
 import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
 import java.util.ArrayList;
@@ -70,23 +66,22 @@ public final class QuorumEngine implements Engine {
     /** Code of a delete. */
     public static final byte DELETE = OperationCodes.DELETE;
 
-    private static final int REPAIR_SLOTS = 64;
-
     private static final int IN_FLIGHT_PER_PERMIT = 10;
 
     /** Keeps the send window below the 16,384 requests that a connection takes. */
     private static final int MAX_WINDOW_FACTOR = 8;
 
+    private static final int MAX_CLOSE_POLLS = 1_000;
     private static final byte[] NO_BYTES = {};
     private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Env env;
     private final Transport transport;
     private final ClientMetrics metrics;
-    private final Turns turns;
+    private final Shards shards;
     private final InFlight inFlight;
     private final SlotPool<OperationSlot> slots;
-    private final Lingering lingering;
+
     private final ReadRepairer repairer;
     private final OperationStart start;
     private final AtomicEngine atomic;
@@ -100,7 +95,6 @@ public final class QuorumEngine implements Engine {
     private final Stamps stamps;
     private final GuardedListener listener;
     private final boolean adoptsReplicationFactor;
-    private final Burst burst = new Burst();
 
     /**
      * Creates an engine; {@link #start} starts it.
@@ -137,15 +131,25 @@ public final class QuorumEngine implements Engine {
 
         // What is in progress, and who watches it.
         final EngineConfig.Limits limits = config.limits();
-        final LingeringTable lingeringTable = new LingeringTable(limits.maxLingering());
+
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
-        this.turns = new Turns(() -> env.wakeAt(env.nowNs()));
+
         this.inFlight = new InFlight(limits.maxInFlight(), limits.maxInFlightBytes());
         this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
-        this.slots = new SlotPool<>(limits.maxInFlight() + lingeringTable.capacity() + REPAIR_SLOTS);
-        this.lingering = new Lingering(lingeringTable, slots);
-        this.metrics = new ClientMetrics(new EngineGauges(inFlight, lingering, repairQueue));
+        this.slots = new SlotPool<>(limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS);
+
+        this.metrics = new ClientMetrics(new EngineGauges(inFlight, () -> shards().lingeringCount(), repairQueue));
         this.listener = new GuardedListener(clientListener, metrics);
+        final LentLoop.Group lent = transport.unwrap(LentLoop.Group.class);
+        this.shards = new Shards(
+                lent == null ? List.of() : lent.loops(),
+                slots,
+                inFlight,
+                window,
+                limits.maxLingering(),
+                env,
+                metrics,
+                listener);
 
         // Operations.
         final long attemptTimeoutNs = config.timing().attemptTimeoutNs();
@@ -175,10 +179,10 @@ public final class QuorumEngine implements Engine {
                 reads,
                 stamps,
                 accounting,
-                turns,
+                shards,
                 listener);
 
-        final PhaseStart phases = new PhaseStart(env, topology, admission, slots, setup, window);
+        final PhaseStart phases = new PhaseStart(env, topology, admission, slots, shards, setup, window);
         this.atomic = new AtomicEngine(
                 config.policy(),
                 env,
@@ -188,13 +192,13 @@ public final class QuorumEngine implements Engine {
                 start::noteTimeout,
                 phases,
                 stamps,
-                burst,
+                shards,
                 accounting,
                 metrics,
                 listener);
 
         // Nodes and their ring.
-        final ReplyRouter replies = new ReplyRouter(slots, metrics);
+
         this.rings = new RingManager(
                 config,
                 replication,
@@ -203,23 +207,20 @@ public final class QuorumEngine implements Engine {
                 listener,
                 topology,
                 (descriptor, watcher) ->
-                        new Node(descriptor, config, replication, env, transport, metrics, listener, watcher, replies),
+                        new Node(descriptor, config, replication, env, transport, metrics, listener, watcher, shards),
                 start::longestTimeoutNs,
-                () -> slots.forEach(OperationSlot::ringChanged));
-        this.heartbeat = new Heartbeat(slots, rings, repairer, reads, atomic, turns, listener, env);
+                shards::onRingChanged);
+        this.heartbeat = new Heartbeat(shards, rings, repairer, reads, atomic, listener, env);
 
         slots.makeSlotsWith(index -> new OperationSlot(
                 index,
-                turns,
                 slots,
-                inFlight,
                 window,
-                lingering,
+                shards,
                 topology,
                 setup,
                 retryBudget,
                 reads,
-                burst,
                 repairer,
                 accounting,
                 env,
@@ -357,26 +358,22 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public boolean beginBurst() {
-        return burst.begin();
+        return shards.beginBurst();
     }
 
     @Override
     public void endBurst() {
-        burst.end();
+        shards.endBurst();
     }
 
     @Override
     public void cancel(final long operationId) {
-        final int index = Correlation.slot(operationId);
-        final OperationSlot slot = operationId != NO_OPERATION && index < slots.size() ? slots.getIfMade(index) : null;
-        if (slot != null) {
-            slot.cancel(operationId);
-        }
+        shards.cancel(operationId);
     }
 
     @Override
     public boolean onTransportThread() {
-        return turns.isTaken() || atomic.isCurrentThread() || heartbeat.isCurrent() || transport.onTransportThread();
+        return shards.isOwner() || atomic.isCurrentThread() || heartbeat.isCurrent() || transport.onTransportThread();
     }
 
     @Override
@@ -435,18 +432,26 @@ public final class QuorumEngine implements Engine {
         awaitIdle(drainNs);
         window.close();
         atomic.close();
-        slots.forEach(OperationSlot::closeClient);
+        shards.close();
+        awaitDecisions();
         repairer.close();
         rings.close();
         transport.close();
         env.close();
-        turns.close();
+        shards.onTimerStopped();
+    }
+
+    /** Gives the owners of shards a moment to fail their operations. One that a callback blocks does so later. */
+    private void awaitDecisions() {
+        for (int i = 0; i < MAX_CLOSE_POLLS && inFlight.operations() > 0 && !onTransportThread(); i++) {
+            LockSupport.parkNanos(this, DRAIN_POLL_NS);
+        }
     }
 
     /** Waits for a limited time until no operation is in progress. An interrupt ends the wait and stays set. */
     private void awaitIdle(final long maxNs) {
         final long deadlineNs = env.nowNs() + maxNs;
-        while (inFlight.operations() + lingering.count() > 0
+        while (inFlight.operations() + shards.lingeringCount() > 0
                 && deadlineNs - env.nowNs() > 0
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(this, DRAIN_POLL_NS);
@@ -457,6 +462,10 @@ public final class QuorumEngine implements Engine {
 
     SlotPool<OperationSlot> slots() {
         return slots;
+    }
+
+    Shards shards() {
+        return shards;
     }
 
     RingManager rings() {

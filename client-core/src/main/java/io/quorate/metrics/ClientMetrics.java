@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. Recording is lock-free and never throws.
  *
- * <p><b>Allocation.</b> Recording allocates nothing in steady state. Footprint: 360 to 720 KB, plus up to 80 KB per node.
+ * <p><b>Allocation.</b> Recording allocates nothing in steady state. Footprint: 40 to 200 KB for each of 13 histograms, and for one per node.
  */
 public final class ClientMetrics implements MetricsView {
 

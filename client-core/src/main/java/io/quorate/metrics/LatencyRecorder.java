@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
  *
  * <p><b>Units.</b> Nanoseconds, accurate to 1%, clamped to 0 to {@link #MAX_NS}.
  *
- * <p><b>Allocation.</b> The recorder and each snapshot take about 40 KB, and a busy recorder once as much again.
+ * <p><b>Allocation.</b> The recorder and each snapshot take about 40 KB, and as much again for each busy thread.
  *
  * <p><b>Guarantee.</b> Reading resets nothing: every snapshot has everything recorded before it.
  */
@@ -21,21 +21,26 @@ final class LatencyRecorder {
 
     /*
      * Counts in the buckets of an HdrHistogram with these limits: one per nanosecond up to 256, then 128 for each power
-     * of two. HdrHistogram's own recorders take two or more atomic steps per value. Here the busiest thread, such as
-     * the event loop of a node's connection, takes none, and the others one. A copy can miss only values that are
+     * of two. HdrHistogram's own recorders take two or more atomic steps per value. Here the busiest threads, such as
+     * event loops, take none, and the others one. A copy can miss only values that are
      * recorded while it is taken, and its count matches its content.
      */
+    private static final int BUSY_THREADS = 4;
     private static final int STEP_BITS = 7;
     private static final long EXACT_MASK = (2L << STEP_BITS) - 1;
     private static final int BUCKETS = bucketOf(MAX_NS) + 1;
 
-    private final OwnedCounts owned = new OwnedCounts(BUCKETS, 1);
+    private final OwnedCounts owned = new OwnedCounts(BUCKETS, BUSY_THREADS);
     private final AtomicLongArray shared = new AtomicLongArray(BUCKETS);
 
     void record(final long ns) {
+        record(ns, 1);
+    }
+
+    void record(final long ns, final int count) {
         final int bucket = bucketOf(Math.max(0, Math.min(ns, MAX_NS)));
-        if (!owned.tryAdd(bucket, 1)) {
-            shared.incrementAndGet(bucket);
+        if (!owned.tryAdd(bucket, count)) {
+            shared.addAndGet(bucket, count);
         }
     }
 

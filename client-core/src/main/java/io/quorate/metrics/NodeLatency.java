@@ -5,7 +5,7 @@ package io.quorate.metrics;
  *
  * <p><b>Threads.</b> Thread-safe. Recording is lock-free and never throws.
  *
- * <p><b>Allocation.</b> Recording allocates nothing in steady state. Footprint: up to 80 KB.
+ * <p><b>Allocation.</b> Recording allocates nothing in steady state. Footprint: 40 KB, and as much for each busy thread, up to four.
  */
 public final class NodeLatency {
 
@@ -30,6 +30,16 @@ public final class NodeLatency {
      */
     public void recordReply(final long ns) {
         replies.record(ns);
+    }
+
+    /**
+     * Records several replies that have taken the same time.
+     *
+     * @param ns that time
+     * @param count how many
+     */
+    public void recordReplies(final long ns, final int count) {
+        replies.record(ns, count);
     }
 
     /** {@return the latencies so far} */

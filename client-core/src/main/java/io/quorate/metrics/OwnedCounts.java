@@ -38,18 +38,32 @@ final class OwnedCounts {
     boolean tryAdd(final int index, final long amount) {
         final Thread current = Thread.currentThread();
         final int place = (int) current.getId() & (stripes.length - 1);
-        // A plain read is enough: only this thread can have stored a stripe that it owns.
-        final Stripe stripe = stripes[place];
-        if (stripe != null && stripe.owner == current) {
-            COUNT.setRelease(stripe.counts, index, stripe.counts[index] + amount);
+        if (tryAddAt(place, current, index, amount)) {
             return true;
         }
-        claimIfFree(place);
+        // A second choice, or an idle thread with a like id would leave an event loop without a stripe for good.
+        final int other = (place + stripes.length / 2) & (stripes.length - 1);
+        if (tryAddAt(other, current, index, amount)) {
+            return true;
+        }
+        if (!claimIfFree(place)) {
+            claimIfFree(other);
+        }
         return false;
     }
 
+    private boolean tryAddAt(final int place, final Thread current, final int index, final long amount) {
+        // A plain read is enough: only this thread can have stored a stripe that it owns.
+        final Stripe stripe = stripes[place];
+        if (stripe == null || stripe.owner != current) {
+            return false;
+        }
+        COUNT.setRelease(stripe.counts, index, stripe.counts[index] + amount);
+        return true;
+    }
+
     @SuppressWarnings("EmptyCatch") // without a stripe, the thread only counts more slowly
-    private void claimIfFree(final int place) {
+    private boolean claimIfFree(final int place) {
         final Stripe before = (Stripe) STRIPE.getAcquire(stripes, place);
         // The state is cheap to read. Whoever learns from isAlive that a thread has ended also sees all that it wrote.
         final boolean isFree =
@@ -62,6 +76,7 @@ final class OwnedCounts {
                 // It tries again later.
             }
         }
+        return isFree;
     }
 
     long sum(final int index) {

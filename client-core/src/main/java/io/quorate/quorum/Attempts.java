@@ -21,12 +21,15 @@ final class Attempts {
     /** A byte per replica: its next attempt number. */
     private long nextBytes;
 
+    private boolean hasBegunAny;
+
     void clear() {
         outstandingMasks = 0;
         storeMasks = 0;
         formerMasks = 0;
         openStoreMasks = 0;
         nextBytes = 0;
+        hasBegunAny = false;
     }
 
     boolean hasRoom(final int replica) {
@@ -43,12 +46,26 @@ final class Attempts {
         }
         nextBytes = (nextBytes & ~(ATTEMPT_MASK << shift)) | ((attempt + 1) & ATTEMPT_MASK) << shift;
         final long place = placeOf(replica, attempt);
+        hasBegunAny = true;
         outstandingMasks |= place;
         if (round.stores) {
             storeMasks |= place;
             openStoreMasks |= place;
         }
         return attempt;
+    }
+
+    boolean hasBegunAny() {
+        return hasBegunAny;
+    }
+
+    /** Registers attempt 0 for each of n replicas, before any other send. */
+    void beginFirst(final Round round, final int n) {
+        hasBegunAny = true;
+        outstandingMasks = (1L << n) - 1;
+        storeMasks = round.stores ? outstandingMasks : 0;
+        openStoreMasks = storeMasks;
+        nextBytes = Round.oneInBytes(n);
     }
 
     /** Removes a send. */

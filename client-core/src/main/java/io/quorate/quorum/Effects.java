@@ -1,5 +1,7 @@
 package io.quorate.quorum;
 
+import io.quorate.transport.ReplicaRequest;
+
 /**
  * The actions that a state machine requests. One implementation serves production and simulation, another exhaustive search.
  *
@@ -16,6 +18,20 @@ public interface Effects {
      * @param deadlineNs latest instant for the event
      */
     void send(int replica, int attempt, byte kind, long deadlineNs);
+
+    /**
+     * Like {@link #send} with attempt 0 for each replica, as the first sends of an operation.
+     *
+     * @param n the number of replicas
+     * @param kind of the requests
+     * @param versionMask the replicas that get a {@link ReplicaRequest#READ_VERSION} instead
+     * @param deadlineNs of all of them
+     */
+    default void sendFirst(final int n, final byte kind, final int versionMask, final long deadlineNs) {
+        for (int i = 0; i < n; i++) {
+            send(i, 0, (versionMask & 1 << i) == 0 ? kind : ReplicaRequest.READ_VERSION, deadlineNs);
+        }
+    }
 
     /**
      * Whether the retry budget allows a retry now. The budget limits the retries of all operations together, which would otherwise multiply the

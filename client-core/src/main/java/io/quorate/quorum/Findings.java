@@ -1,6 +1,7 @@
 package io.quorate.quorum;
 
 import io.quorate.transport.ReplicaReply;
+import java.util.Arrays;
 
 /**
  * The states that the replicas of a key have reported, and the newest of them: the candidate, which a get returns or a put replaces.
@@ -11,7 +12,16 @@ import io.quorate.transport.ReplicaReply;
  */
 final class Findings {
 
-    final Held[] held = new Held[OperationLimits.MAX_REPLICAS];
+    /** Never changed. */
+    private static final Held NOTHING = new Held();
+
+    /** Replicas that have reported exactly the candidate. Mostly all do, and then a reply only sets its bit. */
+    private int agreeMask;
+
+    /** Replicas whose state is in {@link #others}. */
+    private int otherMask;
+
+    private final Held[] others = new Held[OperationLimits.MAX_REPLICAS];
     /** The state that a get returns, or the newest that a put found before it. Its value is in {@link #value}. */
     final Held candidate = new Held();
 
@@ -28,12 +38,12 @@ final class Findings {
     ValueBuffer value = new ValueBuffer();
     private ValueBuffer newestValue = new ValueBuffer();
     /** Values of all replicas; filled only if timestamps cannot identify a value, see {@link #ownTimestamps}. */
-    private final ValueBuffer[] values = new ValueBuffer[OperationLimits.MAX_REPLICAS];
+    private ValueBuffer[] values = {};
 
     /** Whether {@link #values} may hold memory for {@link #release} to free. */
     private boolean keepsValues;
-    /** Number of replicas that may have state to clear. */
-    private int widest;
+    /** Whether {@link #fixed}, {@link #newest} or its value may have been used. */
+    private boolean hasConfirmed;
 
     /** Whether a replica keeps no writer ids, so that versions are compared without them. */
     boolean ignoreWriters;
@@ -45,27 +55,27 @@ final class Findings {
 
     Findings() {
         for (int i = 0; i < OperationLimits.MAX_REPLICAS; i++) {
-            held[i] = new Held();
-            values[i] = new ValueBuffer();
+            others[i] = new Held();
         }
     }
 
-    /** Clears everything, but touches only replicas that were used since the last call. */
-    void clear(final int replicaCount) {
-        for (int i = 0; i < widest; i++) {
-            held[i].clear();
-        }
+    /** Clears everything, but touches only what was used since the last call. */
+    void clear() {
+        agreeMask = 0;
+        otherMask = 0;
         if (keepsValues) {
             for (final ValueBuffer kept : values) {
                 kept.clear();
             }
         }
-        widest = replicaCount;
+
         candidate.clear();
-        fixed.clear();
-        newest.clear();
         value.clear();
-        newestValue.clear();
+        if (hasConfirmed) {
+            fixed.clear();
+            newest.clear();
+            newestValue.clear();
+        }
         candidateReplica = 0;
         ignoreWriters = false;
         ownTimestamps = false;
@@ -82,7 +92,12 @@ final class Findings {
     /** Frees the memory of large values; {@link #clear} must follow. */
     void release(final int largestKeptBytes) {
         value.release(largestKeptBytes);
-        newestValue.release(largestKeptBytes);
+        if (hasConfirmed) {
+            hasConfirmed = false;
+            fixed.clear();
+            newest.clear();
+            newestValue.release(largestKeptBytes);
+        }
         if (keepsValues) {
             keepsValues = false;
             for (final ValueBuffer kept : values) {
@@ -105,16 +120,54 @@ final class Findings {
     }
 
     ValueBuffer valueOf(final int replica) {
+        if (values.length == 0) {
+            final ValueBuffer[] made = new ValueBuffer[OperationLimits.MAX_REPLICAS];
+            Arrays.setAll(made, i -> new ValueBuffer());
+            values = made;
+        }
         keepsValues = true;
         return values[replica];
     }
 
     /** Records a replica's state, if it is newer than the recorded one. */
     void learn(final int replica, final int result, final long timestamp, final long writerId) {
-        final Held known = held[replica];
-        if (!known.isKnown() || known.compareTo(result, timestamp, writerId, ignoreWriters) < 0) {
-            known.set(result, timestamp, writerId);
+        final int bit = 1 << replica;
+        if (((agreeMask | otherMask) & bit) != 0
+                && held(replica).compareTo(result, timestamp, writerId, ignoreWriters) >= 0) {
+            return;
         }
+        forget(replica);
+        if (result == Held.UNKNOWN) {
+            return;
+        }
+        if (candidate.timestamp == timestamp && candidate.writerId == writerId && candidate.result == result) {
+            agreeMask |= bit;
+        } else {
+            otherMask |= bit;
+            others[replica].set(result, timestamp, writerId);
+        }
+    }
+
+    void forget(final int replica) {
+        agreeMask &= ~(1 << replica);
+        otherMask &= ~(1 << replica);
+    }
+
+    /** What a replica has reported; valid until the next event. */
+    Held held(final int replica) {
+        if ((agreeMask & 1 << replica) != 0) {
+            return candidate;
+        }
+        return (otherMask & 1 << replica) != 0 ? others[replica] : NOTHING;
+    }
+
+    private void setCandidate(final int result, final long timestamp, final long writerId) {
+        for (int rest = agreeMask; rest != 0; rest &= rest - 1) {
+            others[Integer.numberOfTrailingZeros(rest)].set(candidate.result, candidate.timestamp, candidate.writerId);
+        }
+        otherMask |= agreeMask;
+        agreeMask = 0;
+        candidate.set(result, timestamp, writerId);
     }
 
     /**
@@ -142,12 +195,13 @@ final class Findings {
     void nominate(
             final int replica, final int result, final long timestamp, final long writerId, final ReplicaReply reply) {
         value.copyFrom(reply.bytes(), reply.valueOffset(), reply.valueLength());
-        candidate.set(result, timestamp, writerId);
+        setCandidate(result, timestamp, writerId);
         candidateReplica = replica;
     }
 
     /** Fixes the candidate as the state that phase 2 writes. */
     void fix() {
+        hasConfirmed = true;
         fixed.set(candidate.result, candidate.timestamp, candidate.writerId);
     }
 
@@ -161,8 +215,11 @@ final class Findings {
 
     /** Replaces the candidate, once it is no longer needed, with the state from {@link #keepNewest}, so that read repair spreads that. */
     void promoteNewest() {
+        if (!hasConfirmed) {
+            return;
+        }
         if (newest.isKnown() && candidate.compareTo(newest, ignoreWriters) < 0) {
-            candidate.set(newest.result, newest.timestamp, newest.writerId);
+            setCandidate(newest.result, newest.timestamp, newest.writerId);
             final ValueBuffer before = value;
             value = newestValue;
             newestValue = before;
@@ -171,57 +228,42 @@ final class Findings {
     }
 
     /** Bit mask of the replicas that have reported the candidate or something older. */
-    int votes(final int n) {
-        int mask = 0;
-        for (int i = 0; i < n; i++) {
-            if (held[i].isKnown() && held[i].compareTo(candidate, ignoreWriters) <= 0) {
-                mask |= 1 << i;
-            }
-        }
-        return mask;
+    int votes() {
+        return (agreeMask | otherMask) & ~ahead();
     }
 
     /** Bit mask of the replicas that have reported something newer than the candidate. */
-    int ahead(final int n) {
-        int mask = 0;
-        for (int i = 0; i < n; i++) {
-            if (held[i].compareTo(candidate, ignoreWriters) > 0) {
-                mask |= 1 << i;
-            }
-        }
-        return mask;
+    int ahead() {
+        return othersWith(1);
     }
 
     /** Bit mask of the replicas that have reported or acknowledged the candidate or something newer. */
-    int holders(final int n) {
+    int holders() {
+        return ownTimestamps ? withEqualValue() : (agreeMask | otherMask) & ~othersWith(-1);
+    }
+
+    /** Bit mask of replicas that reported something older than the candidate; 0 if repair would be unsound. */
+    int staleReplicas() {
+        return otherMask == 0 || ownTimestamps || candidate.result <= ReplicaReply.ABSENT ? 0 : othersWith(-1);
+    }
+
+    /** Bit mask of the replicas whose state is newer (1) or older (-1) than the candidate. */
+    private int othersWith(final int order) {
         int mask = 0;
-        for (int i = 0; i < n; i++) {
-            if (holdsCandidate(i)) {
+        for (int rest = otherMask; rest != 0; rest &= rest - 1) {
+            final int i = Integer.numberOfTrailingZeros(rest);
+            if (Integer.signum(others[i].compareTo(candidate, ignoreWriters)) == order) {
                 mask |= 1 << i;
             }
         }
         return mask;
     }
 
-    private boolean holdsCandidate(final int replica) {
-        final Held known = held[replica];
-        if (!known.isKnown()) {
-            return false;
-        }
-        if (ownTimestamps) {
-            return known.result == candidate.result && values[replica].contentEquals(value);
-        }
-        return known.compareTo(candidate, ignoreWriters) >= 0;
-    }
-
-    /** Bit mask of replicas that reported something older than the candidate; 0 if repair would be unsound. */
-    int staleReplicas(final int n) {
-        if (ownTimestamps || candidate.result <= ReplicaReply.ABSENT) {
-            return 0;
-        }
+    private int withEqualValue() {
         int mask = 0;
-        for (int i = 0; i < n; i++) {
-            if (held[i].isKnown() && held[i].compareTo(candidate, ignoreWriters) < 0) {
+        for (int rest = agreeMask | otherMask; rest != 0; rest &= rest - 1) {
+            final int i = Integer.numberOfTrailingZeros(rest);
+            if (held(i).result == candidate.result && valueOf(i).contentEquals(value)) {
                 mask |= 1 << i;
             }
         }

@@ -104,7 +104,7 @@ public final class GetMachine implements QuorumMachine {
         if (op.planned) {
             if (!op.candidateFixed) {
                 // A replica that is asked for the value of its version votes with what it holds by then.
-                found.held[replica].clear();
+                found.forget(replica);
             }
             if (result == ReplicaReply.VALUE && op.read.asksVersion(replica)) {
                 found.learn(replica, result, timestamp, writerId);
@@ -157,11 +157,11 @@ public final class GetMachine implements QuorumMachine {
     /** Returns true once a planned get has enough votes. Until then, asks for more, or fails if none can come. */
     private static boolean awaitVotes(final OperationState op, final Effects out) {
         final Quorums quorums = op.sender.quorums;
-        final int votes = op.found.votes(op.n);
+        final int votes = op.found.votes();
         if (quorums.areMet(votes, op.required)) {
             return true;
         }
-        final int ahead = op.found.ahead(op.n);
+        final int ahead = op.found.ahead();
         op.plan.askEnough(op, votes, ahead, out);
         op.sender.resend(op.read, ReplicaRequest.READ, votes | (ahead & op.read.versionMask), op.required, out);
         final int open = op.read.openMask();
@@ -174,17 +174,18 @@ public final class GetMachine implements QuorumMachine {
 
     private static void fixCandidate(final OperationState op, final Effects out) {
         op.candidateFixed = true;
-        op.found.fix();
+
         if (op.found.candidate.result == ReplicaReply.ABSENT) {
-            op.confirmed = !op.found.ownTimestamps || op.isHeldByEnough(op.found.holders(op.n));
+            op.confirmed = !op.found.ownTimestamps || op.isHeldByEnough(op.found.holders());
             op.decide(Decision.OK, out);
             return;
         }
-        op.confirmed = op.isHeldByEnough(op.found.holders(op.n));
+        op.confirmed = op.isHeldByEnough(op.found.holders());
         if (op.confirmed || op.eventual || op.found.ownTimestamps) {
             op.decide(Decision.OK, out);
             return;
         }
+        op.found.fix();
         if (op.planned) {
             // They may hold the candidate already, which is the only hope of a client that may not write.
             op.plan.askRest(op, out);
@@ -195,7 +196,7 @@ public final class GetMachine implements QuorumMachine {
     }
 
     private static void confirm(final OperationState op, final Effects out) {
-        final int holders = op.found.holders(op.n);
+        final int holders = op.found.holders();
         if (op.isHeldByEnough(holders)) {
             op.confirmed = true;
             op.decide(Decision.OK, out);

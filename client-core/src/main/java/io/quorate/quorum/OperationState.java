@@ -96,7 +96,7 @@ public final class OperationState {
         confirmCount = confirmReplicaCount;
         read.clear();
         store.clear();
-        found.clear(replicaCount);
+        found.clear();
         votes.clear();
         planned = false;
         candidateFixed = false;
@@ -192,7 +192,7 @@ public final class OperationState {
 
     /** {@return bit mask of the replicas that have told a get of a newer version than any whose value it has} */
     public int replicasAhead() {
-        return planned ? found.ahead(n) : 0;
+        return planned ? found.ahead() : 0;
     }
 
     /** Marks this write as a retry of an in-doubt one: whatever its outcome, it may already have been applied. */
@@ -247,7 +247,7 @@ public final class OperationState {
      * @return false if another replica has already answered from the same store
      */
     public boolean admitVote(final int replica, final long high, final long low) {
-        return votes.admit(replica, n, high, low);
+        return votes.admit(replica, high, low);
     }
 
     /**
@@ -286,10 +286,12 @@ public final class OperationState {
     }
 
     /**
-     * {@return the latest instant at which an operation that has waited in the client may begin} Call it before the wait.
+     * Moves the deadline of an operation that has not begun.
+     *
+     * @param instantNs the new one
      */
-    public long latestBeginNs() {
-        return OperationLimits.latestBeginNs(sender.nowNs, sender.deadlineNs);
+    public void deadlineNs(final long instantNs) {
+        sender.deadlineNs = instantNs;
     }
 
     /**
@@ -347,12 +349,12 @@ public final class OperationState {
      * @param replica index in the preference list
      */
     public Held held(final int replica) {
-        return found.held[replica];
+        return found.held(replica);
     }
 
     /** {@return bit mask of replicas that reported something older than the newest state seen; 0 if repair would be unsound} */
     public int staleReplicas() {
-        return found.staleReplicas(n);
+        return found.staleReplicas();
     }
 
     /** {@return the version that a put or delete stores, and what it learnt} */
@@ -387,8 +389,8 @@ public final class OperationState {
 
     /** {@return the number of replies or acks so far; for a get with a fixed candidate, of replicas that hold it} */
     public int got() {
-        final int answered = planned ? found.votes(n) : (write.storing ? store : read).mask(Round.ANSWERED);
-        final int counted = candidateFixed ? found.holders(n) : answered;
+        final int answered = planned ? found.votes() : (write.storing ? store : read).mask(Round.ANSWERED);
+        final int counted = candidateFixed ? found.holders() : answered;
         return needed() - sender.quorums.missing(counted, needed());
     }
 
@@ -444,9 +446,7 @@ public final class OperationState {
 
     /** Sends the first request of a round to every replica. */
     void askAll(final Round round, final byte kind, final Effects out) {
-        for (int i = 0; i < n; i++) {
-            sender.ask(round, i, kind, out);
-        }
+        sender.askAll(round, n, kind, out);
     }
 
     /** Handles a send that ended without an answer. */

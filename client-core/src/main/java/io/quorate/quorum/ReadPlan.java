@@ -69,6 +69,19 @@ public final class ReadPlan {
         pauseNs = firstPauseNs;
     }
 
+    /**
+     * {@return bit mask of the replicas that a get of only a quorum leaves out, by their costs}
+     *
+     * @param op the get
+     */
+    public int spared(final OperationState op) {
+        int rest = (1 << op.n) - 1;
+        for (int i = 0; i < quorum(op) && rest != 0; i++) {
+            rest &= ~(1 << cheapest(rest));
+        }
+        return rest;
+    }
+
     void postpone(final long delayNs) {
         hedgeAtNs += delayNs;
     }
@@ -79,7 +92,13 @@ public final class ReadPlan {
         hedged = !asksOneValue && wanted(op) >= op.n;
         lastChanceNs = sender.nowNs + Math.min(sender.attemptTimeoutNs, sender.deadlineNs - sender.nowNs) / 2;
         out.wakeAt(hedged ? sender.deadlineNs : nextTryNs());
-        askEnough(op, 0, 0, out);
+        if (asksAll && asksOneValue) {
+            final int all = op.read.idleMask(op.n);
+            op.read.versionMask = all & ~(1 << cheapest(all));
+            op.askAll(op.read, ReplicaRequest.READ, out);
+        } else {
+            askEnough(op, 0, 0, out);
+        }
     }
 
     boolean asksOneValue() {
@@ -157,9 +176,10 @@ public final class ReadPlan {
 
     /** The number of replies that decide the get if they agree. */
     private int wanted(final OperationState op) {
-        if (asksAll) {
-            return op.n;
-        }
+        return asksAll ? op.n : quorum(op);
+    }
+
+    private static int quorum(final OperationState op) {
         return op.eventual ? op.required : Math.max(op.required, op.confirmCount);
     }
 
@@ -183,7 +203,7 @@ public final class ReadPlan {
         int best = cheapest(replicas);
         for (int rest = replicas; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
-            final int order = found.held[replica].compareTo(found.held[best], false);
+            final int order = found.held(replica).compareTo(found.held(best), false);
             if (order > 0 || (order == 0 && costs[replica] < costs[best])) {
                 best = replica;
             }

@@ -77,6 +77,17 @@ final class Round {
         versionMask &= others;
     }
 
+    /** Notes the first send to each of n replicas, which are all idle. */
+    void askFirst(final int n) {
+        begunMask = (1 << n) - 1;
+        statusMasks = (long) begunMask << (ASKED * Byte.SIZE);
+        sendBytes = oneInBytes(n);
+    }
+
+    static long oneInBytes(final int count) {
+        return IN_EVERY_BYTE & ((1L << (count * Byte.SIZE)) - 1);
+    }
+
     void set(final int replica, final int status) {
         statusMasks = (statusMasks & ~(IN_EVERY_BYTE << replica)) | 1L << (status * Byte.SIZE + replica);
         begunMask |= 1 << replica;

@@ -36,6 +36,10 @@ final class Sender {
     /** Replicas that are checked for silence at their {@link #checkAtNs}. */
     private int watchedMask;
 
+    /** The instant of all that are not in {@link #apartMask}: first sends leave together, and need not touch the array. */
+    private long commonCheckAtNs;
+
+    private int apartMask;
     private final long[] checkAtNs = new long[OperationLimits.MAX_REPLICAS];
 
     /** Replicas that were found silent since their latest send. */
@@ -109,6 +113,23 @@ final class Sender {
         return nowNs - deadlineNs >= 0;
     }
 
+    /** Like {@link #ask} for each replica. The first sends of an operation are alike, so their bookkeeping is done once. */
+    void askAll(final Round round, final int n, final byte kind, final Effects out) {
+        if (attempts.hasBegunAny()) {
+            for (int i = 0; i < n; i++) {
+                ask(round, i, kind, out);
+            }
+            return;
+        }
+        attempts.beginFirst(round, n);
+        round.askFirst(n);
+        if (watch(0, out)) {
+            watchedMask = (1 << n) - 1;
+            apartMask = 0;
+        }
+        out.sendFirst(n, kind, round.versionMask, deadlineNs);
+    }
+
     /** Sends one request of a round to a replica. */
     void ask(final Round round, final int replica, final byte kind, final Effects out) {
         if (!attempts.hasRoom(replica)) {
@@ -124,7 +145,7 @@ final class Sender {
                 && round.sends(replica) < maxSends
                 && out.mayLose(replica);
         final byte asked = round.asksVersion(replica) ? ReplicaRequest.READ_VERSION : kind;
-        out.send(replica, attempt, asked, isCut ? checkAtNs[replica] : deadlineNs);
+        out.send(replica, attempt, asked, isCut ? checkAtNs(replica) : deadlineNs);
     }
 
     /** Plans the next check of a replica for silence. Returns false if the deadline comes first. */
@@ -134,10 +155,22 @@ final class Sender {
             watchedMask &= ~(1 << replica);
             return false;
         }
+        if (watchedMask == 0) {
+            commonCheckAtNs = atNs;
+        }
+        if (atNs == commonCheckAtNs) {
+            apartMask &= ~(1 << replica);
+        } else {
+            apartMask |= 1 << replica;
+            checkAtNs[replica] = atNs;
+        }
         watchedMask |= 1 << replica;
-        checkAtNs[replica] = atNs;
         out.wakeAt(atNs);
         return true;
+    }
+
+    private long checkAtNs(final int replica) {
+        return (apartMask & 1 << replica) == 0 ? commonCheckAtNs : checkAtNs[replica];
     }
 
     /** Handles the replicas that have been silent for an attempt timeout; {@link #resend} must follow. */
@@ -147,8 +180,8 @@ final class Sender {
             if (!attempts.isAnyOutstanding(replica)) {
                 continue;
             }
-            if (checkAtNs[replica] - nowNs > 0) {
-                out.wakeAt(checkAtNs[replica]);
+            if (checkAtNs(replica) - nowNs > 0) {
+                out.wakeAt(checkAtNs(replica));
             } else if (!out.isSilent(replica)) {
                 watch(replica, out);
             } else if (stopped) {

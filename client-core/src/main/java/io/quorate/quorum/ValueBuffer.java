@@ -21,6 +21,9 @@ public final class ValueBuffer {
     private ByteBuffer view = EMPTY_VIEW;
     private int length;
 
+    /** That of the array, which is in another cache line. */
+    private int capacity;
+
     /**
      * Grows if needed and sets the length. The content is undefined.
      *
@@ -28,7 +31,7 @@ public final class ValueBuffer {
      * @return the array, at least that long
      */
     public byte[] resize(final int lengthBytes) {
-        if (data.length < lengthBytes) {
+        if (capacity < lengthBytes) {
             replace(new byte[grown(lengthBytes)]);
         }
         length = lengthBytes;
@@ -41,19 +44,20 @@ public final class ValueBuffer {
      * @param lengthBytes capacity needed, in bytes
      */
     public void reserve(final int lengthBytes) {
-        if (data.length < lengthBytes) {
+        if (capacity < lengthBytes) {
             replace(Arrays.copyOf(data, grown(lengthBytes)));
         }
     }
 
     private int grown(final int lengthBytes) {
-        return Math.max(lengthBytes, Math.min(2 * data.length, LARGEST_STEP_BYTES));
+        return Math.max(lengthBytes, Math.min(2 * capacity, LARGEST_STEP_BYTES));
     }
 
     /** Changes nothing if memory runs out. */
     private void replace(final byte[] newData) {
         view = ByteBuffer.wrap(newData);
         data = newData;
+        capacity = newData.length;
     }
 
     /**
@@ -67,6 +71,11 @@ public final class ValueBuffer {
         source.get(offset, resize(lengthBytes), 0, lengthBytes);
     }
 
+    /** {@return the size of its memory, in bytes} */
+    public int capacity() {
+        return capacity;
+    }
+
     /** Empties the buffer. */
     public void clear() {
         length = 0;
@@ -78,7 +87,8 @@ public final class ValueBuffer {
      * @param largestKeptBytes largest capacity to keep, in bytes
      */
     public void release(final int largestKeptBytes) {
-        if (data.length > largestKeptBytes) {
+        if (capacity > largestKeptBytes) {
+            capacity = 0;
             data = EMPTY;
             view = EMPTY_VIEW;
         }

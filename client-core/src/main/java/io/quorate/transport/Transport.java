@@ -46,6 +46,18 @@ public interface Transport extends AutoCloseable {
         return null;
     }
 
+    /**
+     * Gives access to an optional interface of this transport. A transport that wraps another should pass the call on:
+     * the client then runs its operations on the event loops of the direct transport, which is faster.
+     *
+     * @param <T> the interface
+     * @param type its class
+     * @return null if the transport does not have it
+     */
+    default <T> @Nullable T unwrap(final Class<T> type) {
+        return null;
+    }
+
     /** Closes every connection, fails pending sends, and stops the threads. Idempotent. */
     @Override
     void close();

@@ -1,7 +1,6 @@
 package io.quorate.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -64,11 +63,12 @@ class BurstTest {
         final boolean second = CompletableFuture.supplyAsync(() -> {
                     final boolean mine = rig.engine().beginBurst();
                     rig.get("elsewhere");
+                    rig.engine().endBurst();
                     return mine;
                 })
                 .join();
 
-        assertFalse(second, "two bursts at a time");
+        assertTrue(second, "each thread has a burst of its own");
         for (final FakePeer peer : peers) {
             assertEquals(FLUSHES_OF_THE_START + 1, peer.flushes.get());
         }

@@ -40,6 +40,7 @@ class EngineAllocationTest {
     private QuorumEngine engine;
     private EngineConfig.Reads reads = EngineConfig.Reads.DEFAULT;
     private long decided;
+    private long lastId;
     private long failed;
     private final DecisionHandler handler = (view, attachment) -> {
         decided++;
@@ -143,7 +144,7 @@ class EngineAllocationTest {
         transport.hold = true;
         assertEquals(0, AllocationMeter.bytesPerThousandCalls(i -> {
             begin(OperationKind.GET);
-            engine.slots().getIfMade(0).tick();
+            engine.shards().tick(lastId);
             transport.answerHeld();
             return decided;
         }));
@@ -168,7 +169,7 @@ class EngineAllocationTest {
 
     private long begin(final OperationKind kind) {
         final boolean isPut = kind == OperationKind.PUT;
-        engine.begin(
+        lastId = engine.begin(
                 kind,
                 KEY,
                 0,

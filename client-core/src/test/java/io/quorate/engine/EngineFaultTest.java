@@ -6,7 +6,7 @@ import static io.quorate.transport.FakeReply.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.quorate.engine.internal.slot.SlotEvents;
+import io.quorate.engine.internal.slot.Slot;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -122,8 +122,8 @@ class EngineFaultTest {
     @Test
     void shouldCancelAndDisownWhenGenerationsHaveWrapped() throws ReflectiveOperationException {
         rig.limits(10, 1 << 20, 2).start();
-        final VarHandle generation = MethodHandles.privateLookupIn(SlotEvents.class, MethodHandles.lookup())
-                .findVarHandle(SlotEvents.class, "generation", int.class);
+        final VarHandle generation = MethodHandles.privateLookupIn(Slot.class, MethodHandles.lookup())
+                .findVarHandle(Slot.class, "generation", int.class);
         for (final int from : new int[] {1, 1 << 30, Integer.MAX_VALUE - 2}) {
             for (int i = 0; i < 5; i++) {
                 final Outcome outcome = rig.get(KEY);
@@ -131,7 +131,7 @@ class EngineFaultTest {
                 outcome.failure(OperationCancelledException.class);
                 rig.replicas(KEY).forEach(peer -> peer.next().reply(absent()));
                 if (i == 0) {
-                    generation.setVolatile(rig.engine().slots().getIfMade(0), from);
+                    generation.setVolatile(rig.engine().slots().find(0), from);
                 }
             }
         }

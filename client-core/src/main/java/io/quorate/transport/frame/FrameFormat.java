@@ -100,6 +100,9 @@ public final class FrameFormat {
     private static final VarHandle INT = MethodHandles.byteBufferViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    private static final VarHandle LONG_OF_ARRAY =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private FrameFormat() {}
 
     static int getUnsignedShort(final ByteBuffer buffer, final int at) {
@@ -124,5 +127,9 @@ public final class FrameFormat {
 
     static void putLong(final ByteBuffer buffer, final int at, final long value) {
         LONG.set(buffer, at, value);
+    }
+
+    static void putLong(final byte[] array, final int at, final long value) {
+        LONG_OF_ARRAY.set(array, at, value);
     }
 }

@@ -28,6 +28,7 @@ abstract class FrameReader {
 
     private int entryBytes;
     private int maxEntryBytes;
+    private byte kind;
 
     FrameReader(final byte type, final int headerBytes, final boolean mayBeLarge) {
         this.type = type;
@@ -101,6 +102,7 @@ abstract class FrameReader {
         entry = next;
         entryBytes = length;
         next += length;
+        kind = byteAt(FrameFormat.ENTRY_KIND);
         final String flaw = flaw();
         if (flaw != null) {
             refuseTheRest();
@@ -133,7 +135,8 @@ abstract class FrameReader {
     }
 
     final byte entryKind() {
-        return byteAt(FrameFormat.ENTRY_KIND);
+        Objects.checkIndex(FrameFormat.ENTRY_KIND, entryBytes);
+        return kind;
     }
 
     // Fields of the current entry. In an entry that is too short, a field's offset would hit the next entry, so each

@@ -19,6 +19,11 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
     private long incarnationHigh;
     private long incarnationLow;
     private int headerBytes;
+
+    /** The current entry's version, which the engine reads several times. */
+    private long timestamp;
+
+    private long writerId;
     private boolean isLarge;
 
     /** Creates a reader without a frame. */
@@ -78,6 +83,10 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
         if (entryBytes() < headerBytes) {
             return tooShort(headerBytes);
         }
+        if (hasVersion()) {
+            timestamp = longAt(FrameFormat.REPLY_TIMESTAMP);
+            writerId = longAt(FrameFormat.REPLY_WRITER_ID);
+        }
         if (isStore()) {
             final int previous = previous();
             return previous < PREVIOUS_UNKNOWN || previous > TOMBSTONE
@@ -135,12 +144,12 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
 
     @Override
     public long timestamp() {
-        return longAt(FrameFormat.REPLY_TIMESTAMP);
+        return hasVersion() ? timestamp : longAt(FrameFormat.REPLY_TIMESTAMP);
     }
 
     @Override
     public long writerId() {
-        return longAt(FrameFormat.REPLY_WRITER_ID);
+        return hasVersion() ? writerId : longAt(FrameFormat.REPLY_WRITER_ID);
     }
 
     @Override
@@ -191,6 +200,10 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
     @Override
     public int valueLength() {
         return entryBytes() - headerBytes;
+    }
+
+    private boolean hasVersion() {
+        return entryBytes() >= FrameFormat.READ_REPLY_HEADER_BYTES;
     }
 
     private boolean isStore() {

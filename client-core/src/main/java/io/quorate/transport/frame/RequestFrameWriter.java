@@ -15,6 +15,51 @@ public final class RequestFrameWriter {
 
     private RequestFrameWriter() {}
 
+    /** A request that keeps its own entry up to date, so that each of its sends needs only one copy. */
+    public abstract static class Encoded implements ReplicaRequest {
+        /** Where the key starts in the entry. The value follows it. */
+        protected static final int KEY_OFFSET = FrameFormat.REQUEST_HEADER_BYTES;
+
+        private static final byte[] NO_ENTRY = {};
+
+        private byte[] entry = NO_ENTRY;
+        private int length;
+
+        /** Creates a request that must {@link #encode} before its first send. */
+        protected Encoded() {}
+
+        /**
+         * Writes all fields but the kind and the roster, which may differ between sends.
+         *
+         * @param bytes has key and value at {@link #KEY_OFFSET}
+         */
+        protected final void encode(final byte[] bytes) {
+            if (entry != bytes) {
+                entry = bytes;
+            }
+            length = KEY_OFFSET + keyLength() + valueLength();
+            fields(this, length, bytes, 0);
+        }
+
+        /** Lets go of the bytes. */
+        protected final void forgetEntry() {
+            entry = NO_ENTRY;
+        }
+
+        /**
+         * Like {@link RequestFrameWriter#entry}.
+         *
+         * @param callId the client's id for the call
+         * @param to the array
+         * @param at the entry's offset
+         */
+        public final void copyTo(final long callId, final byte[] to, final int at) {
+            System.arraycopy(entry, 0, to, at, length);
+            to[at + FrameFormat.ENTRY_KIND] = kind();
+            fieldsOfSend(callId, roster(), to, at);
+        }
+    }
+
     /**
      * Writes the header of a frame.
      *
@@ -34,6 +79,9 @@ public final class RequestFrameWriter {
      *     entry cannot express its flags or kind
      */
     public static long entryLength(final ReplicaRequest request) {
+        if (request instanceof Encoded encoded) {
+            return encoded.length;
+        }
         // A key longer than the 16-bit length field makes the entry too large anyway.
         return request.kind() == FrameFormat.KIND_CANCEL || (request.flags() & ~MAX_FLAGS) != 0
                 ? Long.MAX_VALUE
@@ -73,6 +121,34 @@ public final class RequestFrameWriter {
             to.put(key + keyLength, request.bytes(), request.valueOffset(), valueLength);
         }
         return length;
+    }
+
+    /** Word by word into an array, which needs far fewer checks than field by field into a buffer. */
+    private static void fields(final ReplicaRequest request, final int length, final byte[] to, final int at) {
+        FrameFormat.putLong(
+                to,
+                at + FrameFormat.ENTRY_LENGTH,
+                length
+                        | inWord(FrameFormat.ENTRY_KIND, Byte.toUnsignedInt(request.kind()))
+                        | inWord(FrameFormat.REQUEST_FLAGS, request.flags() & MAX_FLAGS)
+                        | inWord(FrameFormat.REQUEST_KEY_LENGTH, request.keyLength()));
+
+        FrameFormat.putLong(to, at + FrameFormat.REQUEST_RING_EPOCH, request.ringEpoch());
+        FrameFormat.putLong(to, at + FrameFormat.REQUEST_TIMESTAMP, request.timestamp());
+        FrameFormat.putLong(to, at + FrameFormat.REQUEST_WRITER_ID, request.writerId());
+        FrameFormat.putLong(to, at + FrameFormat.REQUEST_ID, request.requestId());
+    }
+
+    private static void fieldsOfSend(final long callId, final int roster, final byte[] to, final int at) {
+        FrameFormat.putLong(to, at + FrameFormat.ENTRY_CALL_ID, callId);
+        FrameFormat.putLong(
+                to,
+                at + FrameFormat.REQUEST_TIMEOUT_US,
+                FrameFormat.TIMEOUT_MAX_US | inWord(FrameFormat.REQUEST_ROSTER, roster));
+    }
+
+    private static long inWord(final int fieldOffset, final long value) {
+        return value << (fieldOffset % Long.BYTES * Byte.SIZE);
     }
 
     /**

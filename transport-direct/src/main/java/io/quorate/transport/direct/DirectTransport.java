@@ -9,10 +9,13 @@ import io.quorate.transport.Transport;
 import io.quorate.transport.direct.internal.dial.Dialer;
 import io.quorate.transport.direct.internal.loop.DirectConnection;
 import io.quorate.transport.direct.internal.loop.EventLoop;
+import io.quorate.transport.direct.internal.loop.NodeConnections;
+import io.quorate.transport.internal.LentLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +85,15 @@ public final class DirectTransport implements Transport {
     @Override
     public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
         final EventLoop loop = loops.get(Math.floorMod(opened.getAndIncrement(), loops.size()));
-        return DirectConnection.open(node, listener, loop, dialer, options);
+        return loops.size() == 1
+                ? DirectConnection.open(node, listener, loop, dialer, options)
+                : new NodeConnections(
+                        loops, loop, listener, (own, told) -> DirectConnection.open(node, told, own, dialer, options));
+    }
+
+    @Override
+    public <T> @Nullable T unwrap(final Class<T> type) {
+        return type == LentLoop.Group.class ? type.cast(new LentLoop.Group(loops)) : null;
     }
 
     @Override

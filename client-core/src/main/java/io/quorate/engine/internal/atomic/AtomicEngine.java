@@ -2,13 +2,13 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
-import io.quorate.engine.internal.operation.Burst;
 import io.quorate.engine.internal.operation.Entrance;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.Shards;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
@@ -53,7 +53,7 @@ public final class AtomicEngine {
             final LongConsumer onTimeout,
             final PhaseStart phases,
             final Stamps stamps,
-            final Burst burst,
+            final Shards shards,
             final OperationAccounting accounting,
             final ClientMetrics metrics,
             final GuardedListener listener) {
@@ -69,7 +69,7 @@ public final class AtomicEngine {
         final BallotSource ballots = new BallotSource(env, stamps);
         final Answers answers = new Answers(env, inFlight, ballots, accounting, listener);
         this.lanes = new Lanes(
-                env, phases, ballots, answers, burst, metrics, fault -> listener.onFault("an atomic key", fault));
+                env, phases, ballots, answers, shards, metrics, fault -> listener.onFault("an atomic key", fault));
     }
 
     /** Starts a get. The key must never change. */

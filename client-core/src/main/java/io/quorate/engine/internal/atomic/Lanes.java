@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
-import io.quorate.engine.internal.operation.Burst;
 import io.quorate.engine.internal.operation.PhaseStart;
+import io.quorate.engine.internal.slot.Shards;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -48,7 +48,7 @@ final class Lanes {
     private final RoundTrip reads = new RoundTrip();
 
     private final RoundTrip writes = new RoundTrip();
-    private final Burst burst;
+    private final Shards shards;
     private final Map<ByteBuffer, Lane> writing = new LinkedHashMap<>();
     private final Set<Lane> reading = new LinkedHashSet<>();
 
@@ -65,14 +65,14 @@ final class Lanes {
             final PhaseStart phases,
             final BallotSource ballots,
             final Answers answers,
-            final Burst burst,
+            final Shards shards,
             final ClientMetrics metrics,
             final Consumer<Throwable> onFault) {
         this.env = env;
         this.phases = phases;
         this.ballots = ballots;
         this.answers = answers;
-        this.burst = burst;
+        this.shards = shards;
         this.metrics = metrics;
         this.mailbox = new Mailbox(env, this::proceed, onFault);
         this.backlog = new Backlog(mailbox, answers);
@@ -135,7 +135,7 @@ final class Lanes {
     }
 
     private void proceed() {
-        final boolean hasBurst = due.size() > 1 && burst.begin();
+        final boolean hasBurst = due.size() > 1 && shards.beginBurst();
         try {
             for (Lane lane = nextDue(); lane != null; lane = nextDue()) {
                 lane.isDue = false;
@@ -146,7 +146,7 @@ final class Lanes {
             }
         } finally {
             if (hasBurst) {
-                burst.end();
+                shards.endBurst();
             }
         }
     }

@@ -11,6 +11,9 @@ public final class Correlation {
 
     public static final int MAX_SLOTS = 1 << 20;
 
+    /** The lowest bits of a generation name the shard that runs the operation. */
+    public static final int MAX_SHARDS = 32;
+
     private static final int ATTEMPT_BITS = 8;
     private static final int REPLICA_BITS = 3;
     private static final int SLOT_BITS = 20;
@@ -27,6 +30,20 @@ public final class Correlation {
     /** The id of an operation itself, without a replica; used to cancel it or to end its lingering. */
     public static long operation(final int generation, final int slot) {
         return (((long) generation << GENERATION_SHIFT) & Long.MAX_VALUE) | ((long) slot << SLOT_SHIFT);
+    }
+
+    /** The id of the operation that a send belongs to. */
+    public static long operationOf(final long correlationId) {
+        return correlationId & (-1L << SLOT_SHIFT);
+    }
+
+    /** The generation after one, on a shard. Never 0, so that no id is. */
+    public static int nextGeneration(final int generation, final int shard) {
+        return Math.max((generation | (MAX_SHARDS - 1)) + 1, MAX_SHARDS) | shard;
+    }
+
+    public static int shard(final long correlationId) {
+        return (int) (correlationId >>> GENERATION_SHIFT) & (MAX_SHARDS - 1);
     }
 
     static boolean isBackground(final long correlationId) {

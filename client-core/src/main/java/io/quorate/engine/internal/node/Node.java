@@ -15,6 +15,8 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.Transport;
+import io.quorate.transport.frame.ReplyFrameReader;
+import io.quorate.transport.internal.FrameListener;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,6 +50,9 @@ public final class Node {
     /** The same member at its former address, which is used until this connection is ready. */
     private volatile @Nullable Node former;
 
+    /** Whether it is the {@link #former} of another node, whose replies may then arrive here. */
+    private volatile boolean hasSuccessor;
+
     private volatile NodeLatency latency;
     private volatile boolean connected;
     private volatile boolean closed;
@@ -74,8 +79,8 @@ public final class Node {
     private volatile @Nullable String ringProblem;
     private final ProbeSchedule probes;
 
-    /** Whether it is in the current burst's list. Owned by the burst's owner. */
-    private boolean held;
+    /** For each shard, and only used by it: whether it has sent since its last flush. */
+    private final boolean[] isUnflushed = new boolean[Correlation.MAX_SHARDS];
 
     /** Opens the connection, but does not dial yet. */
     public Node(
@@ -107,6 +112,9 @@ public final class Node {
     /** Makes a new node that of a ring member. {@code before} is the member's node at its former address, if any. */
     public void becomeMember(final @Nullable Node before) {
         addresses.identify(descriptor.address(), descriptor.address());
+        if (before != null) {
+            before.hasSuccessor = true;
+        }
         former = before;
     }
 
@@ -147,17 +155,12 @@ public final class Node {
         return addresses.isSeed(descriptor.address());
     }
 
-    /** For a burst's owner: whether this node is in the burst's list. */
-    public boolean isHeld() {
-        return held;
+    public boolean isUnflushed(final int shard) {
+        return isUnflushed[shard];
     }
 
-    public void hold() {
-        held = true;
-    }
-
-    public void release() {
-        held = false;
+    public void markUnflushed(final int shard) {
+        isUnflushed[shard] = true;
     }
 
     public ReplicaConnection connection() {
@@ -172,15 +175,16 @@ public final class Node {
         final Node before = former;
         if (before != null && before.trust.isOpen() && !before.closed) {
             final int result = before.connection().send(correlationId, request, deadlineNs);
-            // Flush here, because bursts flush only the connection to the new address.
+            // Flush here, because shards flush only the connection to the new address.
             before.connection().flush();
             return result;
         }
         return closed ? ReplicaConnection.CLOSED : ReplicaConnection.NOT_CONNECTED;
     }
 
-    /** Flushes what was sent. Does not throw. */
-    public void flush() {
+    /** Flushes what a shard has sent. Does not throw. */
+    public void flush(final int shard) {
+        isUnflushed[shard] = false;
         try {
             connection().flush();
         } catch (final Throwable fault) {
@@ -440,9 +444,9 @@ public final class Node {
         }
     }
 
-    public void replied(final long nowNs, final long replyNs) {
-        latency.recordReply(replyNs);
-        answered(nowNs);
+    /** Records replies that have all taken the same time. */
+    public void recordReplies(final long replyNs, final int count) {
+        latency.recordReplies(replyNs, count);
     }
 
     /** Records an answer, even if it does not belong to an operation. */
@@ -561,7 +565,7 @@ public final class Node {
     }
 
     /** The connection to one address of the node, and its listener. Once it is replaced, its sends still end, but its state means nothing. */
-    private final class Route implements ReplicaListener {
+    private final class Route implements ReplicaListener, FrameListener {
         private final ReplicaConnection connection;
 
         Route(final NodeDescriptor to) {
@@ -569,11 +573,18 @@ public final class Node {
         }
 
         @Override
+        public @Nullable Replies onFrame(final ReplyFrameReader frame) {
+            return !hasSuccessor && trust.isFrom(frame.incarnationHigh(), frame.incarnationLow())
+                    ? replies.onFrame(Node.this)
+                    : null;
+        }
+
+        @Override
         public void onReply(final long correlationId, final ReplicaReply reply) {
             if (Correlation.isBackground(correlationId)) {
                 rings.onReply(Node.this, correlationId, reply);
-            } else if (!replies.onReply(correlationId, reply)) {
-                answered(env.nowNs());
+            } else {
+                replies.onReply(Node.this, correlationId, reply);
             }
         }
 
@@ -581,10 +592,8 @@ public final class Node {
         public void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
             if (Correlation.isBackground(correlationId)) {
                 rings.onFailure(Node.this, correlationId, code, detail);
-            } else if (!replies.onFailure(correlationId, fate, code, detail) && code == CODE_DEADLINE) {
-                // Its operation is gone, as is usual at high rates. The silence still counts.
-                final long nowNs = env.nowNs();
-                unanswered(nowNs, nowNs);
+            } else {
+                replies.onFailure(Node.this, correlationId, fate, code, detail);
             }
         }
 

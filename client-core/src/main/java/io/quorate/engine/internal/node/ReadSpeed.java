@@ -21,9 +21,22 @@ public final class ReadSpeed {
 
     private volatile long averageNs;
     private volatile boolean missing;
+    private boolean isSpared;
     private int fadesWhileMissing;
 
     ReadSpeed() {}
+
+    /** Whether the last get that could have asked the node has left it out. */
+    public boolean isSpared() {
+        return isSpared;
+    }
+
+    public void setSpared(final boolean spared) {
+        // Threads share the cache line for as long as nobody writes to it.
+        if (isSpared != spared) {
+            isSpared = spared;
+        }
+    }
 
     public void replied(final long replyNs) {
         final long current = averageNs;

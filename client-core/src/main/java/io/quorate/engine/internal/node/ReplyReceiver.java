@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.node;
 
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.internal.FrameListener;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReplyReceiver {
 
-    /** Returns false if the operation has stopped waiting, so that the node has to record the answer itself. */
-    boolean onReply(long correlationId, ReplicaReply reply);
+    /** A frame begins that is known to be from the store of this node; see {@link FrameListener}. */
+    FrameListener.@Nullable Replies onFrame(Node node);
 
-    /** Returns false if the operation has stopped waiting, so that the node has to record the failure itself. */
-    boolean onFailure(long correlationId, int fate, int code, @Nullable String detail);
+    void onReply(Node node, long correlationId, ReplicaReply reply);
+
+    void onFailure(Node node, long correlationId, int fate, int code, @Nullable String detail);
 }

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.node;
 
 import io.quorate.ring.RingSnapshot;
+import io.quorate.transport.Capabilities;
 
 /** A ring and the nodes behind its indices. Immutable and published as one reference; an operation keeps it to its end. */
 public final class Topology {
@@ -41,6 +42,30 @@ public final class Topology {
             count += node.isSick() ? 1 : 0;
         }
         return ring.replicaCount() - count < quorum;
+    }
+
+    /** Whether all replicas of a slot of the ring are healthy Quorate nodes, as a state machine assumes unless it is told. */
+    public boolean areUsual(final int ringSlot) {
+        for (int i = ring.replicaCount(ringSlot) - 1; i >= 0; i--) {
+            if (!isUsual(nodes[ring.replica(ringSlot, i)])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The same for all nodes. */
+    public boolean areAllUsual() {
+        for (final Node node : nodes) {
+            if (!isUsual(node)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isUsual(final Node node) {
+        return node.capabilities(quorate) == Capabilities.QUORATE_NODE && !node.isSick();
     }
 
     public boolean includes(final Node node) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Records which nodes answered an operation and when, for a {@link io.quorate.metrics.ReplyListener} or a
  * {@link io.quorate.metrics.TracingListener}. Slots have one only if there is such a listener.
  *
- * <p><b>Threads.</b> Not thread-safe; confined to the drainer of its slot. <b>Allocation.</b> None, except for operations that are followed.
+ * <p><b>Threads.</b> Not thread-safe; confined to the shard of its slot. <b>Allocation.</b> None, except for operations that are followed.
  */
 public final class ReplyTrace {
 

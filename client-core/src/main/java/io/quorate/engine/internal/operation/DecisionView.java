@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view of a decided operation that its handler gets.
  *
- * <p><b>Threads.</b> Valid only during the decision, for the drainer of the slot. <b>Allocation.</b> Only {@link #error()} of a failed
+ * <p><b>Threads.</b> Valid only during the decision, on the shard of the slot. <b>Allocation.</b> Only {@link #error()} of a failed
  * operation.
  */
 final class DecisionView implements OperationView {

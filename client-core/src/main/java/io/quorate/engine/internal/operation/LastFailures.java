@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The last failure of each replica of an operation, for its error message.
  *
- * <p><b>Threads.</b> Confined to the drainer of its slot. <b>Allocation.</b> None.
+ * <p><b>Threads.</b> Confined to the shard of its slot. <b>Allocation.</b> None.
  */
 final class LastFailures {
 

@@ -7,6 +7,7 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.ReplyMedian;
+import io.quorate.engine.internal.slot.Traffic;
 import io.quorate.error.ClockSkewException;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.NoNodesException;
@@ -20,12 +21,10 @@ import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.FlightEvents;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.Decision;
 import io.quorate.quorum.OperationState;
 import io.quorate.quorum.QuorumMachine;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
-import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +89,7 @@ public final class OperationAccounting {
         }
     }
 
-    /** Counts special kinds of sends. The slot itself counts {@link Counter#SENDS}, several at once. */
+    /** Counts special kinds of sends. {@link Traffic} counts all of them. */
     void sent(
             final Node node,
             final byte kind,
@@ -112,19 +111,19 @@ public final class OperationAccounting {
         }
     }
 
-    /** Handles a reply. The slot itself counts {@link Counter#REPLIES}, several at once. */
-    void replied(
-            final Node node,
-            final byte kind,
-            final byte operation,
-            final OperationState state,
-            final long sentNs,
-            final ReplicaReply reply,
-            final boolean isRetry) {
-        final long nowNs = state.nowNs();
-        final long replyNs = nowNs - sentNs;
-        node.replied(nowNs, replyNs);
+    /** Learns what is equal for the replies of one frame to requests that left together. */
+    void heard(final Node node, final long nowNs, final long replyNs, final long ringEpoch) {
+        node.answered(nowNs);
         median.record(replyNs);
+        final Topology current = topology.get();
+        if (current != null && ringEpoch > current.ring().epoch()) {
+            metrics.increment(Counter.STALE_EPOCHS);
+            node.knowsNewerRing();
+        }
+    }
+
+    /** Times the replies to the sends that {@link #sent} counts. */
+    void replied(final byte kind, final byte operation, final boolean isRetry, final long replyNs) {
         if (operation == OperationCodes.REPAIR) {
             metrics.recordRepair(replyNs);
         } else if (operation == OperationCodes.GET && kind == ReplicaRequest.REPAIR) {
@@ -132,22 +131,15 @@ public final class OperationAccounting {
         } else if (isRetry) {
             metrics.recordRetry(replyNs);
         }
-        if (state.decision() != Decision.NONE && operation != OperationCodes.REPAIR) {
-            metrics.increment(Counter.LATE_REPLIES);
-            if (!listener.isSilent()) {
-                listener.onLateReply(node.name(), replyNs);
-            }
-        }
+    }
+
+    /** Lets the client's clock follow a version that a node holds. */
+    void observe(final Node node, final long timestamp) {
         final HybridLogicalClock clock = stamps.clock();
-        if (Long.compareUnsigned(reply.timestamp(), clock.latest()) > 0 && !node.stampsItself()) {
-            if (!clock.observe(reply.timestamp(), wallMs())) {
-                metrics.increment(Counter.CLOCK_DRIFTS);
-            }
-        }
-        final Topology current = topology.get();
-        if (current != null && reply.ringEpoch() > current.ring().epoch()) {
-            metrics.increment(Counter.STALE_EPOCHS);
-            node.knowsNewerRing();
+        if (Long.compareUnsigned(timestamp, clock.latest()) > 0
+                && !node.stampsItself()
+                && !clock.observe(timestamp, wallMs())) {
+            metrics.increment(Counter.CLOCK_DRIFTS);
         }
     }
 

@@ -80,7 +80,7 @@ public final class OperationSetup {
     /** Sets the request fields that identify the operation and its sender. */
     void identify(final OutgoingRequest request, final long ringEpoch) {
         final long next = request.nextOwnId();
-        final long id = next % IDS_PER_BLOCK == 0 ? requestIds.getAndAdd(IDS_PER_BLOCK) : next;
+        final long id = (next & (IDS_PER_BLOCK - 1)) == 0 ? requestIds.getAndAdd(IDS_PER_BLOCK) : next;
         request.identity(ringEpoch, id, stamps.clock().writerId());
     }
 

@@ -11,8 +11,10 @@ import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.InFlight;
 import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.Reserves;
+import io.quorate.engine.internal.slot.Shard;
+import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
-import io.quorate.engine.internal.slot.Turns;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
@@ -57,7 +59,7 @@ public final class OperationStart {
     private final ReadPlanner reads;
     private final Stamps stamps;
     private final OperationAccounting accounting;
-    private final Turns turns;
+    private final Shards shards;
     private final GuardedListener listener;
 
     /** Longest timeout of any operation so far: that long, former members may still be needed. */
@@ -78,7 +80,7 @@ public final class OperationStart {
             final ReadPlanner reads,
             final Stamps stamps,
             final OperationAccounting accounting,
-            final Turns turns,
+            final Shards shards,
             final GuardedListener listener) {
         this.replication = replication;
         this.entrance = entrance;
@@ -93,7 +95,7 @@ public final class OperationStart {
         this.reads = reads;
         this.stamps = stamps;
         this.accounting = accounting;
-        this.turns = turns;
+        this.shards = shards;
         this.listener = listener;
         this.longestTimeoutNs = config.timing().requestTimeoutNs();
     }
@@ -141,7 +143,9 @@ public final class OperationStart {
         final long keyHash = ring.hash(key, keyOffset, keyLength);
         final int ringSlot = ring.slotOf(keyHash);
         error = admission.tooFewMembers(operation, ring, key, keyOffset, keyLength);
-        if (error == null) {
+        final Shard loop = shards.ownLoop();
+        final boolean areUsual = (loop != null && loop.traffic().areAllUsual(current)) || current.areUsual(ringSlot);
+        if (error == null && !areUsual) {
             error = admission.incapable(
                     operation, current, ringSlot, key, keyOffset, keyLength, value, valueOffset, valueLength);
         }
@@ -157,17 +161,20 @@ public final class OperationStart {
         final HybridLogicalClock clock = stamps.clock();
         final long timestamp = hasVersion ? givenTimestamp : isGet || stampedLater ? 0 : stamps.next(clock);
         final long bytes = (long) keyLength + valueLength;
-        if (!entrance.enter(bytes, attachment)) {
+
+        final Reserves reserves = loop == null ? null : loop.reserves();
+        if ((reserves == null || attachment instanceof Patient || !reserves.tryEnter(bytes))
+                && !entrance.enter(bytes, attachment)) {
             return keepOut(true, operation, resumed, givenTimestamp, givenWriterId, handler, attachment);
         }
-        final OperationSlot slot = acquireSlot(bytes);
+        final OperationSlot slot = acquireSlot(reserves, bytes);
         if (slot == null) {
             error = Admission.overloaded("every slot is in use");
             return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
         }
-        final long nowNs = env.nowNs();
-        final long operationId = slot.occupyUntil(nowNs + Math.min(timeoutNs, setup.attemptTimeoutNs()));
+        slot.answerTo(handler, attachment);
         try {
+            final long nowNs = loop == null ? env.nowNs() : loop.nowNs();
             final OperationState state = slot.state();
             setup.prepare(
                     state,
@@ -199,27 +206,25 @@ public final class OperationStart {
                     state.write().version(timestamp, hasVersion ? givenWriterId : clock.writerId());
                 }
             }
-            slot.replicas(current, ringSlot);
+            slot.replicas(current, ringSlot, areUsual);
             if (isGet) {
-                slot.planRead(current, ringSlot, keyHash, nowNs);
+                slot.planRead(current, ringSlot, areUsual, keyHash, nowNs);
             } else if (operation == OperationCodes.PUT) {
                 reads.wrote(keyHash, valueLength);
             }
+            noteTimeout(timeoutNs);
+            slot.describe(operation, bytes);
+            accounting.begun(operation);
+            return slot.start(
+                    isGet ? protocol.get() : stampedLater ? protocol.linearizablePut() : protocol.put(),
+                    keyHash,
+                    nowNs);
         } catch (final Throwable fault) {
             // Most likely there is no memory for the value. Nothing was sent, so release everything.
             slot.giveUp();
             inFlight.leave(bytes);
             throw fault;
         }
-        noteTimeout(timeoutNs);
-        slot.answerTo(operation, handler, attachment, bytes);
-        accounting.begun(operation);
-        slot.begin(isGet ? protocol.get() : stampedLater ? protocol.linearizablePut() : protocol.put(), nowNs);
-        if (!running.get()) {
-            // {@code close} may have gone through the slots before this one was acquired.
-            slot.closeClient();
-        }
-        return operationId;
     }
 
     private long keepOut(
@@ -247,10 +252,10 @@ public final class OperationStart {
     }
 
     /** Acquires a slot for an operation that is already counted as in flight. Undoes the count if there is no slot. */
-    private @Nullable OperationSlot acquireSlot(final long bytes) {
+    private @Nullable OperationSlot acquireSlot(final @Nullable Reserves reserves, final long bytes) {
         OperationSlot slot = null;
         try {
-            slot = slots.acquire();
+            slot = reserves == null ? slots.acquire() : reserves.acquire(slots);
             return slot;
         } finally {
             if (slot == null) {
@@ -271,7 +276,14 @@ public final class OperationStart {
             final DecisionHandler handler,
             final Object attachment) {
         accounting.refused(operation, error);
-        turns.run(new Refusal(listener, new RefusedView(error), handler, attachment));
+        final RefusedView view = new RefusedView(error);
+        shards.run(() -> {
+            try {
+                handler.onDecided(view, attachment);
+            } catch (final Throwable fault) {
+                listener.onHandlerFault(fault);
+            }
+        });
         return Engine.NO_OPERATION;
     }
 }

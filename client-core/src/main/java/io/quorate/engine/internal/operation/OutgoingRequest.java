@@ -4,20 +4,24 @@ import io.quorate.engine.internal.node.Node;
 import io.quorate.quorum.OperationState;
 import io.quorate.quorum.ValueBuffer;
 import io.quorate.transport.ReplicaReply;
-import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.frame.RequestFrameWriter;
 import io.quorate.transport.internal.SoftDeadline;
 import java.nio.ByteBuffer;
 
 /**
  * The reusable request of a slot: key and value in one buffer, and a kind that changes from send to send.
  *
- * <p><b>Threads.</b> Not thread-safe; confined to the drainer of its slot. <b>Allocation.</b> Only if a value is larger than all before it.
+ * <p><b>Threads.</b> Not thread-safe; confined to the shard of its slot. <b>Allocation.</b> Only if a value is larger than all before it.
  */
-final class OutgoingRequest implements ReplicaRequest {
+final class OutgoingRequest extends RequestFrameWriter.Encoded {
 
     private final OperationState state;
     private final ValueBuffer buffer = new ValueBuffer();
     private byte kind;
+
+    /** Whether the entry has all fields for a send of this {@link #kind}. */
+    private boolean isEncoded;
+
     private boolean isGet;
     private boolean tombstone;
     private boolean wantPrevious;
@@ -58,7 +62,8 @@ final class OutgoingRequest implements ReplicaRequest {
     void key(final byte[] key, final int offset, final int length) {
         keyLength = length;
         valueLength = 0;
-        System.arraycopy(key, offset, buffer.resize(length), 0, length);
+        System.arraycopy(key, offset, buffer.resize(KEY_OFFSET + length), KEY_OFFSET, length);
+        isEncoded = false;
         isGet = true;
         tombstone = false;
         wantPrevious = false;
@@ -68,7 +73,7 @@ final class OutgoingRequest implements ReplicaRequest {
 
     /** Adds a value to the request that {@link #key} has started, which makes it a store. */
     void value(final byte[] value, final int offset, final int length, final boolean isTombstone) {
-        System.arraycopy(value, offset, withRoomForValue(length), keyLength, length);
+        System.arraycopy(value, offset, withRoomForValue(length), valueOffset(), length);
         isGet = false;
         tombstone = isTombstone;
     }
@@ -92,6 +97,7 @@ final class OutgoingRequest implements ReplicaRequest {
 
     /** Prepares the request for another ring. Drops the value that a get was writing back. */
     void restart(final long newEpoch) {
+        isEncoded = false;
         epoch = newEpoch;
         if (isGet) {
             valueLength = 0;
@@ -124,37 +130,51 @@ final class OutgoingRequest implements ReplicaRequest {
 
     /** Sets the kind of the next send. A get's write-back includes its candidate. */
     void kind(final byte newKind) {
+        // The two kinds of read differ in nothing else.
+        final boolean isAlike = newKind == kind || Math.max(kind, newKind) <= READ_VERSION;
         kind = newKind;
-        if (isGet && newKind == REPAIR && !writeBackReady) {
-            final ValueBuffer candidate = state.candidateValue();
-            final int length = candidate.length();
-            candidate.view().get(0, withRoomForValue(length), keyLength, length);
-            tombstone = state.writtenBack().result() == ReplicaReply.TOMBSTONE;
-            writeBackReady = true;
+        if (!isEncoded || !isAlike) {
+            encodeKind();
         }
     }
 
+    private void encodeKind() {
+        isEncoded = false;
+        if (isGet && kind == REPAIR && !writeBackReady) {
+            final ValueBuffer candidate = state.candidateValue();
+            final int length = candidate.length();
+            candidate.view().get(0, withRoomForValue(length), valueOffset(), length);
+            tombstone = state.writtenBack().result() == ReplicaReply.TOMBSTONE;
+            writeBackReady = true;
+        }
+        encode(buffer.resize(buffer.length()));
+        isEncoded = true;
+    }
+
     void release(final int largestKeptBytes) {
-        buffer.release(largestKeptBytes);
+        if (buffer.capacity() > largestKeptBytes) {
+            buffer.release(largestKeptBytes);
+            forgetEntry();
+        }
     }
 
     byte[] copyOfKey() {
         final byte[] key = new byte[keyLength];
-        buffer.view().get(0, key);
+        buffer.view().get(KEY_OFFSET, key);
         return key;
     }
 
     byte[] copyOfValue() {
         final byte[] value = new byte[valueLength];
-        buffer.view().get(keyLength, value);
+        buffer.view().get(valueOffset(), value);
         return value;
     }
 
     private byte[] withRoomForValue(final int length) {
-        final byte[] before = buffer.resize(keyLength);
-        final byte[] bytes = buffer.resize(keyLength + length);
+        final byte[] before = buffer.resize(valueOffset());
+        final byte[] bytes = buffer.resize(valueOffset() + length);
         if (bytes != before) {
-            System.arraycopy(before, 0, bytes, 0, keyLength);
+            System.arraycopy(before, 0, bytes, 0, valueOffset());
         }
         valueLength = length;
         return bytes;
@@ -212,7 +232,7 @@ final class OutgoingRequest implements ReplicaRequest {
 
     @Override
     public int keyOffset() {
-        return 0;
+        return KEY_OFFSET;
     }
 
     @Override
@@ -222,7 +242,7 @@ final class OutgoingRequest implements ReplicaRequest {
 
     @Override
     public int valueOffset() {
-        return keyLength;
+        return KEY_OFFSET + keyLength;
     }
 
     @Override

@@ -3,10 +3,10 @@ package io.quorate.engine.internal.operation;
 import io.quorate.engine.DecisionHandler;
 import io.quorate.engine.Engine;
 import io.quorate.engine.OperationView;
-import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
@@ -42,6 +42,7 @@ public final class PhaseStart {
     private final CurrentTopology topology;
     private final Admission admission;
     private final SlotPool<OperationSlot> slots;
+    private final Shards shards;
     private final OperationSetup setup;
     private final SendWindow window;
 
@@ -50,12 +51,14 @@ public final class PhaseStart {
             final CurrentTopology topology,
             final Admission admission,
             final SlotPool<OperationSlot> slots,
+            final Shards shards,
             final OperationSetup setup,
             final SendWindow window) {
         this.env = env;
         this.topology = topology;
         this.admission = admission;
         this.slots = slots;
+        this.shards = shards;
         this.setup = setup;
         this.window = window;
     }
@@ -69,7 +72,8 @@ public final class PhaseStart {
             return refuse(new NoNodesException("the client is not connected yet", ErrorDetails.TRANSIENT), listener);
         }
         final RingSnapshot ring = current.ring();
-        final int ringSlot = ring.slotOf(ring.hash(key, 0, key.length));
+        final long keyHash = ring.hash(key, 0, key.length);
+        final int ringSlot = ring.slotOf(keyHash);
         QuorateException error = admission.tooFewMembers(operation, ring, key, 0, key.length);
         if (error == null) {
             error = admission.incapable(operation, current, ringSlot, key, 0, key.length, NO_BYTES, 0, 0);
@@ -82,7 +86,7 @@ public final class PhaseStart {
             return refuse(Admission.overloaded("every slot is in use"), listener);
         }
         final long nowNs = env.nowNs();
-        final long operationId = slot.occupyUntil(deadlineNs);
+
         try {
             final int majority = setup.confirmCount(operation, ring);
             setup.prepare(slot.state(), slot.request(), ring.replicaCount(ringSlot), majority, majority, deadlineNs);
@@ -92,13 +96,13 @@ public final class PhaseStart {
             slot.request().value(state, 0, state.length, phase.state() == null);
             setup.identify(slot.request(), ring.epoch());
             slot.replicas(current, ringSlot);
+            slot.answerTo(HANDLER, listener);
+            slot.describe(operation, 0);
+            return slot.start(PhaseMachine.INSTANCE, keyHash, nowNs);
         } catch (final Throwable fault) {
             slot.giveUp();
             throw fault;
         }
-        slot.answerTo(operation, HANDLER, listener, 0);
-        slot.begin(PhaseMachine.INSTANCE, nowNs);
-        return operationId;
     }
 
     /** Whether a further round may begin. In an outage it always may, or keys without a majority would block the others. */
@@ -111,11 +115,7 @@ public final class PhaseStart {
 
     /** Ends a phase whose result nobody needs. */
     public void cancel(final long operationId) {
-        final OperationSlot slot =
-                operationId == Engine.NO_OPERATION ? null : slots.getIfMade(Correlation.slot(operationId));
-        if (slot != null) {
-            slot.cancel(operationId);
-        }
+        shards.cancel(operationId);
     }
 
     private static PhaseResult resultOf(final OperationView view) {

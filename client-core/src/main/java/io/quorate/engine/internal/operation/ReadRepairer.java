@@ -30,6 +30,7 @@ public final class ReadRepairer implements Repairs {
     private final AtomicBoolean running;
     private final CurrentTopology topology;
     private final SlotPool<OperationSlot> slots;
+
     private final OperationSetup setup;
     private final OperationAccounting accounting;
     private final ClientMetrics metrics;
@@ -101,16 +102,17 @@ public final class ReadRepairer implements Repairs {
             dropped(repair, obstacle == null ? "every slot is in use" : obstacle);
             return;
         }
-        slot.occupy();
+
         final long nowNs = env.nowNs();
         try {
             fill(slot, repair, current, nowNs);
+            slot.answerTo(null, repair);
+            slot.describe(OperationCodes.REPAIR, 0);
+            slot.start(RepairMachine.INSTANCE, 0, nowNs);
         } catch (final Throwable fault) {
             slot.giveUp();
             throw fault;
         }
-        slot.answerTo(OperationCodes.REPAIR, null, repair, 0);
-        slot.begin(RepairMachine.INSTANCE, nowNs);
     }
 
     private void fill(final OperationSlot slot, final Repair repair, final Topology current, final long nowNs) {

@@ -12,12 +12,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Keeps their indices and a topology that rarely changes, because storing a reference in a long-lived object costs
  * a memory fence with the G1 collector.
  *
- * <p><b>Threads.</b> Confined to the drainer of its slot. <b>Allocation.</b> None.
+ * <p><b>Threads.</b> Confined to the shard of its slot. <b>Allocation.</b> None.
  */
 final class Replicas {
 
-    /** For each replica: its node's index in the topology, then the node's roster number. */
-    private final int[] places = new int[2 * OperationLimits.MAX_REPLICAS];
+    private static final int INDICES_PER_WORD = Long.SIZE / Character.SIZE;
+
+    private final int[] rosters = new int[OperationLimits.MAX_REPLICAS];
+
+    /** For each replica, its node's index in the topology, in 16 bits. */
+    private long firstIndices;
+
+    private long furtherIndices;
 
     private @Nullable Topology topology;
     private int count;
@@ -27,11 +33,20 @@ final class Replicas {
         if (topology != current) {
             topology = current;
         }
+
+        firstIndices = 0;
+        furtherIndices = 0;
         count = current.ring().replicaCount(ringSlot);
         for (int i = 0; i < count; i++) {
             final int nodeIndex = current.ring().replica(ringSlot, i);
-            places[2 * i] = nodeIndex;
-            places[2 * i + 1] = current.node(nodeIndex).roster();
+            final long bits = (long) nodeIndex << (i % INDICES_PER_WORD * Character.SIZE);
+            if (i < INDICES_PER_WORD) {
+                firstIndices |= bits;
+            } else {
+                furtherIndices |= bits;
+            }
+            final Node node = current.node(nodeIndex);
+            rosters[i] = node.roster();
         }
     }
 
@@ -47,7 +62,8 @@ final class Replicas {
     }
 
     int nodeIndex(final int replica) {
-        return places[2 * replica];
+        // A shift uses only the lowest six bits of its distance.
+        return (char) ((replica < INDICES_PER_WORD ? firstIndices : furtherIndices) >>> (replica * Character.SIZE));
     }
 
     Node node(final int replica) {
@@ -59,7 +75,7 @@ final class Replicas {
      * new store, so that an answer from before may be that of a lost one.
      */
     int roster(final int replica) {
-        return places[2 * replica + 1];
+        return rosters[replica];
     }
 
     /** Whether a replica has heard of a new store since the operation began or moved. */

@@ -20,14 +20,20 @@ import io.quorate.transport.ReplicaReply;
  */
 public final class ReadPlanner {
 
-    /** With {@link ReadFanOut#QUORUM}, one get in so many asks all replicas, to measure and repair the spared ones. */
-    private static final int GETS_PER_SURVEY = 32;
+    /**
+     * A node that was spared is chosen only if another takes twice as long, and this much more. Only gets that keep to the
+     * same nodes save messages, since requests share frames.
+     */
+    private static final long SPARED_NS = 250_000;
 
-    /** So does the first get after this time without such a survey. */
+    /** With {@link ReadFanOut#QUORUM}, one get in this time asks all replicas, to measure the spared ones. */
     private static final long SURVEY_GAP_NS = 100_000_000;
 
     /** A replica in another zone is chosen only if a near one takes twice as long, and this much more. */
     private static final long OTHER_ZONE_NS = 1_000_000;
+
+    /** Less than any reply time. */
+    private static final long TIE_NS = 1_000;
 
     /** More than any reply time. */
     private static final long MISSING_COST = 1L << 60;
@@ -63,7 +69,7 @@ public final class ReadPlanner {
         return fanOut == ReadFanOut.QUORUM ? !sizes.isToBeReadWhole(keyHash) : sizes.isLarge(keyHash);
     }
 
-    /** Plans a get that begins now, with the replicas of this slot of the ring. */
+    /** Plans a get that begins now, with the replicas of this slot of the ring. They must be {@linkplain #areAllCapable capable}. */
     public void plan(
             final OperationState state,
             final long keyHash,
@@ -71,7 +77,7 @@ public final class ReadPlanner {
             final int ringSlot,
             final long nowNs) {
         // A plan knows only one quorum, and a key that moves needs two.
-        if (topology.ring().formerReplicas(ringSlot) != 0 || !areAllCapable(topology, ringSlot)) {
+        if (topology.ring().formerReplicas(ringSlot) != 0) {
             return;
         }
         final boolean isLarge = sizes.isLarge(keyHash);
@@ -82,6 +88,9 @@ public final class ReadPlanner {
         for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
             plan.cost(i, costOf(topology.node(topology.ring().replica(ringSlot, i)), isLarge));
         }
+        if (fanOut == ReadFanOut.QUORUM) {
+            noteSpared(plan.spared(state), topology, ringSlot);
+        }
         final HedgeDelay delay = isLarge ? largeDelay : smallDelay;
         plan.hedgeAt(delay.dueNs(nowNs), delay.gridNs());
         if (isLarge && !hasPlannedLarge) {
@@ -91,7 +100,13 @@ public final class ReadPlanner {
         }
     }
 
-    private static boolean areAllCapable(final Topology topology, final int ringSlot) {
+    private static void noteSpared(final int spared, final Topology topology, final int ringSlot) {
+        for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
+            topology.node(topology.ring().replica(ringSlot, i)).readSpeed().setSpared((spared & 1 << i) != 0);
+        }
+    }
+
+    public static boolean areAllCapable(final Topology topology, final int ringSlot) {
         for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
             final long capabilities =
                     topology.node(topology.ring().replica(ringSlot, i)).capabilities(topology.quorate());
@@ -104,7 +119,7 @@ public final class ReadPlanner {
     }
 
     private boolean isSurveyDue(final long nowNs) {
-        if (nowNs - lastSurveyNs < SURVEY_GAP_NS && env.random() % GETS_PER_SURVEY != 0) {
+        if (nowNs - lastSurveyNs < SURVEY_GAP_NS) {
             return false;
         }
         lastSurveyNs = nowNs;
@@ -119,7 +134,12 @@ public final class ReadPlanner {
             isMissing |= node.largeValueSpeed().isMissing();
         }
         final boolean isNear = zone.isEmpty() || zone.equals(node.descriptor().zone());
-        final long cost = isNear ? averageNs : 2 * averageNs + OTHER_ZONE_NS;
+        if (averageNs == 0 && fanOut == ReadFanOut.QUORUM) {
+            // So that clients which start with the same key still spread over all nodes.
+            averageNs = Math.floorMod(env.random(), TIE_NS);
+        }
+        final long nearCost = node.readSpeed().isSpared() ? 2 * averageNs + SPARED_NS : averageNs;
+        final long cost = isNear ? nearCost : 2 * averageNs + OTHER_ZONE_NS + (nearCost - averageNs);
         return isMissing ? MISSING_COST + cost : cost;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.slot;
 
 import io.quorate.time.Env;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -22,6 +23,8 @@ public final class InFlight {
 
     private final RoomQueue queue = new RoomQueue(this::enterIfFree, this::leave);
 
+    private volatile Credit[] credits = {};
+
     public InFlight(final int maxOperations, final long maxBytes) {
         this.maxOperations = maxOperations;
         this.maxBytes = maxBytes;
@@ -30,7 +33,7 @@ public final class InFlight {
     /** Admits an operation; false, with unchanged counts, if a limit is reached. */
     public boolean enter(final long operationBytes) {
         final long entered = counts.addAndGet(1 + (operationBytes << OPERATION_BITS));
-        if (isBeyondLimits(entered)) {
+        if (isBeyondLimits(entered) && isBeyondLimits(withoutCredits(entered))) {
             leave(operationBytes);
             return false;
         }
@@ -38,7 +41,11 @@ public final class InFlight {
     }
 
     public void leave(final long operationBytes) {
-        counts.addAndGet(-(1 + (operationBytes << OPERATION_BITS)));
+        giveBack(1 + (operationBytes << OPERATION_BITS));
+    }
+
+    private void giveBack(final long counted) {
+        counts.addAndGet(-counted);
         if (!queue.isEmpty()) {
             queue.serve();
         }
@@ -77,11 +84,72 @@ public final class InFlight {
     }
 
     public int operations() {
-        return (int) (counts.get() & OPERATION_MASK);
+        return (int) (withoutCredits(counts.get()) & OPERATION_MASK);
     }
 
     public long bytes() {
-        return counts.get() >> OPERATION_BITS;
+        return withoutCredits(counts.get()) >> OPERATION_BITS;
+    }
+
+    private long withoutCredits(final long counted) {
+        long operations = counted & OPERATION_MASK;
+        long bytes = counted >> OPERATION_BITS;
+        for (final Credit credit : credits) {
+            final long kept = credit.kept.get();
+            operations -= kept & OPERATION_MASK;
+            bytes -= kept >> OPERATION_BITS;
+        }
+        return Math.max(0, operations) + (Math.max(0, bytes) << OPERATION_BITS);
+    }
+
+    /** Before the client is shared. */
+    Credit newCredit() {
+        final Credit[] more = Arrays.copyOf(credits, credits.length + 1);
+        more[more.length - 1] = new Credit();
+        credits = more;
+        return more[more.length - 1];
+    }
+
+    /**
+     * The capacity that a loop's operations have left during one frame. Those that their callbacks start take it over,
+     * so neither needs an atomic step. Near a limit it stays empty, and every operation is counted singly.
+     */
+    final class Credit {
+        /** As {@link #counts}. Only the loop's owner writes it. */
+        private final AtomicLong kept = new AtomicLong();
+
+        boolean tryEnter(final long operationBytes) {
+            final long before = kept.getPlain();
+            if ((before & OPERATION_MASK) == 0 || before >> OPERATION_BITS < operationBytes || !isFarFromLimits()) {
+                return false;
+            }
+            kept.setRelease(before - 1 - (operationBytes << OPERATION_BITS));
+            return true;
+        }
+
+        boolean tryLeave(final long operationBytes) {
+            if (!isFarFromLimits()) {
+                return false;
+            }
+            kept.setRelease(kept.getPlain() + 1 + (operationBytes << OPERATION_BITS));
+            return true;
+        }
+
+        /** At the end of the frame. */
+        void settle() {
+            final long rest = kept.getPlain();
+            if (rest != 0) {
+                kept.setRelease(0);
+                giveBack(rest);
+            }
+        }
+
+        private boolean isFarFromLimits() {
+            final long counted = counts.get();
+            return (counted & OPERATION_MASK) <= maxOperations / 2
+                    && counted >> OPERATION_BITS <= maxBytes / 2
+                    && queue.isEmpty();
+        }
     }
 
     /** Describes which limit is reached, for an error message. */

@@ -24,7 +24,7 @@ public final class LingeringTable {
     private final AtomicLong entered = new AtomicLong();
 
     public LingeringTable(final int capacity) {
-        entries = new long[Integer.highestOneBit(Math.max(2, capacity) - 1) << 1];
+        entries = new long[capacity];
         Arrays.fill(entries, NONE);
     }
 
@@ -34,7 +34,7 @@ public final class LingeringTable {
 
     /** Adds an operation; returns the evicted one, or {@link #NONE}. */
     long enter(final long operation) {
-        final int index = (int) entered.getAndIncrement() & (entries.length - 1);
+        final int index = (int) (entered.getAndIncrement() % entries.length);
         return (long) ENTRY.getAndSet(entries, index, operation);
     }
 }

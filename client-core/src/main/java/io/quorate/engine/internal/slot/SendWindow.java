@@ -50,6 +50,21 @@ public final class SendWindow {
         isClosed = true;
     }
 
+    boolean hasWaiters() {
+        return first != null;
+    }
+
+    /** Takes a permit if one is free and nobody waits. */
+    boolean tryEnter() {
+        return first == null && takePermit();
+    }
+
+    /** Returns permits from {@link #tryEnter}. */
+    void leave(final int permits, final long nowNs) {
+        admitted.addAndGet(-permits);
+        admitWaiters(nowNs);
+    }
+
     private boolean takePermit() {
         final int limit = capacity.getAsInt();
         for (int count = admitted.get(); count < limit; count = admitted.get()) {
@@ -115,7 +130,7 @@ public final class SendWindow {
         ticket.state = OUTSIDE;
     }
 
-    /** An operation's place in the window or its queue. One thread at a time calls it. */
+    /** The place of an operation that has found the window full. One thread at a time calls it. */
     public final class Ticket {
         private final Runnable onAdmitted;
 
@@ -129,15 +144,6 @@ public final class SendWindow {
 
         private Ticket(final Runnable onAdmitted) {
             this.onAdmitted = onAdmitted;
-        }
-
-        /** Takes a permit if one is free and nobody waits. */
-        public boolean tryEnter() {
-            if (first != null || !takePermit()) {
-                return false;
-            }
-            state = ADMITTED;
-            return true;
         }
 
         /** Joins the queue. After {@code newLatestNs} it is passed over. */
@@ -166,8 +172,7 @@ public final class SendWindow {
             }
             if (state == ADMITTED) {
                 state = OUTSIDE;
-                admitted.decrementAndGet();
-                admitWaiters(nowNs);
+                SendWindow.this.leave(1, nowNs);
             }
         }
     }

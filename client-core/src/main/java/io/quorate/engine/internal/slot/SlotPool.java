@@ -1,11 +1,10 @@
 package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.node.Correlation;
+import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -16,17 +15,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the kind of slot
  */
-public final class SlotPool<S extends SlotEvents> {
+public final class SlotPool<S extends Slot> {
 
     /*
      * The free list is a Treiber stack over slot indices. The head packs the index of the top slot (plus one, 0 = empty) with a tag that grows
      * on every change, which prevents the ABA problem: a head read before another thread's pop and push never compares equal. It also covers a
      * link that was read while its slot was being handed out, because the head has changed by then.
      */
+
     private static final int TAG_SHIFT = 32;
     private static final long INDEX_MASK = (1L << TAG_SHIFT) - 1;
 
-    private final AtomicReferenceArray<S> slots;
+    /** A plain array, since a slot reaches its shard through a queue. Others read only its id, which is safe at any time. */
+    private final Slot[] slots;
+
     private final AtomicInteger made = new AtomicInteger();
     private final AtomicLong head = new AtomicLong();
 
@@ -37,7 +39,7 @@ public final class SlotPool<S extends SlotEvents> {
             throw new IllegalArgumentException("maxInFlight plus maxLingering = " + capacity + " is more than "
                     + Correlation.MAX_SLOTS + ": lower one of them");
         }
-        this.slots = new AtomicReferenceArray<>(capacity);
+        this.slots = new Slot[capacity];
     }
 
     /**
@@ -56,7 +58,7 @@ public final class SlotPool<S extends SlotEvents> {
             if (index < 0) {
                 return make();
             }
-            final S slot = slots.get(index);
+            final S slot = get(index);
             final long next = nextTag(top) | (slot.nextFree & INDEX_MASK);
             if (head.compareAndSet(top, next)) {
                 return slot;
@@ -64,7 +66,8 @@ public final class SlotPool<S extends SlotEvents> {
         }
     }
 
-    public void release(final S slot) {
+    public void release(final Slot slot) {
+        slot.free();
         while (true) {
             final long top = head.get();
             slot.nextFree = (int) (top & INDEX_MASK);
@@ -74,38 +77,36 @@ public final class SlotPool<S extends SlotEvents> {
         }
     }
 
+    /** The slot of an untrusted id; null unless it has that operation now. */
+    @Nullable
+    S findOperation(final long operationId) {
+        final S slot = find(Correlation.slot(operationId));
+        return slot != null && slot.id() == operationId && operationId != Slot.FREE ? slot : null;
+    }
+
     /** The slot of an id that was handed out earlier. */
-    public S get(final int index) {
-        return slots.get(index);
+    @SuppressWarnings("unchecked") // the factory makes them all
+    S get(final int index) {
+        return (S) slots[index];
     }
 
     /** The slot of an untrusted index; null if there is none. */
     public @Nullable S find(final int index) {
-        return index < slots.length() ? slots.get(index) : null;
+        return index < slots.length ? get(index) : null;
+    }
+
+    int capacity() {
+        return slots.length;
     }
 
     /** The number of slots, for iteration. Slots still under construction read as null. */
     public int size() {
-        return Math.min(made.get(), slots.length());
-    }
-
-    public @Nullable S getIfMade(final int index) {
-        return slots.get(index);
-    }
-
-    /** Visits every slot, whether it is in use or not. */
-    public void forEach(final Consumer<? super S> action) {
-        for (int i = 0; i < size(); i++) {
-            final S slot = getIfMade(i);
-            if (slot != null) {
-                action.accept(slot);
-            }
-        }
+        return made.get();
     }
 
     private @Nullable S make() {
         final int index = made.get();
-        if (index >= slots.length()) {
+        if (index >= slots.length) {
             return null;
         }
         // Before the index is taken: it would be lost if there were no memory for the slot.
@@ -113,7 +114,8 @@ public final class SlotPool<S extends SlotEvents> {
         if (!made.compareAndSet(index, index + 1)) {
             return acquire();
         }
-        slots.set(index, slot);
+        VarHandle.releaseFence();
+        slots[index] = slot;
         return slot;
     }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LingeringTableTest {
 
     @ParameterizedTest
-    @CsvSource({"1,2", "2,2", "3,4", "4,4", "5,8", "4096,4096", "4097,8192"})
-    void shouldRoundItsCapacityUpToAPowerOfTwo(final int asked, final int given) {
+    @CsvSource({"1,1", "3,3", "4097,4097"})
+    void shouldKeepItsCapacityWhenThatIsNoPowerOfTwo(final int asked, final int given) {
         assertEquals(given, new LingeringTable(asked).capacity());
     }
 

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.node.Correlation;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.transport.ReplicaReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
@@ -18,13 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class SlotPoolTest {
 
     private static final int CAPACITY = 6;
-
-    private static final Turns TURNS = new Turns(() -> {});
 
     @Test
     void shouldMakeSlotsUpToItsCapacity() {
@@ -117,35 +118,47 @@ class SlotPoolTest {
     }
 
     /** A slot that never has an operation. */
-    private static final class IdleSlot extends SlotEvents {
-
+    private static final class IdleSlot extends Slot {
         IdleSlot(final int index) {
-            super(index, TURNS);
+            super(index);
         }
 
         @Override
-        protected boolean isActive() {
+        protected void onStart(final Shard shard, final int verdict) {}
+
+        @Override
+        protected void onReply(final long correlationId, final ReplicaReply reply) {}
+
+        @Override
+        protected void onFailure(
+                final long correlationId, final int fate, final int code, final @Nullable String detail) {}
+
+        @Override
+        protected void onTick() {}
+
+        @Override
+        protected boolean onCheckedReply(final long correlationId, final Node node, final ReplicaReply reply) {
             return false;
         }
 
         @Override
-        protected boolean isRetired() {
+        protected void onRingChanged() {}
+
+        @Override
+        protected void onAbandon(final int decision) {}
+
+        @Override
+        protected void onDisown() {}
+
+        @Override
+        protected boolean claim(final long correlationId) {
             return false;
         }
 
         @Override
-        protected void deliver(final long taken) {
-            throw new UnsupportedOperationException();
-        }
+        protected void noteNotApplied(final long correlationId) {}
 
         @Override
-        protected void finish() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        protected void release() {
-            throw new UnsupportedOperationException();
-        }
+        protected void noteLost(final long correlationId) {}
     }
 }

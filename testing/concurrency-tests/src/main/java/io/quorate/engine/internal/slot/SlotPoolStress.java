@@ -3,7 +3,10 @@ package io.quorate.engine.internal.slot;
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 
+import io.quorate.engine.internal.node.Node;
+import io.quorate.transport.ReplicaReply;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.JCStressTest;
@@ -17,8 +20,6 @@ import org.openjdk.jcstress.infra.results.ZI_Result;
 @Outcome(id = "false, .*", expect = FORBIDDEN, desc = "A slot was handed out twice.")
 @State
 public class SlotPoolStress {
-
-    private static final Turns TURNS = new Turns(() -> {});
 
     private final SlotPool<IdleSlot> pool = newPool(4);
     private int first;
@@ -74,35 +75,47 @@ public class SlotPoolStress {
     }
 
     /** A slot that never has an operation. */
-    private static final class IdleSlot extends SlotEvents {
-
+    private static final class IdleSlot extends Slot {
         IdleSlot(final int index) {
-            super(index, TURNS);
+            super(index);
         }
 
         @Override
-        protected boolean isActive() {
+        protected void onStart(final Shard shard, final int verdict) {}
+
+        @Override
+        protected void onReply(final long correlationId, final ReplicaReply reply) {}
+
+        @Override
+        protected void onFailure(
+                final long correlationId, final int fate, final int code, final @Nullable String detail) {}
+
+        @Override
+        protected void onTick() {}
+
+        @Override
+        protected boolean onCheckedReply(final long correlationId, final Node node, final ReplicaReply reply) {
             return false;
         }
 
         @Override
-        protected boolean isRetired() {
+        protected void onRingChanged() {}
+
+        @Override
+        protected void onAbandon(final int decision) {}
+
+        @Override
+        protected void onDisown() {}
+
+        @Override
+        protected boolean claim(final long correlationId) {
             return false;
         }
 
         @Override
-        protected void deliver(final long taken) {
-            throw new UnsupportedOperationException();
-        }
+        protected void noteNotApplied(final long correlationId) {}
 
         @Override
-        protected void finish() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        protected void release() {
-            throw new UnsupportedOperationException();
-        }
+        protected void noteLost(final long correlationId) {}
     }
 }

@@ -13,7 +13,9 @@ final class CallTable {
 
     private static final long ONE_USE = 1L << Integer.SIZE;
 
-    private Call[] calls = new Call[16];
+    private static final int FIRST_CAPACITY = 16;
+
+    private Call[] calls = {};
     private int madeCount;
     private int openCount;
     private int firstFree = Call.NONE;
@@ -21,13 +23,21 @@ final class CallTable {
     /** The call that {@link #open} would take. Filling it first means that an exception leaves nothing open. */
     Call nextFree() {
         if (firstFree == Call.NONE) {
-            if (madeCount == calls.length) {
-                calls = Arrays.copyOf(calls, 2 * madeCount);
-            }
-            calls[madeCount] = new Call(madeCount);
-            firstFree = madeCount++;
+            grow();
         }
         return calls[firstFree];
+    }
+
+    /** Many at once, so that they are adjacent in memory. Changes nothing if memory runs out. */
+    private void grow() {
+        final Call[] more = Arrays.copyOf(calls, Math.max(FIRST_CAPACITY, 2 * madeCount));
+        for (int i = madeCount; i < more.length; i++) {
+            more[i] = new Call(i);
+            more[i].next = i + 1 < more.length ? i + 1 : Call.NONE;
+        }
+        calls = more;
+        firstFree = madeCount;
+        madeCount = more.length;
     }
 
     void open(final Call call, final byte stage) {

@@ -8,6 +8,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.frame.ReplyFrameReader;
 import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.FrameListener;
 import io.quorate.transport.internal.SoftDeadline;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;
@@ -19,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The requests of one connection, from their send to their one callback, and the bytes that it has to write.
  *
- * <p><b>Threads.</b> Any thread may send and write; one at a time gets bytes to write. Only the connection's event loop
- * ends calls. This object's monitor guards the state, and is never held during a system call or a callback.
+ * <p><b>Threads.</b> The owner of the event loop. Only the loop's own thread ends calls.
  *
  * <p><b>Allocation.</b> None in steady state.
  *
@@ -65,7 +65,7 @@ public final class Calls {
     private final Sweep sweep = new Sweep();
 
     private boolean isAccepting = true;
-    /** Whether a thread owns {@link #out}, or its bytes wait for room in the socket. */
+    /** Whether the bytes of {@link #out} are being written, or wait for room in the socket. */
     private boolean isWriting;
 
     private int atNode;
@@ -74,42 +74,35 @@ public final class Calls {
     private boolean owesPong;
     private int owedCredit;
 
-    /** The call that {@link #claim} has ended. Only the event loop uses these. */
-    private long claimedCorrelationId;
-
-    private byte claimedKind;
-
     /** The listener must not throw. */
     public Calls(final Limits limits, final ReplicaListener listener) {
         this.limits = limits;
         this.listener = listener;
     }
 
-    // ---- sends, on any thread
+    // ---- sends
 
     /** Queues a request. Returns a result of {@link ReplicaConnection#send}, or {@link #REFUSED}. */
     public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
         final long entryBytes = RequestFrameWriter.entryLength(request);
         final boolean isSmall = entryBytes <= FrameFormat.MAX_ENTRY_BYTES;
         final Failure refusal = isSmall ? null : refusalOf(request, entryBytes);
-        synchronized (this) {
-            if (!isAccepting) {
-                return ReplicaConnection.NOT_CONNECTED;
-            }
-            if (table.openCount() >= limits.maxOpen()) {
-                return ReplicaConnection.BACK_PRESSURED;
-            }
-            final Call call = table.nextFree();
-            call.begin(correlationId, request, deadlineNs);
-            if (refusal != null) {
-                call.refusal = refusal;
-                table.open(call, Call.REFUSED);
-                return REFUSED;
-            }
-            return (isSmall ? queueSmall(call, request, (int) entryBytes) : queueLarge(call, request, (int) entryBytes))
-                    ? ReplicaConnection.ACCEPTED
-                    : ReplicaConnection.BACK_PRESSURED;
+        if (!isAccepting) {
+            return ReplicaConnection.NOT_CONNECTED;
         }
+        if (table.openCount() >= limits.maxOpen()) {
+            return ReplicaConnection.BACK_PRESSURED;
+        }
+        final Call call = table.nextFree();
+        call.begin(correlationId, request, deadlineNs);
+        if (refusal != null) {
+            call.refusal = refusal;
+            table.open(call, Call.REFUSED);
+            return REFUSED;
+        }
+        return (isSmall ? queueSmall(call, request, (int) entryBytes) : queueLarge(call, request, (int) entryBytes))
+                ? ReplicaConnection.ACCEPTED
+                : ReplicaConnection.BACK_PRESSURED;
     }
 
     private boolean queueSmall(final Call call, final ReplicaRequest request, final int entryBytes) {
@@ -134,8 +127,20 @@ public final class Calls {
         return true;
     }
 
+    /**
+     * Whether a request would be accepted after others that are on their way here. For any thread, so its counts may be
+     * a moment old.
+     */
+    boolean hasCapacity(
+            final long entryBytes, final int otherCount, final long otherSmallBytes, final long otherLargeBytes) {
+        final long largeBytes =
+                entryBytes <= FrameFormat.MAX_ENTRY_BYTES ? 0 : large.queue().bytes() + otherLargeBytes;
+        return table.openCount() + otherCount < limits.maxOpen()
+                && !isOverLimit(small.queue().bytes() + otherSmallBytes + largeBytes, entryBytes);
+    }
+
     /** A single request is always within the limit, or it could never be sent. */
-    private boolean isOverLimit(final long queuedBytes, final int moreBytes) {
+    private boolean isOverLimit(final long queuedBytes, final long moreBytes) {
         return queuedBytes > 0 && queuedBytes + moreBytes > limits.maxQueuedBytes();
     }
 
@@ -160,23 +165,23 @@ public final class Calls {
         return new Failure(ReplicaListener.REFUSED, ReplicaListener.CODE_TOO_LARGE, detail);
     }
 
-    /** Whether so little is under way that a write would gain nothing by waiting for more. Only a hint: takes no lock. */
+    /** Whether so little is under way that a write would gain nothing by waiting for more. */
     public boolean isQuiet() {
         return table.openCount() - small.queue().count() < MAX_OPEN_WHEN_QUIET;
     }
 
-    /** How many small requests wait. Only a hint: takes no lock. */
+    /** How many small requests wait. */
     public int queuedCount() {
         return small.queue().count();
     }
 
-    // ---- writes, on any thread
+    // ---- writes
 
     /**
      * Returns bytes to write, which the caller owns until {@link #endWrite}. Returns null if there are none, or if
      * another write is under way.
      */
-    public synchronized @Nullable ByteBuffer beginWrite(final long nowNs) {
+    public @Nullable ByteBuffer beginWrite(final long nowNs) {
         if (isWriting || !hasOutput()) {
             return null;
         }
@@ -233,17 +238,17 @@ public final class Calls {
     }
 
     /** The bytes of a write that has had to wait for room in the socket. */
-    public synchronized ByteBuffer resumeWrite() {
+    public ByteBuffer resumeWrite() {
         return out.rest();
     }
 
     /** Everything is written. Returns whether there is more by now. */
-    public synchronized boolean endWrite() {
+    public boolean endWrite() {
         isWriting = false;
         return hasOutput();
     }
 
-    public synchronized boolean hasOutput() {
+    public boolean hasOutput() {
         return (atNode < limits.maxAtNode() && (!small.queue().isEmpty() || large.canWrite()))
                 || owesPing
                 || owesPong
@@ -253,60 +258,54 @@ public final class Calls {
 
     // ---- on the event loop
 
-    public synchronized void owePing() {
+    public void owePing() {
         owesPing = true;
     }
 
-    public synchronized void owePong() {
+    public void owePong() {
         owesPong = true;
     }
 
-    public synchronized void oweCredit(final int bytes) {
+    public void oweCredit(final int bytes) {
         owedCredit += bytes;
     }
 
-    public synchronized void onCredit(final PacketReader packet) {
+    public void onCredit(final PacketReader packet) {
         large.onCredit(packet);
     }
 
     /** Ends the call that the reader's entry answers. Does nothing if that has ended already. */
-    public void onAnswer(final ReplyFrameReader answer) {
-        if (!claim(answer.callId())) {
+    public void onAnswer(final ReplyFrameReader answer, final FrameListener.@Nullable Replies replies) {
+        final Call call = table.findSent(answer.callId());
+        if (call == null) {
             return;
         }
-        if (fits(answer)) {
-            listener.onReply(claimedCorrelationId, answer);
+        final long correlationId = call.correlationId;
+        atNode--;
+        table.free(call);
+        if (fits(call.kind, answer)) {
+            if (replies == null || !replies.take(correlationId, answer)) {
+                listener.onReply(correlationId, answer);
+            }
         } else if (answer.isFailure()) {
             final int code =
                     answer.code() > ReplicaListener.CODE_NO_VOTE ? ReplicaListener.CODE_UNKNOWN : answer.code();
-            listener.onFailure(claimedCorrelationId, answer.fate(), code, detailOf(answer));
+            listener.onFailure(correlationId, answer.fate(), code, detailOf(answer));
         } else {
             listener.onFailure(
-                    claimedCorrelationId,
+                    correlationId,
                     ReplicaListener.MAYBE_APPLIED,
                     ReplicaListener.CODE_PROTOCOL,
                     "the node's answer does not fit the request");
         }
     }
 
-    private synchronized boolean claim(final long callId) {
-        final Call call = table.findSent(callId);
-        if (call == null) {
-            return false;
-        }
-        claimedCorrelationId = call.correlationId;
-        claimedKind = call.kind;
-        atNode--;
-        table.free(call);
-        return true;
-    }
-
     /** Whether it is a reply of the right kind, from a store that names itself. */
-    private boolean fits(final ReplyFrameReader answer) {
-        final boolean isStore = ReplicaRequest.hasStoreReply(claimedKind);
-        return !answer.isFailure()
-                && !answer.isTooLarge()
-                && isStore == (answer.result() >= ReplicaReply.STORED)
+    private static boolean fits(final byte kind, final ReplyFrameReader answer) {
+        final boolean isStore = ReplicaRequest.hasStoreReply(kind);
+        final int result = answer.result();
+        return result <= ReplicaReply.EQUAL
+                && isStore == (result >= ReplicaReply.STORED)
                 && (answer.incarnationHigh() != 0 || answer.incarnationLow() != 0);
     }
 
@@ -324,13 +323,11 @@ public final class Calls {
      * remains, or {@code latestNs} if that is earlier.
      */
     public long expire(final long nowNs, final long heardNs, final long latestNs) {
-        synchronized (this) {
-            sweep.nowNs = nowNs;
-            sweep.heardNs = heardNs;
-            sweep.firstNs = latestNs;
-            sweep.isNodeFull = atNode >= limits.maxAtNode();
-            endIf(sweep);
-        }
+        sweep.nowNs = nowNs;
+        sweep.heardNs = heardNs;
+        sweep.firstNs = latestNs;
+        sweep.isNodeFull = atNode >= limits.maxAtNode();
+        endIf(sweep);
         ended.tell(listener);
         return sweep.firstNs;
     }
@@ -339,10 +336,8 @@ public final class Calls {
     public void abandon(final int code, final String why) {
         final Failure unsent = new Failure(ReplicaListener.NOT_SENT, code, why);
         final Failure inDoubt = new Failure(ReplicaListener.MAYBE_APPLIED, code, why);
-        synchronized (this) {
-            isAccepting = false;
-            endIf(call -> end(call, call.stage == Call.SENT ? inDoubt : unsent));
-        }
+        isAccepting = false;
+        endIf(call -> end(call, call.stage == Call.SENT ? inDoubt : unsent));
         ended.tell(listener);
     }
 
@@ -368,16 +363,16 @@ public final class Calls {
     }
 
     /** Accepts no more sends. Those accepted before go on. */
-    public synchronized void stopAccepting() {
+    public void stopAccepting() {
         isAccepting = false;
     }
 
-    public synchronized boolean isEmpty() {
+    public boolean isEmpty() {
         return table.openCount() == 0;
     }
 
     /** Gives up memory that was not needed since the last call. */
-    public synchronized void trim() {
+    public void trim() {
         small.trim();
         large.trim();
     }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Calls that have failed under a lock, kept until their callbacks can run without it. For one thread. */
+/** Calls that have failed, kept until their queues are consistent, since a callback may send. For one thread. */
 final class EndedCalls {
 
     private long[] correlationIds = new long[0];

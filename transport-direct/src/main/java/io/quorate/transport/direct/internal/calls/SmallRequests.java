@@ -35,7 +35,11 @@ final class SmallRequests {
         if (call.length > entries.capacity() - tail && !makeRoom(call.length)) {
             return false;
         }
-        RequestFrameWriter.entry(request, call.id, entries, tail);
+        if (request instanceof RequestFrameWriter.Encoded encoded) {
+            encoded.copyTo(call.id, entries.array(), tail);
+        } else {
+            RequestFrameWriter.entry(request, call.id, entries, tail);
+        }
         return true;
     }
 

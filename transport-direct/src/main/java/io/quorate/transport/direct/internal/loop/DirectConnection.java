@@ -10,10 +10,12 @@ import io.quorate.transport.direct.DirectTransportOptions;
 import io.quorate.transport.direct.internal.dial.Causes;
 import io.quorate.transport.direct.internal.dial.Dialer;
 import io.quorate.transport.direct.internal.dial.Greeted;
+import io.quorate.transport.internal.FrameListener;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +35,7 @@ public final class DirectConnection implements ReplicaConnection {
 
     private final NodeDescriptor node;
     private final ReplicaListener listener;
+    private final FrameListener frames;
     private final EventLoop loop;
     private final Dialer dialer;
     private final DirectTransportOptions options;
@@ -56,6 +59,7 @@ public final class DirectConnection implements ReplicaConnection {
             final DirectTransportOptions options) {
         this.node = node;
         this.listener = new SafeListener(listener);
+        this.frames = listener instanceof FrameListener whole ? whole : frame -> null;
         this.loop = loop;
         this.dialer = dialer;
         this.options = options;
@@ -140,6 +144,24 @@ public final class DirectConnection implements ReplicaConnection {
         loop.execute(this::closeNow);
     }
 
+    /** The store that has answered on the present socket; null if none has. */
+    @Nullable
+    UUID store() {
+        final Link link = current;
+        return link == null ? null : link.store();
+    }
+
+    /** Ends the present socket once its requests have ended. */
+    void disconnect() {
+        loop.execute(() -> {
+            final Link link = current;
+            if (link != null) {
+                onLost(link, Causes.CLOSED);
+                link.retire();
+            }
+        });
+    }
+
     // ---- on the event loop
 
     private void startDial() {
@@ -177,7 +199,7 @@ public final class DirectConnection implements ReplicaConnection {
         }
         final Link link;
         try {
-            link = new Link(socket, loop, this::onLost, listener, options);
+            link = new Link(socket, loop, this::onLost, listener, frames, options);
             links.add(link);
         } catch (final IOException | OutOfMemoryError e) {
             socket.close();

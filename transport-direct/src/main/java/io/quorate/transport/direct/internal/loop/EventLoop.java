@@ -1,9 +1,11 @@
 package io.quorate.transport.direct.internal.loop;
 
 import io.quorate.thread.internal.LoopFaults;
+import io.quorate.thread.internal.Ownership;
 import io.quorate.thread.internal.Pauses;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.internal.Idler;
+import io.quorate.transport.internal.LentLoop;
 import io.quorate.transport.internal.packet.LargeBuffers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,14 +14,10 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,18 +25,18 @@ import org.slf4j.LoggerFactory;
  * One thread that serves connections. Each pass reads what has arrived, runs tasks, ends what is overdue, and then
  * writes. So the requests that callbacks start in one pass share a system call, and nothing waits for a timer.
  *
- * <p><b>Threads.</b> Methods say if other threads may call them. <b>Allocation.</b> None in steady state.
+ * <p><b>Threads.</b> The thread has the {@link Ownership} of its connections except while it sleeps. Methods say who
+ * else may call them. <b>Allocation.</b> None in steady state.
  *
  * <p><b>Guarantee.</b> The thread survives every exception. Every task runs, also after the thread has ended.
  */
-public final class EventLoop {
+public final class EventLoop implements LentLoop {
 
     /*
      * No wake-up is lost: the loop sets isAsleep and then looks for work; other threads add work and then read
      * isAsleep. All of these accesses are volatile.
      *
-     * One timer serves all deadlines. A sweep first moves dueNs ahead and then looks at every call; a sender first
-     * adds its call and then reads dueNs. Deadlines mostly rise, so few sends have to move it.
+     * One timer serves all deadlines. They mostly rise, so few sends have to move it.
      */
 
     /** The longest time between two sweeps. */
@@ -52,26 +50,31 @@ public final class EventLoop {
 
     private static final int STAGING_BYTES = 32 << 10;
 
-    /** Null while a caller has it. */
-    private final AtomicReference<@Nullable ByteBuffer> staging =
-            new AtomicReference<>(ByteBuffer.allocateDirect(STAGING_BYTES));
+    private final Ownership ownership = new Ownership();
 
     private final Selector selector;
     private final Idler idler;
     private final Thread thread;
-    private final AtomicLong dueNs = new AtomicLong(System.nanoTime() + TICK_NS);
-    /** Links with something to write, as a stack that any thread may push on. */
-    private final AtomicReference<@Nullable Link> unflushed = new AtomicReference<>();
     /** Guarded by itself, and so is {@link #hasEnded}. */
-    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    private final List<Runnable> tasks = new ArrayList<>();
 
-    private boolean hasEnded;
+    private volatile boolean hasEnded;
     private volatile boolean hasTasks;
     private volatile boolean isAsleep;
     private volatile boolean isStopping;
 
+    // Only for the owner.
+    private final ByteBuffer staging = ByteBuffer.allocateDirect(STAGING_BYTES);
+    private final List<Link> unflushed = new ArrayList<>();
+    private final List<Runnable> deferred = new ArrayList<>();
+    private long dueNs = System.nanoTime() + TICK_NS;
+
+    /** Whether the loop has gone to sleep without knowing of {@link #dueNs}. */
+    private boolean sleepsTooLong;
+
     // Only for the loop's thread.
     private final List<DirectConnection> connections = new ArrayList<>();
+    private final ArrayList<Runnable> running = new ArrayList<>();
     private final LoopFaults faults = new LoopFaults(EventLoop.class);
     private final LargeBuffers buffers = new LargeBuffers();
     private final Consumer<SelectionKey> onReady = this::onReady;
@@ -134,42 +137,32 @@ public final class EventLoop {
                 task.run();
                 return;
             }
-            tasks.addLast(task);
+            tasks.add(task);
             hasTasks = true;
         }
         wake();
     }
 
-    /** Makes sure that there is a sweep by then. Call it only when the sweep can find what is due. */
-    void sweepBy(final long atNs) {
-        for (long due = dueNs.get(); atNs - due < 0; due = dueNs.get()) {
-            if (dueNs.compareAndSet(due, atNs)) {
-                wake();
-                return;
+    @Override
+    public boolean offer(final Runnable task) {
+        synchronized (tasks) {
+            if (isStopping) {
+                return false;
             }
+            try {
+                tasks.add(task);
+            } catch (final OutOfMemoryError e) {
+                return false;
+            }
+            hasTasks = true;
         }
-    }
-
-    /** Makes the loop write a link at the end of its pass. Once, until it calls {@link Link#onFlush}. */
-    void flushSoon(final Link link) {
-        do {
-            link.nextUnflushed = unflushed.get();
-        } while (!unflushed.compareAndSet(link.nextUnflushed, link));
         wake();
+        return true;
     }
 
-    /** Lends the direct buffer through which callers write, until {@link #returnStaging}. Null if another caller has it. */
-    @Nullable
-    ByteBuffer borrowStaging() {
-        return staging.getAndSet(null);
-    }
-
-    void returnStaging(final ByteBuffer borrowed) {
-        staging.setRelease(borrowed);
-    }
-
-    boolean isAsleep() {
-        return isAsleep;
+    @Override
+    public Ownership ownership() {
+        return ownership;
     }
 
     /** Makes the loop begin another pass. */
@@ -180,7 +173,59 @@ public final class EventLoop {
         }
     }
 
+    // ---- for the owner
+
+    @Override
+    public void giveBack() {
+        if (hasEnded) {
+            runDeferred();
+        }
+        final boolean isNeeded = sleepsTooLong || hasOwnWork();
+        ownership.release();
+        if (isNeeded) {
+            wake();
+        }
+    }
+
+    @Override
+    public void defer(final Runnable task) {
+        deferred.add(task);
+    }
+
+    /** Makes sure that there is a sweep by then. */
+    void sweepBy(final long atNs) {
+        if (atNs - dueNs < 0) {
+            dueNs = atNs;
+            sleepsTooLong = true;
+        }
+    }
+
+    /** Makes the loop write a link at the end of its pass. Once, until it calls {@link Link#onFlush}. */
+    void flushSoon(final Link link) {
+        unflushed.add(link);
+    }
+
+    /** The direct buffer through which callers write. */
+    ByteBuffer staging() {
+        return staging;
+    }
+
     // ---- on the loop
+
+    /** Never inside a callback. Tasks that these defer wait for the next call. */
+    void runDeferred() {
+        for (int left = deferred.size(); left > 0; left--) {
+            runGuarded(deferred.remove(0));
+        }
+    }
+
+    private void runGuarded(final Runnable task) {
+        try {
+            task.run();
+        } catch (final Throwable e) {
+            onFault("an event loop goes on after a fault", e);
+        }
+    }
 
     void add(final DirectConnection connection) {
         connections.add(connection);
@@ -204,6 +249,7 @@ public final class EventLoop {
     }
 
     private void run() {
+        ownership.take();
         while (!isStopping || !end()) {
             try {
                 pass();
@@ -212,6 +258,7 @@ public final class EventLoop {
                 Pauses.onOwnThread(PAUSE_AFTER_FAULT_NS);
             }
         }
+        ownership.release();
         try {
             selector.close();
         } catch (final IOException e) {
@@ -234,26 +281,33 @@ public final class EventLoop {
         if (isSweepDue) {
             sweep(nowNs);
         }
-        if (unflushed.get() != null) {
+        runDeferred();
+        if (!unflushed.isEmpty()) {
             flush();
         }
     }
 
     private boolean hasWork() {
-        return hasTasks || isStopping || unflushed.get() != null;
+        return hasTasks || isStopping || hasOwnWork();
+    }
+
+    private boolean hasOwnWork() {
+        return !unflushed.isEmpty() || !deferred.isEmpty();
     }
 
     private long nextSweepNs() {
-        return sweptNs + Math.max(MIN_SWEEP_GAP_NS, dueNs.get() - sweptNs);
+        return sweptNs + Math.max(MIN_SWEEP_GAP_NS, dueNs - sweptNs);
     }
 
     private void sleep(final long nowNs) throws IOException {
         // An interrupt that a callback has left would end every sleep at once.
         final boolean unused = Thread.interrupted();
+        final long leftNs = nextSweepNs() - nowNs;
+        sleepsTooLong = false;
         isAsleep = true;
+        ownership.release();
         try {
-            final long leftNs = nextSweepNs() - nowNs;
-            if (!hasWork() && leftNs > 0) {
+            if (!hasTasks && !isStopping && leftNs > 0) {
                 selector.select(onReady, TimeUnit.NANOSECONDS.toMillis(leftNs) + 1);
             }
         } finally {
@@ -262,8 +316,9 @@ public final class EventLoop {
     }
 
     private void awake() {
-        if (isAsleep) {
+        if (!ownership.isMine()) {
             isAsleep = false;
+            ownership.take();
         }
     }
 
@@ -273,23 +328,25 @@ public final class EventLoop {
         ((Link) key.attachment()).onReady();
     }
 
+    /** Tasks that come meanwhile wait for the next pass, so that the sockets are read in between. */
     private void runTasks() {
-        for (Runnable task = nextTask(); task != null; task = nextTask()) {
-            task.run();
-        }
-    }
-
-    private @Nullable Runnable nextTask() {
         synchronized (tasks) {
-            final Runnable task = tasks.pollFirst();
-            hasTasks = !tasks.isEmpty();
-            return task;
+            running.ensureCapacity(tasks.size());
+            for (int i = 0; i < tasks.size(); i++) {
+                running.add(tasks.get(i));
+            }
+            tasks.clear();
+            hasTasks = false;
         }
+        for (int i = 0; i < running.size(); i++) {
+            runGuarded(running.get(i));
+        }
+        running.clear();
     }
 
     private void sweep(final long nowNs) {
         sweptNs = nowNs;
-        dueNs.set(nowNs + TICK_NS);
+        dueNs = nowNs + TICK_NS;
         final boolean trims = nowNs - trimmedNs >= TICK_NS;
         if (trims) {
             trimmedNs = nowNs;
@@ -308,18 +365,8 @@ public final class EventLoop {
     /** Oldest first: the replica that was asked first is the likeliest to be needed. */
     private void flush() {
         idler.reset();
-        Link oldest = null;
-        for (Link link = unflushed.getAndSet(null); link != null; ) {
-            final Link older = link.nextUnflushed;
-            link.nextUnflushed = oldest;
-            oldest = link;
-            link = older;
-        }
-        while (oldest != null) {
-            final Link link = oldest;
-            oldest = link.nextUnflushed;
-            link.nextUnflushed = null;
-            link.onFlush();
+        for (int left = unflushed.size(); left > 0; left--) {
+            unflushed.remove(0).onFlush();
         }
     }
 
@@ -333,8 +380,9 @@ public final class EventLoop {
             onFault("a connection could not be closed yet", e);
             return false;
         }
+        runDeferred();
         synchronized (tasks) {
-            hasEnded = tasks.isEmpty();
+            hasEnded = tasks.isEmpty() && deferred.isEmpty();
             return hasEnded;
         }
     }

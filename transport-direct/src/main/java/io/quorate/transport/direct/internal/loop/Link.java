@@ -1,15 +1,18 @@
 package io.quorate.transport.direct.internal.loop;
 
 import io.quorate.internal.net.PeerText;
+import io.quorate.thread.internal.Ownership;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.direct.DirectTransportOptions;
 import io.quorate.transport.direct.internal.calls.Calls;
+import io.quorate.transport.direct.internal.calls.ForeignSends;
 import io.quorate.transport.direct.internal.dial.Causes;
 import io.quorate.transport.direct.internal.dial.Greeted;
 import io.quorate.transport.frame.FrameFormatException;
 import io.quorate.transport.frame.ReplyFrameReader;
+import io.quorate.transport.internal.FrameListener;
 import io.quorate.transport.internal.packet.Goodbye;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;
@@ -18,6 +21,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Who writes.</b> Waking the event loop costs about as much as a write. So a caller writes itself if the loop
  * sleeps and the link is quiet. Otherwise the loop writes, and everything that has collected shares a system call.
  *
- * <p><b>Threads.</b> Any thread may send and flush. All else runs on the event loop. <b>Allocation.</b> None in steady
+ * <p><b>Threads.</b> Any thread may send and flush; the owner of the loop does so without an atomic step. All
+ * else runs on the event loop. <b>Allocation.</b> None in steady
  * state.
  */
 final class Link {
@@ -41,19 +46,23 @@ final class Link {
     /** So many requests are worth a write of their own: the node works on them while the loop makes more. */
     private static final int EARLY_WRITE_COUNT = 64;
 
-    /** Belongs to the loop's stack of links to flush. */
-    @Nullable
-    Link nextUnflushed;
-
     private final Greeted socket;
     private final EventLoop loop;
+    private final Ownership ownership;
     private final Owner owner;
+    private final FrameListener frames;
     private final DirectTransportOptions options;
     private final Calls calls;
     private final SelectionKey key;
-    private final AtomicBoolean willFlush = new AtomicBoolean();
+    private final ForeignSends foreign;
+    private final AtomicBoolean isLoopCalled = new AtomicBoolean();
+    private final Runnable onCalled = this::onCalled;
+    private boolean willFlush;
+
+    /** The store that has last answered on it. */
+    private volatile @Nullable UUID store;
     /** What a write has thrown. That may be on any thread or inside a callback, so the next sweep ends the link. */
-    private volatile @Nullable Throwable writeFault;
+    private @Nullable Throwable writeFault;
 
     private final long openedNs = System.nanoTime();
     private final ReplyFrameReader answers = new ReplyFrameReader();
@@ -69,11 +78,14 @@ final class Link {
             final EventLoop loop,
             final Owner owner,
             final ReplicaListener listener,
+            final FrameListener frames,
             final DirectTransportOptions options)
             throws IOException {
         this.socket = socket;
         this.loop = loop;
+        this.ownership = loop.ownership();
         this.owner = owner;
+        this.frames = frames;
         this.options = options;
         this.calls = new Calls(
                 new Calls.Limits(
@@ -82,6 +94,7 @@ final class Link {
                         socket.welcome().maxRequests(),
                         Math.min(options.maxMessageBytes(), socket.welcome().maxFrameBytes())),
                 listener);
+        this.foreign = new ForeignSends(calls, this::sendAsOwner, listener);
         this.key = loop.register(socket.channel());
         key.attach(this);
     }
@@ -89,6 +102,38 @@ final class Link {
     // ---- requests, on any thread
 
     int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
+        return ownership.isMine()
+                ? sendAsOwner(correlationId, request, deadlineNs)
+                : sendFromOutside(correlationId, request, deadlineNs);
+    }
+
+    private int sendFromOutside(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
+        if (foreign.isEmpty() && ownership.tryTake()) {
+            try {
+                return sendAsOwner(correlationId, request, deadlineNs);
+            } finally {
+                loop.giveBack();
+            }
+        }
+        final int result = foreign.add(correlationId, request, deadlineNs);
+        callLoop();
+        return result;
+    }
+
+    private void callLoop() {
+        // Without the task, the next sweep or the close takes the sends.
+        if (!isLoopCalled.get() && isLoopCalled.compareAndSet(false, true) && !loop.offer(onCalled)) {
+            isLoopCalled.set(false);
+        }
+    }
+
+    private void onCalled() {
+        isLoopCalled.set(false);
+        foreign.drain();
+        flushSoon();
+    }
+
+    private int sendAsOwner(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
         final int result = calls.send(correlationId, request, deadlineNs);
         if (result == ReplicaConnection.ACCEPTED) {
             loop.sweepBy(deadlineNs);
@@ -103,38 +148,38 @@ final class Link {
     }
 
     void flush() {
-        if (!loop.isCurrent()) {
-            flushAsCaller();
-        } else if (calls.queuedCount() >= EARLY_WRITE_COUNT) {
-            write(null);
+        if (ownership.isMine()) {
+            flushAsOwner();
+        } else if (foreign.isEmpty() && ownership.tryTake()) {
+            try {
+                flushAsOwner();
+            } finally {
+                loop.giveBack();
+            }
+        } else {
+            callLoop();
+        }
+    }
+
+    private void flushAsOwner() {
+        if (loop.isCurrent() ? calls.queuedCount() >= EARLY_WRITE_COUNT : calls.isQuiet()) {
+            write(loop.isCurrent() ? null : loop.staging());
         } else {
             flushSoon();
         }
     }
 
-    private void flushAsCaller() {
-        final ByteBuffer staging = loop.isAsleep() && calls.isQuiet() ? loop.borrowStaging() : null;
-        if (staging == null) {
-            flushSoon();
-            return;
-        }
-        try {
-            write(staging);
-        } finally {
-            loop.returnStaging(staging);
-        }
-    }
-
     private void flushSoon() {
-        if (!willFlush.get() && willFlush.compareAndSet(false, true)) {
+        if (!willFlush) {
             loop.flushSoon(this);
+            willFlush = true;
         }
     }
 
     /** For the loop. Never throws. */
     void onFlush() {
         // First, so that a later send asks for a flush of its own.
-        willFlush.set(false);
+        willFlush = false;
         write(null);
     }
 
@@ -211,12 +256,23 @@ final class Link {
                 onOther(packet);
             }
         }
+        loop.runDeferred();
         goOn();
     }
 
     private void onAnswers(final ReplyFrameReader frame) {
+        final UUID known = store;
+        final long high = frame.incarnationHigh();
+        final long low = frame.incarnationLow();
+        if ((high | low) != 0
+                && (known == null
+                        || known.getMostSignificantBits() != high
+                        || known.getLeastSignificantBits() != low)) {
+            store = new UUID(high, low);
+        }
+        final FrameListener.Replies replies = frames.onFrame(frame);
         while (frame.next()) {
-            calls.onAnswer(frame);
+            calls.onAnswer(frame, replies);
         }
     }
 
@@ -265,7 +321,7 @@ final class Link {
     private void goOn() {
         if (isRetired && calls.isEmpty()) {
             close(ReplicaListener.CODE_DISCONNECTED, Causes.CLOSED);
-        } else if (!willFlush.get() && calls.hasOutput()) {
+        } else if (!willFlush && calls.hasOutput()) {
             flushSoon();
         }
     }
@@ -294,9 +350,11 @@ final class Link {
         }
         final long keepAliveNs =
                 awaitsPong ? pingedNs + options.keepAliveTimeoutNs() : heardNs + options.keepAliveTimeNs();
+        foreign.drain();
         loop.sweepBy(calls.expire(nowNs, heardNs, keepAliveNs));
         if (trims) {
             calls.trim();
+            foreign.trim();
         }
         goOn();
     }
@@ -304,6 +362,7 @@ final class Link {
     /** Takes no more requests, and closes once the last one has ended. */
     void retire() {
         isRetired = true;
+        foreign.close();
         calls.stopAccepting();
         // Also for senders whose flush reaches the link that replaces this one.
         goOn();
@@ -327,12 +386,18 @@ final class Link {
         }
         socket.close();
         owner.onLost(this, cause);
+        foreign.close();
         calls.abandon(code, cause);
         isClosed = true;
     }
 
     boolean isClosed() {
         return isClosed;
+    }
+
+    @Nullable
+    UUID store() {
+        return store;
     }
 
     long heardNs() {

@@ -1,0 +1,57 @@
+package io.quorate.engine.internal.slot;
+
+import io.quorate.engine.internal.node.Node;
+import io.quorate.transport.ReplicaReply;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one queue through which other threads hand work to a {@link Shard}. Its owner takes all of it in one step, and
+ * needs no lock to see that there is none.
+ *
+ * <p><b>Threads.</b> Thread-safe. The lock is held only to copy an entry.
+ */
+final class Inbox {
+    private Messages filling = new Messages();
+    private Messages taken = new Messages();
+    private volatile boolean isEmpty = true;
+
+    boolean isEmpty() {
+        return isEmpty;
+    }
+
+    synchronized void add(final int kind, final long id) {
+        filling.add(kind, id);
+        markFilled();
+    }
+
+    synchronized void addReply(final Node node, final long correlationId, final ReplicaReply reply) {
+        filling.addReply(node, correlationId, reply);
+        markFilled();
+    }
+
+    synchronized void addFailure(
+            final Node node, final long correlationId, final int fate, final int code, final @Nullable String detail) {
+        filling.addFailure(node, correlationId, fate, code, detail);
+        markFilled();
+    }
+
+    synchronized void addTask(final Runnable task) {
+        filling.addTask(task);
+        markFilled();
+    }
+
+    /** For the owner, which must clear the result before it calls this again. */
+    synchronized Messages takeAll() {
+        final Messages all = filling;
+        filling = taken;
+        taken = all;
+        isEmpty = true;
+        return all;
+    }
+
+    private void markFilled() {
+        if (isEmpty) {
+            isEmpty = false;
+        }
+    }
+}

@@ -1,0 +1,365 @@
+package io.quorate.engine.internal.slot;
+
+import io.quorate.engine.internal.node.Correlation;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.quorum.Decision;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaListener;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A share of a client's operations, with their deadlines. It delivers their events one at a time.
+ *
+ * <p>Events never nest. What a callback starts, and what a transport answers inside a send, waits in a queue. So a
+ * chain of callbacks needs the stack of one, and the operations that a frame of replies has started leave together.
+ *
+ * <p><b>Threads.</b> Only its owner, unless a method says otherwise. {@link ShardAccess} sees to that.
+ * <b>Allocation.</b> None in steady state.
+ */
+public final class Shard {
+    /** So many operations are worth a write of their own: the nodes work on them while the shard starts more. */
+    private static final int EVENTS_PER_FLUSH = Integer.getInteger("epf", 64);
+
+    /** Decided operations share one tick every 17 ms, since a silent node keeps thousands of them waiting. */
+    public static final long COARSE_TICK_MASK_NS = (1L << 24) - 1;
+
+    private final int index;
+    private final SlotPool<?> slots;
+    private final Env env;
+    private final ClientMetrics metrics;
+    private final GuardedListener listener;
+    private final Traffic traffic;
+    private final Reserves reserves;
+
+    /** Two, so that one fills while the other is delivered. */
+    private final Messages[] queues = {new Messages(), new Messages()};
+
+    /** A bit for each slot, set while it has an undecided operation of this shard. Only those need fine ticks. */
+    private final long[] undecidedSlots;
+
+    /** The coarse tick that was the next one when the decided operations were last looked at. */
+    private long coarseTickNs;
+
+    private int filling;
+    private long nowNs;
+    private boolean isClockStale = true;
+
+    // Only the owner writes these, so they need no atomic step. Any thread reads them.
+    private final AtomicInteger undecided = new AtomicInteger();
+    private final AtomicInteger decided = new AtomicInteger();
+    private volatile boolean wantsTick;
+    private volatile long tickNs;
+
+    /** Operations that have ended, and are still in {@link #decided}: whoever sees a client idle sees all its counts. */
+    private int endedCount;
+
+    private volatile boolean isClosed;
+
+    Shard(
+            final int index,
+            final Reserves reserves,
+            final SlotPool<?> slots,
+            final Env env,
+            final ClientMetrics metrics,
+            final GuardedListener listener) {
+        this.index = index;
+        this.reserves = reserves;
+        this.slots = slots;
+        this.undecidedSlots = new long[slots.capacity() / Long.SIZE + 1];
+        this.env = env;
+        this.metrics = metrics;
+        this.listener = listener;
+        this.traffic = new Traffic(index, metrics);
+    }
+
+    // ---- for any thread
+
+    int index() {
+        return index;
+    }
+
+    int undecidedCount() {
+        return undecided.get();
+    }
+
+    int decidedCount() {
+        return decided.get();
+    }
+
+    /** For the timer thread, which has forgotten all requests: repeats that of this shard, unless it is due. */
+    boolean isTickDue(final long atNs) {
+        if (!wantsTick) {
+            return false;
+        }
+        final long wantedNs = tickNs;
+        if (wantedNs - atNs > 0) {
+            env.wakeAt(wantedNs);
+        }
+        return wantedNs - atNs <= 0;
+    }
+
+    /** From now on it starts nothing, and a send that fails ends its operation as closed. */
+    void close() {
+        isClosed = true;
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    // ---- for its operations
+
+    /** The time of the present frame, or batch of events. */
+    public long nowNs() {
+        if (isClockStale) {
+            setClock(env.nowNs());
+        }
+        return nowNs;
+    }
+
+    public Reserves reserves() {
+        return reserves;
+    }
+
+    public Traffic traffic() {
+        return traffic;
+    }
+
+    /** Requests a tick. The earliest request wins, and the tick clears it. */
+    public void wakeAt(final Slot slot, final long atNs) {
+        if (!slot.wantsTick || atNs - slot.tickNs < 0) {
+            slot.wantsTick = true;
+            slot.tickNs = atNs;
+            wakeAt(atNs);
+        }
+    }
+
+    /** Queues the failure of a send that the slot no longer expects. */
+    public void failLater(
+            final Slot slot, final long correlationId, final int fate, final int code, final @Nullable String detail) {
+        if (fate != ReplicaListener.MAYBE_APPLIED) {
+            // So that a decision at the first of several failures takes the others into account.
+            slot.noteNotApplied(correlationId);
+        }
+        try {
+            queue().addFailure(null, correlationId, fate, code, detail);
+        } catch (final OutOfMemoryError e) {
+            slot.noteLost(correlationId);
+        }
+    }
+
+    public void onDecided(final Slot slot) {
+        undecidedSlots[slot.index / Long.SIZE] &= ~(1L << slot.index);
+        slot.tickNs |= COARSE_TICK_MASK_NS;
+        decided.setRelease(decided.getPlain() + 1);
+        undecided.setRelease(undecided.getPlain() - 1);
+    }
+
+    /** Returns the slot of an operation that has ended to the pool. Another thread may have it at once. */
+    public void onEnded(final Slot slot) {
+        endedCount++;
+        reserves.release(slot);
+    }
+
+    // ---- events
+
+    void setClock(final long newNowNs) {
+        nowNs = newNowNs;
+        isClockStale = false;
+    }
+
+    /** Makes the next event read the clock. */
+    void expireClock() {
+        isClockStale = true;
+    }
+
+    Messages queue() {
+        return queues[filling];
+    }
+
+    void start(final Slot slot) {
+        slot.isRunning = true;
+        undecidedSlots[slot.index / Long.SIZE] |= 1L << slot.index;
+        undecided.setRelease(undecided.getPlain() + 1);
+        slot.onStart(
+                this, slot.isCancelledBeforeStart ? Decision.CANCELLED : isClosed ? Decision.CLOSED : Decision.NONE);
+    }
+
+    /** The slot that has expected this reply; null if none has. */
+    @Nullable
+    Slot claimReply(final Node node, final long correlationId) {
+        final Slot slot = claim(correlationId);
+        if (slot == null) {
+            node.answered(nowNs());
+        }
+        return slot;
+    }
+
+    @Nullable
+    Slot claimFailure(final Node node, final long correlationId, final int code) {
+        final Slot slot = claim(correlationId);
+        if (slot == null && code == ReplicaListener.CODE_DEADLINE) {
+            // Its operation is gone, as is usual at high rates. The silence still counts.
+            node.unanswered(nowNs(), nowNs());
+        }
+        return slot;
+    }
+
+    /** The slot of a send's operation, if that is one of this shard's. */
+    @Nullable
+    Slot find(final long correlationId) {
+        return Correlation.shard(correlationId) == index
+                ? slots.findOperation(Correlation.operationOf(correlationId))
+                : null;
+    }
+
+    private @Nullable Slot claim(final long correlationId) {
+        final Slot slot = find(correlationId);
+        if (slot != null && slot.claim(correlationId)) {
+            return slot;
+        }
+        metrics.increment(Counter.STRAY_REPLIES);
+        return null;
+    }
+
+    /** Delivers what is in its own queue now. What that causes waits for the next call. */
+    void deliverQueued() {
+        final Messages batch = queue();
+        filling ^= 1;
+        deliver(batch);
+    }
+
+    /** Delivers a batch, and clears it. Never throws. */
+    void deliver(final Messages batch) {
+        expireClock();
+        for (int i = 0; i < batch.size(); i++) {
+            try {
+                if (batch.kind(i) == Messages.START) {
+                    start(slots.get(Correlation.slot(batch.id(i))));
+                } else if (batch.kind(i) < Messages.REPLY) {
+                    deliverSignal(batch.kind(i), batch.id(i));
+                } else {
+                    deliverContent(batch.kind(i), batch.id(i), batch.content(i));
+                }
+            } catch (final Throwable fault) {
+                listener.onFault("an event of an operation", fault);
+            }
+            if ((i + 1) % EVENTS_PER_FLUSH == 0) {
+                traffic.flush();
+                expireClock();
+            }
+        }
+        batch.clear();
+    }
+
+    private void deliverSignal(final int kind, final long operationId) {
+        final Slot slot = slots.findOperation(operationId);
+        if (slot == null) {
+            return;
+        }
+        if (!slot.isRunning) {
+            // Its start is in the other queue.
+            slot.isCancelledBeforeStart |= kind == Messages.CANCEL;
+        } else if (kind == Messages.CANCEL) {
+            slot.onAbandon(Decision.CANCELLED);
+        } else if (kind == Messages.DISOWN) {
+            slot.onDisown();
+        } else {
+            tick(slot);
+        }
+    }
+
+    private void deliverContent(final int kind, final long correlationId, final Message message) {
+        if (kind == Messages.TASK) {
+            Objects.requireNonNull(message.task).run();
+            return;
+        }
+        final Node node = message.node;
+        final Slot slot;
+        if (node == null) {
+            slot = slots.findOperation(Correlation.operationOf(correlationId));
+        } else {
+            slot = kind == Messages.REPLY
+                    ? claimReply(node, correlationId)
+                    : claimFailure(node, correlationId, message.code);
+        }
+        if (slot != null && kind == Messages.REPLY) {
+            slot.onReply(correlationId, message);
+        } else if (slot != null) {
+            if (isClosed) {
+                // The close itself has broken the connection. The slot stays, since this send has not ended.
+                slot.onAbandon(Decision.CLOSED);
+            }
+            slot.onFailure(correlationId, message.fate, message.code, message.detail);
+        }
+    }
+
+    /** Gives every operation the tick that is due, and tells it of a close, or of a new ring. */
+    void sweep(final boolean hasRingChanged) {
+        expireClock();
+        wantsTick = false;
+        final long nextCoarseNs = (nowNs() + 1) | COARSE_TICK_MASK_NS;
+        final boolean isCoarse = nextCoarseNs != coarseTickNs;
+        coarseTickNs = nextCoarseNs;
+        if (!isCoarse && decided.getPlain() > endedCount) {
+            wakeAt(nextCoarseNs);
+        }
+        for (int first = 0; first < slots.size(); first += Long.SIZE) {
+            for (long rest = isCoarse ? -1L : undecidedSlots[first / Long.SIZE]; rest != 0; rest &= rest - 1) {
+                final Slot slot = slots.find(first + Long.numberOfTrailingZeros(rest));
+                if (slot != null && runs(slot)) {
+                    sweep(slot, hasRingChanged);
+                }
+            }
+        }
+    }
+
+    private void sweep(final Slot slot, final boolean hasRingChanged) {
+        if (isClosed) {
+            slot.onAbandon(Decision.CLOSED);
+        } else if (hasRingChanged) {
+            slot.onRingChanged();
+        }
+        if (runs(slot) && slot.wantsTick) {
+            if (slot.tickNs - nowNs() <= 0) {
+                tick(slot);
+            } else {
+                wakeAt(slot.tickNs);
+            }
+        }
+    }
+
+    private boolean runs(final Slot slot) {
+        final long id = slot.id();
+        return id != Slot.FREE && Correlation.shard(id) == index && slot.isRunning;
+    }
+
+    private static void tick(final Slot slot) {
+        slot.wantsTick = false;
+        slot.onTick();
+    }
+
+    /** Deadlines mostly rise, so few operations get here with an earlier instant. */
+    void wakeAt(final long atNs) {
+        if (!wantsTick || atNs - tickNs < 0) {
+            tickNs = atNs;
+            wantsTick = true;
+            env.wakeAt(atNs);
+        }
+    }
+
+    /** Writes what was sent, and publishes the counts. */
+    void flush() {
+        reserves.settle(nowNs);
+        traffic.flush();
+        if (endedCount != 0) {
+            decided.setRelease(decided.getPlain() - endedCount);
+            endedCount = 0;
+        }
+    }
+}

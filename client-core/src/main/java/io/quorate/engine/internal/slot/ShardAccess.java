@@ -1,0 +1,272 @@
+package io.quorate.engine.internal.slot;
+
+import io.quorate.engine.internal.node.Node;
+import io.quorate.thread.internal.Ownership;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.frame.ReplyFrameReader;
+import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.LentLoop;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets work to the one thread that owns a {@link Shard}. All hand-overs between threads are here.
+ *
+ * <ol>
+ *   <li>The owner does the work itself, without an atomic step.
+ *   <li>If the shard has no owner, because its loop sleeps or it has none, a thread can take it for the moment.
+ *   <li>Otherwise the work goes into the {@link Inbox}. No thread waits for a shard.
+ * </ol>
+ *
+ * <p>A thread of the application may hold locks. So it does only its own work, and leaves the inbox, with other callers'
+ * callbacks, to the threads of the transport and the timer.
+ *
+ * <p><b>No work is lost.</b> A thread adds its work and then looks for an owner. An owner releases the shard and then looks
+ * for work. A loop, which keeps its shard, gets a task instead.
+ */
+final class ShardAccess implements FrameListener.Replies {
+    /** Asks for a {@link Shard#sweep}. */
+    static final int SWEEP = 1;
+
+    static final int RING_CHANGED = 2;
+
+    /** The last owner has left events in the shard's own queue. */
+    private static final int LEFT_OVER = 4;
+
+    /** So that a chain of instant answers cannot keep an event loop or a caller for ever. */
+    private static final int MAX_ROUNDS = 100;
+
+    final Shard shard;
+    final Inbox inbox = new Inbox();
+
+    private final @Nullable LentLoop loop;
+    private final Ownership ownership;
+    private final Runnable wakeTimer;
+    private final AtomicInteger signals = new AtomicInteger();
+    private final AtomicBoolean isLoopCalled = new AtomicBoolean();
+    private final Runnable onCalled = this::onCalled;
+    private final Runnable afterFrame = this::afterFrame;
+
+    // Only for the owner.
+    /** Whether an event is being delivered, or a burst collected, so that further events must wait in the queue. */
+    private boolean isBusy;
+
+    /** Whether the loop will call {@link #afterFrame}. */
+    private boolean isInFrame;
+
+    /** Whose frame is being read. */
+    private @Nullable Node frameNode;
+
+    ShardAccess(final Shard shard, final @Nullable LentLoop loop, final Runnable wakeTimer) {
+        this.shard = shard;
+        this.loop = loop;
+        this.ownership = loop == null ? new Ownership() : loop.ownership();
+        this.wakeTimer = wakeTimer;
+    }
+
+    boolean hasLoop() {
+        return loop != null;
+    }
+
+    boolean isMine() {
+        return ownership.isMine();
+    }
+
+    /** Whether work has been handed over that no owner has taken yet. */
+    boolean hasWork() {
+        return !inbox.isEmpty() || signals.get() != 0;
+    }
+
+    void signal(final int bits) {
+        signals.accumulateAndGet(bits, (before, more) -> before | more);
+    }
+
+    // ---- threads that take the shard for the moment
+
+    /** For a thread of the transport or the timer. If it returns true, {@link #leave} must follow. */
+    boolean tryEnter() {
+        if (!ownership.tryTake()) {
+            return false;
+        }
+        isBusy = true;
+        shard.expireClock();
+        return true;
+    }
+
+    void leave() {
+        try {
+            work(true);
+        } finally {
+            release();
+        }
+    }
+
+    /** For a thread of the application, which passes no work that waits. {@link #leaveAsCaller} must follow. */
+    boolean tryEnterAsCaller() {
+        if (hasWork() || !tryEnter()) {
+            return false;
+        }
+        if (shard.queue().size() == 0) {
+            return true;
+        }
+        release();
+        return false;
+    }
+
+    void leaveAsCaller() {
+        try {
+            work(false);
+        } finally {
+            release();
+        }
+    }
+
+    private void release() {
+        isBusy = false;
+        if (loop == null) {
+            ownership.release();
+        } else {
+            loop.giveBack();
+        }
+        if (hasWork()) {
+            callOwner();
+        }
+    }
+
+    /** For a thread of the transport or the timer: does the work that was handed over, or sees that the owner does. */
+    void help() {
+        if (tryEnter()) {
+            leave();
+        } else {
+            callOwner();
+        }
+    }
+
+    /** Makes sure that some other thread does the work that was handed over. Never throws. */
+    void callOwner() {
+        if (loop == null) {
+            if (!ownership.isTaken()) {
+                wakeTimer.run();
+            }
+        } else if (!isLoopCalled.get() && isLoopCalled.compareAndSet(false, true) && !loop.offer(onCalled)) {
+            // A loop that stops releases the shard for good.
+            isLoopCalled.set(false);
+            wakeTimer.run();
+        }
+    }
+
+    // ---- the owner
+
+    private void onCalled() {
+        isLoopCalled.set(false);
+        workOnLoop();
+    }
+
+    private void afterFrame() {
+        isInFrame = false;
+        frameNode = null;
+        workOnLoop();
+    }
+
+    private void workOnLoop() {
+        isBusy = true;
+        try {
+            work(true);
+        } finally {
+            isBusy = false;
+            if (hasWork()) {
+                callOwner();
+            }
+        }
+    }
+
+    /** The shard's own queue. What is added to it is delivered after the present event or frame. */
+    Messages queue() {
+        beginFrame();
+        return shard.queue();
+    }
+
+    /** Makes the clock fresh, and sees that the queue is delivered, unless a frame or an event is under way. */
+    void beginFrame() {
+        if (!isInFrame && !isBusy && loop != null) {
+            loop.defer(afterFrame);
+            isInFrame = true;
+            shard.expireClock();
+        }
+    }
+
+    FrameListener.@Nullable Replies onFrame(final Node node) {
+        try {
+            beginFrame();
+        } catch (final OutOfMemoryError e) {
+            return null;
+        }
+        shard.expireClock();
+        frameNode = node;
+        return isBusy ? null : this;
+    }
+
+    @Override
+    public boolean take(final long correlationId, final ReplyFrameReader reply) {
+        final Slot slot = shard.find(correlationId);
+        final Node node = frameNode;
+        if (slot == null || node == null) {
+            return false;
+        }
+        isBusy = true;
+        try {
+            return slot.onCheckedReply(correlationId, node, reply);
+        } finally {
+            isBusy = false;
+        }
+    }
+
+    /** Returns the slot if it has not got the reply, because an event is under way. The caller must queue it then. */
+    @Nullable
+    Slot onReply(final Node node, final long correlationId, final ReplicaReply reply) {
+        beginFrame();
+        final Slot slot = shard.claimReply(node, correlationId);
+        if (slot == null || isBusy) {
+            return slot;
+        }
+        isBusy = true;
+        try {
+            slot.onReply(correlationId, reply);
+        } finally {
+            isBusy = false;
+        }
+        return null;
+    }
+
+    void onFailure(
+            final Node node, final long correlationId, final int fate, final int code, final @Nullable String detail) {
+        beginFrame();
+        final Slot slot = shard.claimFailure(node, correlationId, code);
+        if (slot != null) {
+            shard.failLater(slot, correlationId, fate, code, detail);
+        }
+    }
+
+    private void work(final boolean takesInbox) {
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            if (shard.queue().size() != 0) {
+                shard.deliverQueued();
+            }
+            // Replies first, so that none that has arrived is taken for late.
+            if (takesInbox && !inbox.isEmpty()) {
+                shard.deliver(inbox.takeAll());
+            }
+            final int taken = takesInbox && signals.get() != 0 ? signals.getAndSet(0) : 0;
+            if ((taken & (SWEEP | RING_CHANGED)) != 0) {
+                shard.sweep((taken & RING_CHANGED) != 0);
+            }
+            shard.flush();
+            // A loop has sockets to read. Any other thread would have to wake the timer.
+            if (shard.queue().size() == 0 && !(takesInbox && loop == null && hasWork())) {
+                return;
+            }
+        }
+        signal(LEFT_OVER);
+    }
+}

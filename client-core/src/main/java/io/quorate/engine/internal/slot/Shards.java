@@ -1,0 +1,424 @@
+package io.quorate.engine.internal.slot;
+
+import io.quorate.engine.internal.node.Correlation;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.ReplyReceiver;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Counter;
+import io.quorate.thread.internal.Pauses;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.LentLoop;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the {@link Shard} of each operation, and routes its events there.
+ *
+ * <p>Each loop that the transport lends has a shard. An operation that starts on a loop stays there; any other goes to
+ * the loop of its key. The remaining shards have no thread of their own. They serve transports that call back on any
+ * thread, and a caller takes the first that is free. No thread ever owns two shards of a client.
+ *
+ * <p><b>Threads.</b> Thread-safe; never blocks. <b>Allocation.</b> None in steady state.
+ */
+public final class Shards implements ReplyReceiver {
+    private static final int MAX_LOOPS = Correlation.MAX_SHARDS / 2;
+
+    /** The pool needs these beyond the limits: for loops, for read repairs, and for operations that are about to be disowned. */
+    public static final int SPARE_SLOTS = 2 * MAX_LOOPS * Reserves.MAX_KEPT_SLOTS;
+
+    /** Why a send has failed whose reply has arrived. */
+    public static final String NOT_TAKEN = "this client could not take its answer, for example for lack of memory";
+
+    /** This share of the lingering operations is divided among the loops, so that healthy ones need no shared table. */
+    private static final int LOOPS_LINGERING_SHARE = 4;
+
+    private static final long PAUSE_AFTER_CLOSE_NS = 1_000_000;
+
+    /** Those with a loop come first. */
+    private final ShardAccess[] all;
+
+    private final int loopCount;
+    private final SlotPool<?> slots;
+    private final LingeringTable lingering;
+    private final Env env;
+    private final ClientMetrics metrics;
+    private final GuardedListener listener;
+
+    /** The shards from this index on have never had work. */
+    private final AtomicInteger usedCount;
+
+    private final AtomicBoolean hasOwnThread = new AtomicBoolean();
+    private volatile boolean hasTimer = true;
+
+    public Shards(
+            final List<? extends LentLoop> loops,
+            final SlotPool<?> slots,
+            final InFlight inFlight,
+            final SendWindow window,
+            final int maxLingering,
+            final Env env,
+            final ClientMetrics metrics,
+            final GuardedListener listener) {
+        this.loopCount = Math.min(loops.size(), MAX_LOOPS);
+        this.all = new ShardAccess[loopCount + MAX_LOOPS];
+        this.usedCount = new AtomicInteger(loopCount);
+        this.slots = slots;
+        this.env = env;
+        this.metrics = metrics;
+        this.listener = listener;
+        final int allowance = loopCount == 0 ? 0 : maxLingering / LOOPS_LINGERING_SHARE / loopCount;
+        this.lingering = new LingeringTable(maxLingering - loopCount * allowance);
+        for (int i = 0; i < all.length; i++) {
+            final Reserves reserves = i < loopCount
+                    ? Reserves.ofLoop(slots, inFlight, window, allowance)
+                    : Reserves.none(slots, inFlight, window);
+            final Shard shard = new Shard(i, reserves, slots, env, metrics, listener);
+            all[i] = new ShardAccess(shard, i < loopCount ? loops.get(i) : null, this::wakeTimer);
+        }
+    }
+
+    // ---- starts
+
+    /** The shard of the loop that this thread owns; null if it owns none. */
+    public @Nullable Shard ownLoop() {
+        for (int i = 0; i < loopCount; i++) {
+            if (all[i].isMine()) {
+                all[i].beginFrame();
+                return all[i].shard;
+            }
+        }
+        return null;
+    }
+
+    /** Starts the operation in a slot, and returns its id. If this throws, it has not started. */
+    public long start(final Slot slot, final long keyHash, final long nowNs) {
+        final ShardAccess own = own();
+        if (own == null || (loopCount > 0 && !own.hasLoop())) {
+            return startFromOutside(slot, keyHash, nowNs, own == null);
+        }
+        final long id = slot.assignTo(own.shard.index());
+        own.queue().add(Messages.START, id);
+        return id;
+    }
+
+    private long startFromOutside(final Slot slot, final long keyHash, final long nowNs, final boolean mayEnter) {
+        final ShardAccess home = all[loopCount > 0 ? Math.floorMod((int) keyHash, loopCount) : slot.index % all.length];
+        final ShardAccess entered;
+        if (loopCount == 0) {
+            entered = enterAnyWithoutLoop();
+        } else {
+            // With others under way, the loop wakes soon anyway, and their requests share its system calls.
+            entered = mayEnter && home.shard.undecidedCount() == 0 && home.tryEnterAsCaller() ? home : null;
+        }
+        if (entered == null) {
+            final long id = slot.assignTo(home.shard.index());
+            home.inbox.add(Messages.START, id);
+            home.callOwner();
+            return id;
+        }
+        final long id = slot.assignTo(entered.shard.index());
+        try {
+            try {
+                entered.shard.setClock(nowNs);
+                entered.shard.start(slot);
+            } finally {
+                entered.leaveAsCaller();
+            }
+        } catch (final Throwable fault) {
+            listener.onFault("the start of an operation", fault);
+        }
+        return id;
+    }
+
+    /** Runs the callback of an operation that has no slot: now, or after the callback that this thread is in. */
+    public void run(final Runnable callback) {
+        final ShardAccess own = own();
+        // Callbacks that ignore the close must not keep a loop busy, which other clients may share.
+        if (own != null && !(own.hasLoop() && own.shard.isClosed())) {
+            own.queue().addTask(callback);
+            return;
+        }
+        final ShardAccess entered = own == null ? enterAnyWithoutLoop() : null;
+        if (entered == null) {
+            final ShardAccess first = use(loopCount);
+            first.inbox.addTask(callback);
+            first.callOwner();
+            return;
+        }
+        try {
+            callback.run();
+        } finally {
+            entered.leaveAsCaller();
+        }
+    }
+
+    /** Holds this thread's operations back until {@link #endBurst}. False if they will leave together anyway, or cannot. */
+    public boolean beginBurst() {
+        return loopCount == 0 && own() == null && enterAnyWithoutLoop() != null;
+    }
+
+    public void endBurst() {
+        Objects.requireNonNull(own()).leaveAsCaller();
+    }
+
+    /** Whether this thread owns a shard, and so must not wait for an operation. */
+    public boolean isOwner() {
+        return own() != null;
+    }
+
+    private @Nullable ShardAccess own() {
+        final int count = usedCount.get();
+        for (int i = 0; i < count; i++) {
+            if (all[i].isMine()) {
+                return all[i];
+            }
+        }
+        return null;
+    }
+
+    private @Nullable ShardAccess enterAnyWithoutLoop() {
+        for (int i = loopCount; i < all.length; i++) {
+            if (use(i).tryEnterAsCaller()) {
+                return all[i];
+            }
+        }
+        return null;
+    }
+
+    private ShardAccess use(final int index) {
+        if (usedCount.get() <= index) {
+            usedCount.accumulateAndGet(index + 1, Math::max);
+        }
+        return all[index];
+    }
+
+    // ---- the ends of sends
+
+    @Override
+    public FrameListener.@Nullable Replies onFrame(final Node node) {
+        final ShardAccess own = own();
+        return own != null && own.hasLoop() ? own.onFrame(node) : null;
+    }
+
+    @Override
+    public void onReply(final Node node, final long correlationId, final ReplicaReply reply) {
+        final ShardAccess target = shardOf(correlationId);
+        if (target == null) {
+            return;
+        }
+        if (!isWellFormed(reply)) {
+            onFailure(
+                    node,
+                    correlationId,
+                    ReplicaListener.MAYBE_APPLIED,
+                    ReplicaListener.CODE_PROTOCOL,
+                    "its reply claims a value that is not there");
+        } else if (!target.isMine()) {
+            onReplyFromOutside(target, node, correlationId, reply);
+        } else {
+            final Slot waiting = target.onReply(node, correlationId, reply);
+            if (waiting != null) {
+                queueReply(target, waiting, correlationId, reply);
+            }
+        }
+    }
+
+    private void queueReply(
+            final ShardAccess own, final Slot slot, final long correlationId, final ReplicaReply reply) {
+        try {
+            own.queue().addReply(null, correlationId, reply);
+        } catch (final Throwable fault) {
+            listener.onFault("a reply", fault);
+            own.shard.failLater(
+                    slot, correlationId, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, NOT_TAKEN);
+        }
+    }
+
+    private void onReplyFromOutside(
+            final ShardAccess target, final Node node, final long correlationId, final ReplicaReply reply) {
+        if (own() == null && target.tryEnter()) {
+            try {
+                final Slot slot = target.shard.claimReply(node, correlationId);
+                if (slot != null) {
+                    slot.onReply(correlationId, reply);
+                }
+            } finally {
+                target.leave();
+            }
+            return;
+        }
+        try {
+            target.inbox.addReply(node, correlationId, reply);
+        } catch (final Throwable fault) {
+            listener.onFault("a reply", fault);
+            target.inbox.addFailure(
+                    node, correlationId, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, NOT_TAKEN);
+        }
+        help(target);
+    }
+
+    @Override
+    public void onFailure(
+            final Node node, final long correlationId, final int fate, final int code, final @Nullable String detail) {
+        final ShardAccess target = shardOf(correlationId);
+        if (target != null && target.isMine()) {
+            target.onFailure(node, correlationId, fate, code, detail);
+        } else if (target != null) {
+            target.inbox.addFailure(node, correlationId, fate, code, detail);
+            help(target);
+        }
+    }
+
+    /** Null for an id that was never handed out. Such a callback says nothing about the node's health. */
+    private @Nullable ShardAccess shardOf(final long correlationId) {
+        final int index = Correlation.shard(correlationId);
+        if (index < usedCount.get() && Correlation.slot(correlationId) < slots.size()) {
+            return all[index];
+        }
+        metrics.increment(Counter.STRAY_REPLIES);
+        return null;
+    }
+
+    private boolean isWellFormed(final ReplicaReply reply) {
+        try {
+            final int offset = reply.valueOffset();
+            final int length = reply.valueLength();
+            return offset >= 0 && length >= 0 && length <= reply.bytes().limit() - offset;
+        } catch (final Throwable fault) {
+            listener.onTransportFault("a reply", fault);
+            return false;
+        }
+    }
+
+    private void help(final ShardAccess target) {
+        if (own() == null) {
+            target.help();
+        } else {
+            target.callOwner();
+        }
+    }
+
+    // ---- other events of one operation; they do nothing if it has ended
+
+    public void cancel(final long operationId) {
+        post(Messages.CANCEL, operationId);
+    }
+
+    public void tick(final long operationId) {
+        post(Messages.TICK, operationId);
+    }
+
+    /** Lets a decided operation wait for late replies. That may make the oldest one stop waiting. */
+    public void linger(final long operationId) {
+        post(Messages.DISOWN, lingering.enter(operationId));
+    }
+
+    private void post(final int kind, final long operationId) {
+        if (slots.findOperation(operationId) == null) {
+            return;
+        }
+        final ShardAccess target = all[Correlation.shard(operationId)];
+        if (target.isMine()) {
+            target.queue().add(kind, operationId);
+        } else if (own() == null && target.tryEnterAsCaller()) {
+            try {
+                target.queue().add(kind, operationId);
+            } finally {
+                target.leaveAsCaller();
+            }
+        } else {
+            target.inbox.add(kind, operationId);
+            target.callOwner();
+        }
+    }
+
+    // ---- events of all operations
+
+    /** For the timer thread: ends what is overdue, and does the work that callers have left. */
+    public void onTimer(final long nowNs) {
+        for (int i = 0; i < usedCount.get(); i++) {
+            if (all[i].shard.isTickDue(nowNs)) {
+                all[i].signal(ShardAccess.SWEEP);
+            }
+            if (all[i].hasWork()) {
+                help(all[i]);
+            }
+        }
+    }
+
+    /** Lets operations that were refused for a stale epoch move to the new ring. */
+    public void onRingChanged() {
+        signalAll(ShardAccess.RING_CHANGED);
+    }
+
+    /** Fails all undecided operations, and those that start later. A shard that has an owner does so a little later. */
+    public void close() {
+        for (final ShardAccess access : all) {
+            access.shard.close();
+        }
+        signalAll(ShardAccess.SWEEP);
+    }
+
+    private void signalAll(final int signal) {
+        for (int i = 0; i < usedCount.get(); i++) {
+            all[i].signal(signal);
+            help(all[i]);
+        }
+    }
+
+    /** The decided operations whose last send has not ended. */
+    public int lingeringCount() {
+        int count = 0;
+        for (int i = 0; i < usedCount.get(); i++) {
+            count += all[i].shard.decidedCount();
+        }
+        return count;
+    }
+
+    // ---- work that no owner has taken
+
+    /** The timer thread has stopped. */
+    public void onTimerStopped() {
+        hasTimer = false;
+        if (hasWork()) {
+            wakeTimer();
+        }
+    }
+
+    private boolean hasWork() {
+        for (int i = 0; i < usedCount.get(); i++) {
+            if (all[i].hasWork()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void wakeTimer() {
+        if (hasTimer) {
+            env.wakeAt(env.nowNs());
+        } else if (hasOwnThread.compareAndSet(false, true)) {
+            final Thread thread = new Thread(this::workAfterClose, "quorate-after-close");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    /** Callbacks that keep starting operations on a closed client still get each refusal, on a thread that mostly sleeps. */
+    private void workAfterClose() {
+        do {
+            while (hasWork()) {
+                signalAll(0);
+                Pauses.onOwnThread(PAUSE_AFTER_CLOSE_NS);
+            }
+            hasOwnThread.set(false);
+        } while (hasWork() && hasOwnThread.compareAndSet(false, true));
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorate.thread.internal;
+
+import java.lang.invoke.ConstantBootstraps;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which thread may use some state that is not thread-safe. An event loop owns its state for as long as it is
+ * awake, so it pays nothing per operation. While it sleeps, a caller may borrow the state, which is cheaper than waking it.
+ *
+ * <p><b>Guarantee.</b> An owner sees all that earlier owners have written. <b>Allocation.</b> None.
+ */
+public final class Ownership {
+    /** A borrower mostly has only a few system calls left, and may be waiting for this processor. */
+    private static final int YIELDS_BEFORE_PARKING = 16;
+
+    private static final long LONGEST_PARK_NS = 100_000_000;
+
+    private static final VarHandle OWNER = ConstantBootstraps.fieldVarHandle(
+            MethodHandles.lookup(), "owner", VarHandle.class, Ownership.class, Thread.class);
+
+    private @Nullable Thread owner;
+    private volatile @Nullable Thread waiter;
+
+    public boolean isMine() {
+        // A plain read is enough: only this thread stores or removes itself.
+        return owner == Thread.currentThread();
+    }
+
+    public boolean isTaken() {
+        return OWNER.getVolatile(this) != null;
+    }
+
+    /** Never waits, and never passes the thread that waits in {@link #take}. */
+    public boolean tryTake() {
+        return !isTaken() && waiter == null && OWNER.compareAndSet(this, (Thread) null, Thread.currentThread());
+    }
+
+    /** Waits for a borrower. Only for the one event loop that the state belongs to. */
+    @SuppressWarnings("ThreadPriorityCheck") // see YIELDS_BEFORE_PARKING
+    public void take() {
+        if (tryTake()) {
+            return;
+        }
+        final Thread self = Thread.currentThread();
+        waiter = self;
+        for (int tries = 0; !OWNER.compareAndSet(this, (Thread) null, self); tries++) {
+            if (tries < YIELDS_BEFORE_PARKING) {
+                Thread.yield();
+            } else {
+                Pauses.onOwnThread(LONGEST_PARK_NS);
+            }
+        }
+        waiter = null;
+    }
+
+    /** A full fence: a thread that still found it taken has added its work before this, so the caller can find that. */
+    public void release() {
+        OWNER.setVolatile(this, (Thread) null);
+        final Thread waiting = waiter;
+        if (waiting != null) {
+            LockSupport.unpark(waiting);
+        }
+    }
+}

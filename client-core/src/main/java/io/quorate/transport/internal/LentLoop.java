@@ -1,0 +1,29 @@
+package io.quorate.transport.internal;
+
+import io.quorate.thread.internal.Ownership;
+import java.util.List;
+
+/**
+ * An event loop that its transport lends to the engine. Requests that its owner sends use the loop's own connections,
+ * and are answered on it, so an operation never leaves the loop.
+ */
+public interface LentLoop {
+    /**
+     * What {@link io.quorate.transport.Transport#unwrap} gives for a transport that lends its loops.
+     *
+     * @param loops all of them
+     */
+    record Group(List<? extends LentLoop> loops) {}
+
+    /** Whoever has taken it, other than the loop, must end that with {@link #giveBack}. */
+    Ownership ownership();
+
+    /** Releases the ownership, and wakes the loop if the borrower has left it something to do. */
+    void giveBack();
+
+    /** For the owner: runs a task after the replies that the loop has just read, or else before the loop next writes. */
+    void defer(Runnable task);
+
+    /** For any thread: runs a task on the loop, unless that is stopping; then it returns false. */
+    boolean offer(Runnable task);
+}
