@@ -106,6 +106,21 @@ public interface StorageEngine extends AutoCloseable {
     void store(ReplicaRequest request, NodeReply reply);
 
     /**
+     * Tells that the calling thread now passes several requests without a pause, and then calls {@link #endFrame}. The
+     * engine may hold them back until then, to hand them to a thread of its own together.
+     *
+     * <p>Frames do not nest on one thread. Other threads have their own meanwhile, and requests also come outside any
+     * frame. Must not block or throw.
+     */
+    default void beginFrame() {}
+
+    /**
+     * Ends what {@link #beginFrame} has begun on the calling thread, also if no request came or one has failed. Must
+     * not block or throw.
+     */
+    default void endFrame() {}
+
+    /**
      * Visits the keys of a range of the ring, in its order. Not a snapshot: it visits every version held throughout the
      * scan, and may or may not visit those stored meanwhile.
      *
