@@ -2,6 +2,7 @@ package io.quorate.transport.grpc;
 
 import io.quorate.transport.grpc.internal.limits.ClientLimits;
 import io.quorate.transport.grpc.internal.limits.ClientLoad;
+import io.quorate.transport.grpc.internal.limits.LoadReservation;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -36,6 +37,16 @@ public class ClientLoadBenchmark {
     private final ClientLimits limits =
             new ClientLimits(DEFAULTS.maxRequestsPerClient(), DEFAULTS.maxMessageBytesInFlight());
     private final ClientLoad.Part client = new ClientLoad().requests();
+
+    private final LoadReservation reservation = new LoadReservation(client, limits);
+
+    /** A request that follows an answered one in its frame. */
+    @Benchmark
+    public boolean countInFrame() {
+        final boolean admitted = reservation.take(REQUEST_BYTES);
+        reservation.give(REQUEST_BYTES);
+        return admitted;
+    }
 
     /** A client with one connection, or whose connections are served by one thread. */
     @Benchmark

@@ -66,6 +66,16 @@ public final class ReplyFrameWriter {
     }
 
     /**
+     * Where the value starts in an entry. {@link #entry} does not copy a value that is there already.
+     *
+     * @param isStore whether the entry answers a store
+     * @return offset from the start of the entry
+     */
+    public static int valueOffset(final boolean isStore) {
+        return isStore ? FrameFormat.STORE_REPLY_HEADER_BYTES : FrameFormat.READ_REPLY_HEADER_BYTES;
+    }
+
+    /**
      * Writes a reply.
      *
      * @param reply the reply; if larger than {@link FrameFormat#MAX_ENTRY_BYTES}, it must be the only one in its frame
@@ -74,6 +84,7 @@ public final class ReplyFrameWriter {
      * @param at start of the entry
      * @return bytes written
      */
+    @SuppressWarnings("ReferenceEquality") // equal buffers are not the same memory
     public static int entry(final ReplicaReply reply, final long callId, final ByteBuffer to, final int at) {
         final int valueLength = reply.valueLength();
         final int result = reply.result();
@@ -88,7 +99,7 @@ public final class ReplyFrameWriter {
             FrameFormat.putLong(to, at + FrameFormat.REPLY_PREVIOUS_TIMESTAMP, reply.previousTimestamp());
             FrameFormat.putLong(to, at + FrameFormat.REPLY_PREVIOUS_WRITER_ID, reply.previousWriterId());
         }
-        if (valueLength > 0) {
+        if (valueLength > 0 && (reply.bytes() != to || reply.valueOffset() != at + headerBytes)) {
             to.put(at + headerBytes, reply.bytes(), reply.valueOffset(), valueLength);
         }
         return headerBytes + valueLength;
@@ -155,8 +166,6 @@ public final class ReplyFrameWriter {
     }
 
     private static int headerBytes(final int result) {
-        return result >= ReplicaReply.STORED
-                ? FrameFormat.STORE_REPLY_HEADER_BYTES
-                : FrameFormat.READ_REPLY_HEADER_BYTES;
+        return valueOffset(result >= ReplicaReply.STORED);
     }
 }

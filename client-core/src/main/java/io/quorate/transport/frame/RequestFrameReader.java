@@ -2,6 +2,7 @@ package io.quorate.transport.frame;
 
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * buffer and must not change it while it is read.
  */
 public final class RequestFrameReader extends FrameReader implements ReplicaRequest {
+
+    // Decoded once, since a node asks for them many times.
+    private byte kind;
+    private int keyLength;
 
     /** Creates a reader without a frame. */
     public RequestFrameReader() {
@@ -57,6 +62,8 @@ public final class RequestFrameReader extends FrameReader implements ReplicaRequ
     @Override
     @Nullable
     String flaw() {
+        kind = entryKind();
+        keyLength = unsignedShortAt(FrameFormat.REQUEST_KEY_LENGTH);
         if (isCancel()) {
             return null;
         }
@@ -68,7 +75,7 @@ public final class RequestFrameReader extends FrameReader implements ReplicaRequ
 
     /** {@return whether this entry cancels the call with this id instead of making a request} */
     public boolean isCancel() {
-        return entryKind() == FrameFormat.KIND_CANCEL;
+        return kind() == FrameFormat.KIND_CANCEL;
     }
 
     /**
@@ -82,7 +89,8 @@ public final class RequestFrameReader extends FrameReader implements ReplicaRequ
 
     @Override
     public byte kind() {
-        return entryKind();
+        Objects.checkIndex(FrameFormat.ENTRY_KIND, entryBytes());
+        return kind;
     }
 
     @Override
@@ -127,7 +135,8 @@ public final class RequestFrameReader extends FrameReader implements ReplicaRequ
 
     @Override
     public int keyLength() {
-        return unsignedShortAt(FrameFormat.REQUEST_KEY_LENGTH);
+        Objects.checkIndex(FrameFormat.REQUEST_KEY_LENGTH, entryBytes());
+        return keyLength;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.memory.Capacity;
+import io.quorate.node.internal.memory.KeyBatch;
 import io.quorate.node.internal.memory.KeyTable;
 import io.quorate.node.internal.memory.MemoryEntry;
 import io.quorate.ring.AtomicNames;
@@ -134,10 +135,11 @@ public final class MemoryEngine implements StorageEngine {
 
     @Override
     public void read(final ReplicaRequest request, final NodeReply reply) {
-        final byte[] key = keyOf(request, reply);
+        final byte[] key = arrayWithKey(request, reply);
+        final int offset = keyOffset(request);
         final int length = request.keyLength();
-        final long keyHash = hash.hash(key, 0, length);
-        final MemoryEntry entry = stripe(keyHash).find(slotHash(keyHash), key, length);
+        final long keyHash = hashOf(key, offset, request, reply);
+        final MemoryEntry entry = stripe(keyHash).find(slotHash(keyHash), key, offset, length);
         if (entry == null) {
             reply.setHeld(ReplicaReply.ABSENT, 0, 0);
         } else {
@@ -148,20 +150,21 @@ public final class MemoryEngine implements StorageEngine {
 
     @Override
     public void store(final ReplicaRequest request, final NodeReply reply) {
-        final byte[] key = keyOf(request, reply);
+        final byte[] key = arrayWithKey(request, reply);
+        final int offset = keyOffset(request);
         final int length = request.keyLength();
-        final long keyHash = hash.hash(key, 0, length);
+        final long keyHash = hashOf(key, offset, request, reply);
         final KeyTable stripe = stripe(keyHash);
-        final MemoryEntry present = stripe.find(slotHash(keyHash), key, length);
+        final MemoryEntry present = stripe.find(slotHash(keyHash), key, offset, length);
         if ((request.flags() & FLAG_FORGET) != 0) {
             forget(stripe, present, request, reply);
         } else if (present == null && StorageEngine.refusesLateValue(request.flags(), ReplicaReply.ABSENT, true)) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
         } else if (present == null) {
-            if (!mayHaveAtomicKeys && AtomicNames.isReserved(key, 0, length)) {
+            if (!mayHaveAtomicKeys && AtomicNames.isReserved(key, offset, length)) {
                 mayHaveAtomicKeys = true;
             }
-            storeNew(stripe, slotHash(keyHash), key, request, reply);
+            storeNew(stripe, slotHash(keyHash), request, reply);
         } else {
             overwrite(stripe, present, request, reply);
         }
@@ -220,6 +223,33 @@ public final class MemoryEngine implements StorageEngine {
     @Override
     public void close() {}
 
+    /**
+     * A lookup is a chain of cache misses: slot, entry, arrays. These short loops take each step for all keys, so that
+     * the misses overlap (group prefetching).
+     */
+    void prefetch(final KeyBatch keys) {
+        final int count = keys.hashAll(hash);
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += stripe(keys.hash(i)).prefetchEntry(slotHash(keys.hash(i)));
+        }
+        for (int i = 0; i < count; i++) {
+            sum += stripe(keys.hash(i)).prefetchArrays(slotHash(keys.hash(i)), keys.needsValue(i));
+        }
+        keys.keep(sum);
+    }
+
+    private long hashOf(final byte[] key, final int offset, final ReplicaRequest request, final NodeReply reply) {
+        final NodeFrame frame = reply.openFrame();
+        if (frame != null) {
+            final int index = frame.keys().advanceTo(request);
+            if (index >= 0) {
+                return frame.keys().hash(index);
+            }
+        }
+        return hash.hash(key, offset, request.keyLength());
+    }
+
     private void forget(
             final KeyTable stripe,
             final @Nullable MemoryEntry entry,
@@ -242,7 +272,7 @@ public final class MemoryEngine implements StorageEngine {
         } else if ((request.flags() & FLAG_IF_HELD) != 0) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
         } else if (entry.isForgotten()) {
-            storeNew(stripe, entry.hash(), keyOf(request, reply), request, reply);
+            storeNew(stripe, entry.hash(), request, reply);
         } else {
             capacity.refuse(reply);
         }
@@ -250,18 +280,15 @@ public final class MemoryEngine implements StorageEngine {
 
     /** Stores a key that was absent when the caller looked. */
     private void storeNew(
-            final KeyTable stripe,
-            final int slotHash,
-            final byte[] key,
-            final ReplicaRequest request,
-            final NodeReply reply) {
+            final KeyTable stripe, final int slotHash, final ReplicaRequest request, final NodeReply reply) {
+        final byte[] key = copyOfKey(request, reply);
         final int length = request.keyLength();
         final byte[] place = RingPlace.of(ringHash.hash(key, 0, length), key, length);
         final MemoryEntry added = new MemoryEntry(slotHash, place, request);
         final MemoryEntry present;
         final boolean fits;
         synchronized (stripe) {
-            present = stripe.find(slotHash, key, length);
+            present = stripe.find(slotHash, key, 0, length);
             fits = present == null && capacity.tryAddEntry(added.usedBytes());
             if (fits) {
                 add(stripe, added);
@@ -304,11 +331,18 @@ public final class MemoryEngine implements StorageEngine {
         return (int) (keyHash >>> Integer.SIZE);
     }
 
-    /**
-     * Copies the key to the start of an array, so that hashing and comparing need only one implementation for all kinds
-     * of buffers.
-     */
-    private static byte[] keyOf(final ReplicaRequest request, final NodeReply reply) {
+    /** The request's own array if it has one. Hashing and comparing then need only one implementation. */
+    @SuppressWarnings("ByteBufferBackingArray") // keyOffset adds the array's offset
+    private static byte[] arrayWithKey(final ReplicaRequest request, final NodeReply reply) {
+        return request.bytes().hasArray() ? request.bytes().array() : copyOfKey(request, reply);
+    }
+
+    /** Where the key starts in {@link #arrayWithKey}. */
+    private static int keyOffset(final ReplicaRequest request) {
+        return request.bytes().hasArray() ? request.bytes().arrayOffset() + request.keyOffset() : 0;
+    }
+
+    private static byte[] copyOfKey(final ReplicaRequest request, final NodeReply reply) {
         final byte[] key = reply.keyScratch(request.keyLength());
         request.bytes().get(request.keyOffset(), key, 0, request.keyLength());
         return key;

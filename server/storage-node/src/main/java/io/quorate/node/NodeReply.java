@@ -32,6 +32,8 @@ public final class NodeReply extends ReplyFields implements Refusals {
     private @Nullable StorageNode node;
     private @Nullable ReplySink sink;
     private @Nullable AnswerListener listener;
+    private @Nullable NodeFrame frame;
+    private boolean isOpen;
     private byte kind;
     private long startedNs;
     private long askedEpoch;
@@ -62,8 +64,12 @@ public final class NodeReply extends ReplyFields implements Refusals {
      * @param length length in bytes
      */
     public void setValue(final byte[] source, final int offset, final int length) {
-        growTo(length).put(0, source, offset, length);
-        wrapValue(buffer, 0, length);
+        if (length == 0) {
+            clearValue();
+        } else if (!placeInOutput(source, offset, length)) {
+            growTo(length).put(0, source, offset, length);
+            wrapValue(buffer, 0, length);
+        }
     }
 
     /**
@@ -92,7 +98,8 @@ public final class NodeReply extends ReplyFields implements Refusals {
                                 : "a store was replaced while the request was served");
                 return;
             }
-            setNodeWallMs(owner.wallMs());
+            final NodeFrame open = openFrame();
+            setNodeWallMs(open == null ? owner.wallMs() : open.wallMs());
         }
         final ReplySink receiver = end(AnswerListener.ANSWERED);
         try {
@@ -146,16 +153,21 @@ public final class NodeReply extends ReplyFields implements Refusals {
 
     /** Starts a request: clears the last answer, keeps the buffer. */
     void begin(final @Nullable StorageNode owner, final ReplySink receiver, final ReplicaRequest request) {
-        if (sink != null) {
+        if (isOpen) {
             throw new IllegalStateException(
                     "this reply still waits for the answer to another request: use one reply per request under way");
         }
-        node = owner;
-        sink = receiver;
+        isOpen = true;
+        // In a frame they are usually the same again, and a reference write can cost a memory fence.
+        if (node != owner || sink != receiver) {
+            node = owner;
+            sink = receiver;
+        }
+        kind = request.kind();
         // A client that asks for the ring may have an old epoch, which must not fail the request.
-        askedEpoch = request.kind() == ReplicaRequest.RING_STATE ? 0 : request.ringEpoch();
+        askedEpoch = kind == ReplicaRequest.RING_STATE ? 0 : request.ringEpoch();
         askedRoster = request.roster();
-        stores = ReplicaRequest.hasStoreReply(request.kind()) && request.kind() != ReplicaRequest.READ_PAIR;
+        stores = ReplicaRequest.hasStoreReply(kind) && kind != ReplicaRequest.READ_PAIR;
         setNodeWallMs(0);
         clear();
     }
@@ -164,19 +176,41 @@ public final class NodeReply extends ReplyFields implements Refusals {
     void clear() {
         setHeld(ABSENT, 0, 0);
         setPrevious(PREVIOUS_UNKNOWN, 0, 0);
-        wrapValue(buffer, 0, 0);
+        clearValue();
+    }
+
+    private void clearValue() {
+        wrapValue(frame == null ? buffer : bytes(), 0, 0);
+    }
+
+    void setFrame(final NodeFrame newFrame) {
+        if (frame != newFrame) {
+            frame = newFrame;
+        }
+    }
+
+    /** This reply's frame, if the calling thread is inside it. */
+    @Nullable
+    NodeFrame openFrame() {
+        final NodeFrame current = frame;
+        return current != null && current.isOpenOnThisThread() ? current : null;
+    }
+
+    /** An engine that may answer later would find the place taken by another answer. */
+    private boolean placeInOutput(final byte[] source, final int offset, final int length) {
+        final NodeFrame open = openFrame();
+        return open != null && open.answersAtOnce() && open.output().place(this, stores, source, offset, length);
     }
 
     /** Times the request that has just begun, and reports its end to a listener. */
-    void startTiming(final AnswerListener answerListener, final byte requestKind, final long nowNs) {
+    void startTiming(final AnswerListener answerListener, final long nowNs) {
         listener = answerListener;
-        kind = requestKind;
         startedNs = nowNs;
     }
 
     private ReplySink end(final int fate) {
         final ReplySink receiver = sink;
-        if (receiver == null) {
+        if (!isOpen || receiver == null) {
             throw new IllegalStateException("this reply has no request to answer: it was answered already");
         }
         final AnswerListener answerListener = listener;
@@ -184,8 +218,11 @@ public final class NodeReply extends ReplyFields implements Refusals {
             listener = null;
             answerListener.onAnswer(kind, fate, node.nowNs() - startedNs);
         }
-        sink = null;
-        node = null;
+        isOpen = false;
+        if (frame == null) {
+            sink = null;
+            node = null;
+        }
         return receiver;
     }
 

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ public final class StorageNode implements AutoCloseable {
     private final NodeConfig config;
     private final StorageEngine engine;
     private final Env env;
+    private final LongSupplier wallClock;
     private final RequestValidator validator;
     private final NodeRing ring;
     private final LocalStore store;
@@ -71,8 +73,8 @@ public final class StorageNode implements AutoCloseable {
         this.config = config;
         this.engine = engine;
         this.env = env;
-        this.validator =
-                new RequestValidator(config.maxKeyBytes(), config.maxValueBytes(), config.maxAheadMs(), env::wallMs);
+        this.wallClock = env::wallMs;
+        this.validator = validatorWith(wallClock);
         this.ring = new NodeRing(config, engine.facts(), env.wallMs());
         this.store = new LocalStore(config, engine, env, this::writeUnchecked);
     }
@@ -99,7 +101,7 @@ public final class StorageNode implements AutoCloseable {
         reply.begin(this, sink, request);
         final AnswerListener answerListener = listener;
         if (answerListener != null) {
-            reply.startTiming(answerListener, request.kind(), env.nowNs());
+            reply.startTiming(answerListener, env.nowNs());
         }
         reply.setNode(engine.incarnationHigh(), engine.incarnationLow(), current.epoch);
         try {
@@ -113,14 +115,7 @@ public final class StorageNode implements AutoCloseable {
                         engine.read(request, reply);
                     }
                 }
-                case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> {
-                    if (validator.admitsStore(request, reply, current.epoch)
-                            && current.admits(request, reply, true)
-                            && admitsName(request, reply)) {
-                        final boolean isLate = store.grace().isLate(request, current.state);
-                        engine.store(isLate ? onlyIfHeld(request) : request, reply);
-                    }
-                }
+                case ReplicaRequest.STORE, ReplicaRequest.REPAIR -> handleStore(request, reply, current);
                 case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT, ReplicaRequest.READ_PAIR ->
                     handleAtomic(request, reply, current);
                 case ReplicaRequest.RING_STATE -> {
@@ -148,6 +143,17 @@ public final class StorageNode implements AutoCloseable {
         }
         reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, ATOMIC_KEYS_ARE_OFF);
         return false;
+    }
+
+    private void handleStore(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
+        final NodeFrame frame = reply.openFrame();
+        final RequestValidator checks = frame == null ? validator : frame.validator();
+        if (checks.admitsStore(request, reply, current.epoch)
+                && current.admits(request, reply, true)
+                && admitsName(request, reply)) {
+            final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
+            engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(request) : request, reply);
+        }
     }
 
     private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
@@ -388,6 +394,14 @@ public final class StorageNode implements AutoCloseable {
 
     void setClusterHasAtomicKeys(final boolean hasAtomicKeys) {
         hasClusterAtomicKeys = hasAtomicKeys;
+    }
+
+    StorageEngine engine() {
+        return engine;
+    }
+
+    RequestValidator validatorWith(final LongSupplier clock) {
+        return new RequestValidator(config.maxKeyBytes(), config.maxValueBytes(), config.maxAheadMs(), clock);
     }
 
     NodeRing ring() {

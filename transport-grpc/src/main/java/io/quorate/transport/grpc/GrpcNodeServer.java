@@ -161,12 +161,13 @@ public final class GrpcNodeServer implements AutoCloseable {
         final ScanService scans = new ScanService(node);
         final TransportThreads threads =
                 new TransportThreads("quorate-node", options.eventLoopThreads(), options.idleStrategy());
-        final ServerLoops loops = new ServerLoops(threads);
+        final ServerLoops loops = new ServerLoops(threads.group());
         final MessageBudget budget = new MessageBudget(options.maxMessageBytesInFlight(), clients);
         final int maxMessageBytes = maxMessageBytes(node.config());
         final long maxAgeNs = tls == null ? Long.MAX_VALUE : TimeUnit.MINUTES.toNanos(MAX_AGE_MINUTES);
         final DirectServer direct = new DirectServer(
-                new DirectService(handler, access, addresses, clients, budget, maxMessageBytes, maxAgeNs, options),
+                new DirectService(
+                        node, handler, access, addresses, clients, budget, maxMessageBytes, maxAgeNs, options),
                 connections,
                 credentials);
         final NettyServerBuilder builder = NettyServerBuilder.forAddress(
@@ -192,7 +193,7 @@ public final class GrpcNodeServer implements AutoCloseable {
                 .addService(KvStoreMethods.service(handler))
                 .addService(ReplicaMethods.service(node, handler, scans))
                 .addService(new RestoreService(node))
-                .addService(NodeStream.service(handler, options, clients))
+                .addService(NodeStream.service(node, handler, options, clients))
                 .addService(health.getHealthService());
         final MessageMemory memory = new MessageMemory(budget, clients, addresses);
         builder.addStreamTracerFactory(memory).intercept(memory);

@@ -297,7 +297,9 @@ class TlsTest {
                                                 limit,
                                                 new ConnectionPace(1),
                                                 () -> new TlsGate(
-                                                        limit, new ServerLoops(threads), credentials::trustsClient),
+                                                        limit,
+                                                        new ServerLoops(threads.group()),
+                                                        credentials::trustsClient),
                                                 Wire.PATIENCE_NS),
                                         new ChannelInboundHandlerAdapter() {
                                             @Override

@@ -22,6 +22,7 @@ public final class KeyTable {
      */
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(MemoryEntry[].class);
     private static final int INITIAL_SLOTS = 16;
+    private static final int PREFETCH_PROBES = 8;
     private static final int MAX_SLOTS = 1 << 30;
     private static final MemoryEntry REMOVED = new MemoryEntry(0, RingPlace.of(0), new NodeRequest());
 
@@ -30,17 +31,42 @@ public final class KeyTable {
     private int removedCount;
 
     @Nullable
-    public MemoryEntry find(final int hash, final byte[] key, final int length) {
+    public MemoryEntry find(final int hash, final byte[] key, final int offset, final int length) {
         final @Nullable MemoryEntry[] current = slots;
         final int mask = current.length - 1;
         int at = hash & mask;
         while (true) {
             final MemoryEntry entry = (MemoryEntry) SLOT.getAcquire(current, at);
-            if (entry == null || (entry.hasKey(hash, key, length) && entry != REMOVED)) {
+            if (entry == null || (entry.hasKey(hash, key, offset, length) && entry != REMOVED)) {
                 return entry;
             }
             at = (at + 1) & mask;
         }
+    }
+
+    /** The first step of a prefetch: loads the entry where a lookup starts. Returns a sum of what it has loaded. */
+    public int prefetchEntry(final int hash) {
+        final MemoryEntry entry = entryAt(hash);
+        return entry == null ? 0 : entry.prefetchFields();
+    }
+
+    /** The second step: loads the arrays of the first entry with this hash. */
+    public int prefetchArrays(final int hash, final boolean withValue) {
+        for (int probe = 0; probe < PREFETCH_PROBES; probe++) {
+            final MemoryEntry entry = entryAt(hash + probe);
+            if (entry == null) {
+                break;
+            }
+            if (entry.hash() == hash) {
+                return entry.prefetchArrays(withValue);
+            }
+        }
+        return 0;
+    }
+
+    private @Nullable MemoryEntry entryAt(final int position) {
+        final @Nullable MemoryEntry[] current = slots;
+        return (MemoryEntry) SLOT.getAcquire(current, position & (current.length - 1));
     }
 
     /** Resizes the table if needed, so that {@link #add} cannot fail. */

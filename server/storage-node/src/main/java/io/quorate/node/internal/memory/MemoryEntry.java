@@ -26,7 +26,6 @@ public final class MemoryEntry {
      * copy that overlaps a write is harmless: its length is bounded by the array that was loaded with it, and it is
      * thrown away. A reader that keeps overlapping writes takes the monitor, so that it cannot starve.
      */
-    private static final VarHandle BYTE = MethodHandles.arrayElementVarHandle(byte[].class);
     private static final VarHandle SEQUENCE;
     private static final VarHandle VALUE;
     private static final VarHandle VALUE_LENGTH;
@@ -44,9 +43,9 @@ public final class MemoryEntry {
 
     private static final int TRIES_WITHOUT_LOCK = 16;
     /** Beyond that, the processor sees by itself that an array is being read. */
-    private static final int PREFETCHED_BYTES = 192;
-    /** Less than a cache line, because arrays do not start at one. */
-    private static final int PREFETCH_STEP_BYTES = 48;
+    private static final int PREFETCHED_BYTES = 1 << 10;
+
+    private static final int CACHE_LINE_BYTES = 64;
 
     private static final int TOMBSTONE_LENGTH = -1;
     /** The key is absent, because its version was purged. */
@@ -107,23 +106,28 @@ public final class MemoryEntry {
         return place;
     }
 
-    boolean hasKey(final int otherHash, final byte[] otherKey, final int length) {
-        if (hash != otherHash) {
-            return false;
-        }
-        prefetchValue();
-        return Arrays.equals(place, Long.BYTES, place.length, otherKey, 0, length);
+    boolean hasKey(final int otherHash, final byte[] otherKey, final int offset, final int length) {
+        return hash == otherHash && Arrays.equals(place, Long.BYTES, place.length, otherKey, offset, offset + length);
     }
 
-    /**
-     * A lookup spends most of its time waiting for memory. These loads let the processor fetch the value while it fetches
-     * the key, instead of afterwards. They are opaque, so that the compiler keeps them.
-     */
-    private void prefetchValue() {
-        final byte[] seen = (byte[]) VALUE.getOpaque(this);
-        for (int at = 0; at < seen.length && at < PREFETCHED_BYTES; at += PREFETCH_STEP_BYTES) {
-            final byte unused = (byte) BYTE.getOpaque(seen, at);
+    /** Two fields, since the entry may lie in two cache lines. */
+    int prefetchFields() {
+        return hash + valueLength;
+    }
+
+    /** Loads a byte of each cache line, and returns their sum. It means nothing, so a write may overlap. */
+    int prefetchArrays(final boolean withValue) {
+        int sum = place[place.length - 1];
+        final byte[] seen = value;
+        if (withValue && seen.length > 0) {
+            // No loop for a small value: the fewer instructions, the more keys the processor works on at once.
+            final int last = Math.min(seen.length, PREFETCHED_BYTES) - 1;
+            sum += seen[last] + seen[Math.max(0, last - CACHE_LINE_BYTES)];
+            for (int at = last - 2 * CACHE_LINE_BYTES; at >= 0; at -= CACHE_LINE_BYTES) {
+                sum += seen[at];
+            }
         }
+        return sum;
     }
 
     /** The space that the entry takes. Call it on a new entry, or under the monitor. */

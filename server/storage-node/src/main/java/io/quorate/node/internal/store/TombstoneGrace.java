@@ -10,6 +10,7 @@ import io.quorate.ring.RingState;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
+import java.util.function.LongSupplier;
 
 /**
  * The two age limits that let tombstones be purged safely: when a tombstone may go, and when a value is so late that
@@ -93,14 +94,16 @@ public final class TombstoneGrace {
      * Whether a write may bring back a value whose tombstone has been purged. The engine then takes it only if the key
      * has a value, see {@link StorageEngine#refusesLateValue}.
      */
-    public boolean isLate(final ReplicaRequest request, final RingState ring) {
+    public boolean isLate(final ReplicaRequest request, final RingState ring, final LongSupplier wallClock) {
+        final long versionMs = HybridLogicalClock.wallMsOf(request.timestamp());
         final long purged = PurgeLimits.forPlainKeys(purgedUpTo);
         return (isFinite() || purged != 0)
                 // Clients of the plain contract send no epoch.
                 && request.ringEpoch() != 0
                 && (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) == 0
-                && HybridLogicalClock.wallMsOf(request.timestamp()) > FIRST_WALL_MS
-                && (ageMs(request.timestamp()) > graceMs / 2 || Long.compareUnsigned(request.timestamp(), purged) <= 0)
+                && versionMs > FIRST_WALL_MS
+                && (wallClock.getAsLong() - versionMs > graceMs / 2
+                        || Long.compareUnsigned(request.timestamp(), purged) <= 0)
                 // While members change, read repair must bring old versions to new replicas. Nothing is purged then.
                 && (request.kind() == ReplicaRequest.STORE || ring.former().isEmpty());
     }

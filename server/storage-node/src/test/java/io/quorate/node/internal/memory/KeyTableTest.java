@@ -21,11 +21,11 @@ class KeyTableTest {
         }
 
         for (int i = 0; i < 100; i++) {
-            final MemoryEntry found = table.find(7, new byte[] {(byte) i, 55}, 1);
+            final MemoryEntry found = table.find(7, new byte[] {(byte) i, 55}, 0, 1);
             assertNotNull(found);
             assertEquals(i, found.place()[Long.BYTES]);
         }
-        assertNull(table.find(7, new byte[] {100}, 1));
-        assertNull(table.find(8, new byte[] {1}, 1));
+        assertNull(table.find(7, new byte[] {100}, 0, 1));
+        assertNull(table.find(8, new byte[] {1}, 0, 1));
     }
 }

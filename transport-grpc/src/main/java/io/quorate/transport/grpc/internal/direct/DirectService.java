@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc.internal.direct;
 
+import io.quorate.node.StorageNode;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import io.quorate.transport.grpc.internal.access.Access;
 import io.quorate.transport.grpc.internal.access.NodeHandler;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node offers to direct clients, and on which terms. All of it is shared with gRPC.
  *
+ * @param storage the node itself, for the work that a frame shares
  * @param node handles requests
  * @param access who may do what; null if everybody may do everything
  * @param addresses what each address has under way
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param options the other limits
  */
 public record DirectService(
+        StorageNode storage,
         NodeHandler node,
         @Nullable Access access,
         AddressLimits addresses,

@@ -2,7 +2,10 @@ package io.quorate.transport.grpc.internal.direct;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.quorate.transport.grpc.internal.requests.LoopAllocator;
+import io.quorate.transport.grpc.internal.requests.ReplyPacker;
 import io.quorate.transport.internal.packet.Packets;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> The connection's event loop. <b>Allocation.</b> None: the buffers are pooled.
  */
-final class PacketOutput {
+final class PacketOutput implements ReplyPacker.Receiver {
 
     private static final int MIN_BUFFER_BYTES = 256;
 
     private final Channel channel;
     private @Nullable ByteBuf buffer;
+    private LoopAllocator.@Nullable Buffer lent;
     private boolean hasUnflushed;
+    private boolean isReleased;
 
     PacketOutput(final Channel channel) {
         this.channel = channel;
@@ -30,6 +35,29 @@ final class PacketOutput {
     /** Adds the header of a packet. Returns the buffer, with room for the body. */
     ByteBuf begin(final int type, final int bodyBytes) {
         return room(Packets.HEADER_BYTES + bodyBytes).writeIntLE(Packets.header(type, bodyBytes));
+    }
+
+    @Override
+    public @Nullable ByteBuffer lend() {
+        lent = !isReleased && channel.alloc() instanceof final LoopAllocator allocator ? allocator.take() : null;
+        return lent == null ? null : lent.frame();
+    }
+
+    @Override
+    public void onFrame(final ByteBuffer frame, final int length) {
+        final LoopAllocator.Buffer filled = lent;
+        if (filled == null) {
+            begin(Packets.FRAME, length).writeBytes(frame.array(), frame.arrayOffset(), length);
+            return;
+        }
+        queue();
+        // A write that fails may have released everything.
+        if (!isReleased) {
+            lent = null;
+            buffer = filled.packet()
+                    .writeIntLE(Packets.header(Packets.FRAME, length))
+                    .writerIndex(Packets.HEADER_BYTES + length);
+        }
     }
 
     private ByteBuf room(final int bytes) {
@@ -62,6 +90,11 @@ final class PacketOutput {
     }
 
     void release() {
+        isReleased = true;
+        if (lent != null) {
+            lent.packet().release();
+            lent = null;
+        }
         if (buffer != null) {
             buffer.release();
             buffer = null;

@@ -1,6 +1,7 @@
 package io.quorate.transport.grpc.internal.direct;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.quorate.node.NodeFrame;
 import io.quorate.node.NodeReply;
 import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.grpc.internal.access.NodeHandler;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> The connection's event loop. <b>Allocation.</b> None in steady state.
  */
-@SuppressWarnings("ByteBufferBackingArray") // its buffers are whole arrays
 final class Session implements OpenRequests.Protocol {
 
     /** So many bytes of pieces share a write. */
@@ -35,7 +35,7 @@ final class Session implements OpenRequests.Protocol {
     private final Runnable serve;
     private final Consumer<Throwable> onFault;
     private final ClientLoad.Part load;
-    private final ReplyPacker packer = new ReplyPacker(this::addFrame);
+    private final ReplyPacker packer;
     private final LargeFrames large;
     private final OpenRequests requests;
     private final long maxStuckNs;
@@ -55,6 +55,7 @@ final class Session implements OpenRequests.Protocol {
             final Consumer<Throwable> onFault) {
         this.channel = channel;
         this.out = out;
+        this.packer = new ReplyPacker(out);
         this.serve = serve;
         this.onFault = onFault;
         this.maxStuckNs =
@@ -69,6 +70,7 @@ final class Session implements OpenRequests.Protocol {
                 login.maxFrameBytes());
         this.requests = new OpenRequests(
                 login.node(),
+                new NodeFrame(service.storage(), packer),
                 this,
                 share,
                 load,
@@ -133,10 +135,6 @@ final class Session implements OpenRequests.Protocol {
     @Override
     public void failure(final long callId, final int fate, final int code, final @Nullable String detail) {
         packer.failure(callId, fate, code, detail);
-    }
-
-    private void addFrame(final ByteBuffer frame, final int length) {
-        out.begin(Packets.FRAME, length).writeBytes(frame.array(), 0, length);
     }
 
     @Override
@@ -214,6 +212,7 @@ final class Session implements OpenRequests.Protocol {
     void end() {
         isOver = true;
         requests.end();
+        packer.clear();
         large.release();
         forgetUnread();
     }

@@ -1,6 +1,7 @@
 package io.quorate.transport.grpc.internal.requests;
 
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import io.quorate.node.NodeFrame;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplySink;
 import io.quorate.transport.ReplicaListener;
@@ -11,6 +12,7 @@ import io.quorate.transport.frame.RequestFrameReader;
 import io.quorate.transport.grpc.internal.access.NodeHandler;
 import io.quorate.transport.grpc.internal.limits.ClientLimits;
 import io.quorate.transport.grpc.internal.limits.ClientLoad;
+import io.quorate.transport.grpc.internal.limits.LoadReservation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +54,7 @@ public final class OpenRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenRequests.class);
     /** Number of entries between two clock reads, which check a frame's timeouts. */
-    private static final int ENTRIES_PER_CLOCK_READ = 16;
+    private static final int ENTRIES_PER_CLOCK_READ = 64;
 
     private static final int NS_PER_US = 1_000;
     /** What an entry costs of the connection's share, beside its key and value. */
@@ -64,8 +66,9 @@ public final class OpenRequests {
     private final Protocol protocol;
     private final Share share;
     private final EventExecutor loop;
-    private final ClientLoad.Part client;
-    private final ClientLimits limits;
+    private final NodeFrame nodeFrame;
+    private final Lookahead lookahead;
+    private final LoadReservation load;
     private final int maxOpen;
     private final RequestFrameReader reader = new RequestFrameReader();
     private final List<Answer> answers = new ArrayList<>();
@@ -85,6 +88,7 @@ public final class OpenRequests {
 
     public OpenRequests(
             final NodeHandler node,
+            final NodeFrame nodeFrame,
             final Protocol protocol,
             final Share share,
             final ClientLoad.Part client,
@@ -94,8 +98,9 @@ public final class OpenRequests {
         this.protocol = protocol;
         this.share = share;
         this.loop = share.loop().executor();
-        this.client = client;
-        this.limits = limits;
+        this.nodeFrame = nodeFrame;
+        this.lookahead = new Lookahead(nodeFrame);
+        this.load = new LoadReservation(client, limits);
         this.maxOpen = maxOpen;
     }
 
@@ -105,6 +110,7 @@ public final class OpenRequests {
      */
     public void begin(final ByteBuffer frame, final int offset, final int length, final long arrivedNs) {
         reader.wrap(frame, offset, length);
+        lookahead.begin(frame, offset, length);
         receivedNs = arrivedNs;
         isInFrame = true;
     }
@@ -112,6 +118,7 @@ public final class OpenRequests {
     /** Like {@link #begin}, for a frame with one large entry. */
     public void beginLarge(final ByteBuffer frame, final int length, final long arrivedNs) {
         reader.wrapLarge(frame, 0, length);
+        lookahead.stop();
         receivedNs = arrivedNs;
         isInFrame = true;
     }
@@ -130,6 +137,11 @@ public final class OpenRequests {
 
     /** Handles the rest of the frame, as long as it may. The caller sees to it that the answers are sent. */
     public void handleOn() {
+        if (isHandling) {
+            // A write has called back. The loop below goes on by itself, and an engine's frames must not nest.
+            return;
+        }
+        nodeFrame.begin();
         isHandling = true;
         try {
             long waitedUs = 0;
@@ -138,6 +150,7 @@ public final class OpenRequests {
                     if (count % ENTRIES_PER_CLOCK_READ == 0) {
                         waitedUs = (System.nanoTime() - receivedNs) / NS_PER_US;
                     }
+                    lookahead.advance();
                     handle(waitedUs);
                 } else {
                     isInFrame = false;
@@ -145,19 +158,21 @@ public final class OpenRequests {
             }
         } finally {
             isHandling = false;
+            load.release();
+            nodeFrame.end();
         }
     }
 
     private void handle(final long waitedUs) {
         final long callId = reader.callId();
         if (reader.isCancel()) {
-            share.spend(ENTRY_COST_BYTES);
+            share.spendOnFrame(ENTRY_COST_BYTES);
             cancel(callId);
             return;
         }
         final int bytes = reader.keyLength() + reader.valueLength();
         final long timeoutUs = reader.timeoutUs();
-        share.spend(ENTRY_COST_BYTES + bytes);
+        share.spendOnFrame(ENTRY_COST_BYTES + bytes);
         if (timeoutUs <= waitedUs) {
             refuse(callId, ReplicaListener.CODE_DEADLINE, "the deadline had passed before the node came to it");
         } else if (openCount >= maxOpen) {
@@ -165,7 +180,7 @@ public final class OpenRequests {
         } else {
             // Before the client's load grows, since there may be no memory for it.
             final Answer answer = nextFree();
-            if (!client.take(1, bytes, limits)) {
+            if (!load.take(bytes)) {
                 refuse(callId, ReplicaListener.CODE_OVERLOADED, ClientLoad.REFUSAL);
                 return;
             }
@@ -219,6 +234,7 @@ public final class OpenRequests {
         for (Answer answer = answeredElsewhere.poll(); answer != null; answer = answeredElsewhere.poll()) {
             take(answer);
         }
+        load.release();
         protocol.drain();
     }
 
@@ -232,7 +248,7 @@ public final class OpenRequests {
             if (answer.hasFailed) {
                 protocol.failure(answer.callId, answer.fate, answer.code, answer.detail);
             } else {
-                share.spend(reply.valueLength());
+                share.spendOnFrame(reply.valueLength());
                 protocol.reply(answer.callId, answer.kind, reply, answer.deadlineNs);
             }
         } catch (final Throwable e) {
@@ -242,7 +258,7 @@ public final class OpenRequests {
             answer.nextFree = firstFree;
             firstFree = answer.index;
             openCount--;
-            client.give(1, answer.requestBytes);
+            load.give(answer.requestBytes);
         }
     }
 
@@ -295,8 +311,9 @@ public final class OpenRequests {
             deadlineNs = newDeadlineNs;
             isOpen = true;
             isCancelled = false;
-            hasBorrowed = newKind == ReplicaRequest.READ && share.loop().borrowReply();
-            return reply();
+            hasBorrowed = (newKind == ReplicaRequest.READ || nodeFrame.answersAtOnce())
+                    && share.loop().borrowReply();
+            return nodeFrame.include(reply());
         }
 
         NodeReply reply() {
@@ -335,6 +352,7 @@ public final class OpenRequests {
             if (loop.inEventLoop()) {
                 take(this);
                 if (!isHandling) {
+                    load.release();
                     planDrain();
                 }
                 return;

@@ -1,11 +1,11 @@
 package io.quorate.transport.grpc.internal.requests;
 
+import io.quorate.node.NodeFrame;
 import io.quorate.node.NodeReply;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.frame.ReplyFrameWriter;
-import io.quorate.transport.grpc.internal.wire.FrameSizes;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -16,22 +16,30 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> One event loop. <b>Allocation.</b> None in steady state, except for failures.
  */
-public final class ReplyPacker {
+public final class ReplyPacker implements NodeFrame.Output {
 
     /** Takes frames. */
     public interface Receiver {
-        /** The frame starts at index 0 of a heap buffer, and is valid during the call. */
+        /** The frame starts at index 0 of the lent buffer, or of a heap buffer that is valid during the call. */
         void onFrame(ByteBuffer frame, int length);
+
+        /** Lends the buffer in which the next frame will leave, with room for the largest. Null if there is none. */
+        default @Nullable ByteBuffer lend() {
+            return null;
+        }
     }
 
     /** Buffers for the largest frame, which the packers of an event loop borrow when their own is too small. */
     private static final ThreadLocal<ArrayDeque<ByteBuffer>> SPARES = ThreadLocal.withInitial(ArrayDeque::new);
 
     private static final int MAX_SPARES = 32;
+    /** Enough for a few dozen small answers. */
+    private static final int OWN_BYTES = 4 << 10;
 
     private final Receiver receiver;
-    private final ByteBuffer own = ByteBuffer.allocate(FrameSizes.INITIAL_BYTES);
+    private final ByteBuffer own = ByteBuffer.allocate(OWN_BYTES);
     private ByteBuffer frame = own;
+    private boolean isLent;
     private int count;
     private int at = FrameFormat.REPLY_FRAME_HEADER_BYTES;
     private boolean attributed;
@@ -65,9 +73,23 @@ public final class ReplyPacker {
         return count == 0;
     }
 
+    @Override
+    public boolean place(
+            final NodeReply reply, final boolean isStore, final byte[] source, final int offset, final int length) {
+        final int headerBytes = ReplyFrameWriter.valueOffset(isStore);
+        if (length > Math.min(FrameFormat.MAX_ENTRY_BYTES, frame.capacity() - at) - headerBytes) {
+            return false;
+        }
+        frame.put(at + headerBytes, source, offset, length);
+        reply.wrapValue(frame, at + headerBytes, length);
+        return true;
+    }
+
     /** Adds an answer that is not large. */
     public void reply(final long callId, final NodeReply reply) {
         if (attributed && !isSameNode(reply)) {
+            // Its value may lie in the buffer that leaves now.
+            reply.setValue(reply.bytes(), reply.valueOffset(), reply.valueLength());
             send();
         }
         makeRoom((int) ReplyFrameWriter.entryLength(reply));
@@ -104,16 +126,26 @@ public final class ReplyPacker {
             return;
         }
         ReplyFrameWriter.header(frame, 0, count, ringEpoch, nodeWallMs, incarnationHigh, incarnationLow);
+        final ByteBuffer full = frame;
         final int length = at;
+        clear();
+        receiver.onFrame(full, length);
+    }
+
+    /** Forgets the current frame, and a buffer that the receiver has lent for it. */
+    public void clear() {
         count = 0;
         at = FrameFormat.REPLY_FRAME_HEADER_BYTES;
         attributed = false;
-        receiver.onFrame(frame, length);
+        if (isLent) {
+            isLent = false;
+            frame = own;
+        }
     }
 
     /** Gives a borrowed buffer back, if it is empty. Kept, those of a thousand streams would fill a small heap. */
     public void rest() {
-        if (count == 0 && frame.capacity() > own.capacity()) {
+        if (count == 0 && !isLent && frame.capacity() > own.capacity()) {
             final ArrayDeque<ByteBuffer> spares = SPARES.get();
             if (spares.size() < MAX_SPARES) {
                 spares.push(frame);
@@ -126,7 +158,12 @@ public final class ReplyPacker {
         if (at + entryBytes > FrameFormat.MAX_FRAME_BYTES) {
             send();
         }
-        if (at + entryBytes > frame.capacity()) {
+        // Only now that an entry is certain, so that an idle connection holds no buffer of the receiver.
+        final ByteBuffer lent = count == 0 && frame.capacity() == OWN_BYTES ? receiver.lend() : null;
+        if (lent != null) {
+            frame = lent;
+            isLent = true;
+        } else if (at + entryBytes > frame.capacity()) {
             final ByteBuffer spare = SPARES.get().poll();
             frame = (spare == null ? ByteBuffer.allocate(FrameFormat.MAX_FRAME_BYTES) : spare).put(0, frame, 0, at);
         }

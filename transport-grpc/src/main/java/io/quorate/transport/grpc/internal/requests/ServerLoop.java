@@ -6,6 +6,7 @@ import io.quorate.node.NodeReply;
 import io.quorate.transport.internal.packet.LargeBuffers;
 import java.util.ArrayDeque;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,7 @@ public final class ServerLoop {
     private final Runnable turn = this::turn;
     private final Runnable afterPass = this::afterPass;
     private final NodeReply roomyReply = new NodeReply();
+    private @Nullable Share lastServed;
     private boolean isRoomyReplyLent;
     private boolean isTurnPlanned;
 
@@ -49,7 +51,7 @@ public final class ServerLoop {
         return buffers;
     }
 
-    /** The one reply that keeps room for a large value. An engine that answers at once needs no other for its reads. */
+    /** The one reply that keeps room for a large value. An engine that answers at once needs no other. */
     NodeReply roomyReply() {
         return roomyReply;
     }
@@ -64,6 +66,14 @@ public final class ServerLoop {
     void returnReply() {
         roomyReply.trim(MAX_KEPT_VALUE_BYTES);
         isRoomyReplyLent = false;
+    }
+
+    boolean isLastServed(final Share share) {
+        return lastServed == share;
+    }
+
+    void setLastServed(final Share share) {
+        lastServed = share;
     }
 
     void lineUp(final Share share) {

@@ -2,7 +2,6 @@ package io.quorate.transport.grpc.internal.requests;
 
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
-import io.quorate.transport.grpc.internal.netty.TransportThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,8 +15,8 @@ public final class ServerLoops {
     private final List<ServerLoop> loops = new ArrayList<>();
     private final AtomicInteger handedOut = new AtomicInteger();
 
-    public ServerLoops(final TransportThreads threads) {
-        for (final EventExecutor executor : threads.group()) {
+    public ServerLoops(final Iterable<EventExecutor> group) {
+        for (final EventExecutor executor : group) {
             loops.add(new ServerLoop((SingleThreadEventLoop) executor));
         }
     }

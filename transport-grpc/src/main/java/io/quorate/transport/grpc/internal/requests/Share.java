@@ -15,9 +15,15 @@ public final class Share {
     /** Room for a few hundred small requests, so that a busy client of those seldom waits. */
     public static final int TURN_BYTES = 64 << 10;
 
+    /** How many times as long a turn is for the frames of a connection that has the loop to itself. */
+    static final int UNCONTESTED_FACTOR = 4;
+    /** It has the loop to itself after so many stretches in which no other was served. */
+    static final int UNCONTESTED_STRETCHES = 16;
+
     private final ServerLoop loop;
     private final ArrayDeque<Runnable> deferred = new ArrayDeque<>(1);
     private long spentBytes;
+    private long stretchesAlone;
     private boolean isUsedUp;
 
     public Share(final ServerLoop loop) {
@@ -28,7 +34,16 @@ public final class Share {
         return loop;
     }
 
+    /** Like {@link #spend}, but cheaper while no other connection needs the loop: each turn costs system calls. */
+    void spendOnFrame(final int bytes) {
+        spend(stretchesAlone >= UNCONTESTED_STRETCHES && loop.isLastServed(this) ? bytes / UNCONTESTED_FACTOR : bytes);
+    }
+
     public void spend(final int bytes) {
+        if (!loop.isLastServed(this)) {
+            loop.setLastServed(this);
+            stretchesAlone = 0;
+        }
         spentBytes += bytes;
         if (spentBytes >= TURN_BYTES && !isUsedUp) {
             loop.lineUp(this);
@@ -38,6 +53,9 @@ public final class Share {
 
     /** The connection has done all that it had to do, so that its next work begins a new stretch. */
     public void rest() {
+        if (spentBytes > 0) {
+            stretchesAlone++;
+        }
         spentBytes = 0;
     }
 

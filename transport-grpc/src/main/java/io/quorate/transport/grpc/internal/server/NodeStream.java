@@ -5,7 +5,9 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.quorate.node.NodeFrame;
 import io.quorate.node.NodeReply;
+import io.quorate.node.StorageNode;
 import io.quorate.transport.FaultLog;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.frame.FrameFormat;
@@ -58,6 +60,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
 
     private NodeStream(
             final ServerCall<InputStream, InputStream> call,
+            final StorageNode storage,
             final NodeHandler node,
             final GrpcNodeServerOptions options,
             final ClientLimits limits,
@@ -69,12 +72,22 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
         this.share = ConnectionShares.of(call.getAttributes());
         this.maxIdleNs = options.maxConnectionIdleNs();
         this.replies = new ReplyFrames(call, headers, client, limits);
-        this.requests = new OpenRequests(node, this, share, client, limits, options.maxConcurrentCallsPerConnection());
+        this.requests = new OpenRequests(
+                node,
+                new NodeFrame(storage, replies.packer()),
+                this,
+                share,
+                client,
+                limits,
+                options.maxConcurrentCallsPerConnection());
         this.ringFlags = RingFlags.of(headers);
     }
 
     public static ServerServiceDefinition service(
-            final NodeHandler node, final GrpcNodeServerOptions options, final ClientLimits clients) {
+            final StorageNode storage,
+            final NodeHandler node,
+            final GrpcNodeServerOptions options,
+            final ClientLimits clients) {
         final ServerCallHandler<InputStream, InputStream> handler = (call, headers) -> {
             final AtomicInteger onConnection = StreamsPerConnection.of(call.getAttributes());
             if (onConnection.incrementAndGet() > StreamsPerConnection.MAX) {
@@ -85,8 +98,8 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
                         new Metadata());
                 return new ServerCall.Listener<>() {};
             }
-            final NodeStream stream =
-                    new NodeStream(call, AccessInterceptor.nodeOf(call, node), options, clients, headers, onConnection);
+            final NodeStream stream = new NodeStream(
+                    call, storage, AccessInterceptor.nodeOf(call, node), options, clients, headers, onConnection);
             stream.watchIdleness(stream.maxIdleNs);
             final Metadata limits = new Metadata();
             limits.put(StreamMethod.MAX_OPERATIONS, Integer.toString(options.maxConcurrentCallsPerConnection()));

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -17,12 +19,12 @@ class ShareTest {
     private static final int GREEDY = 50;
     private static final int TURNS = 20;
 
-    private final TransportThreads threads = new TransportThreads("test", 1);
+    private final EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final ServerLoop loop = new ServerLoops(threads).next();
 
     @AfterEach
     void stop() {
-        threads.shutdown(TimeUnit.SECONDS.toNanos(10));
+        threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS);
     }
 
     @Test
@@ -33,6 +35,27 @@ class ShareTest {
             assertFalse(share.isUsedUp());
             share.rest();
         }
+    }
+
+    @Test
+    void shouldGiveLongTurnsOnlyWhenNoOtherConnectionIsServed() throws Exception {
+        loop.executor()
+                .submit(() -> {
+                    final Share share = new Share(loop);
+                    for (int i = 0; i < Share.UNCONTESTED_STRETCHES; i++) {
+                        share.spendOnFrame(1);
+                        share.rest();
+                    }
+                    share.spendOnFrame(Share.UNCONTESTED_FACTOR * Share.TURN_BYTES - 1);
+                    assertFalse(share.isUsedUp());
+                    share.rest();
+
+                    new Share(loop).spend(1);
+                    share.spendOnFrame(1);
+                    share.spendOnFrame(Share.TURN_BYTES - 1);
+                    assertTrue(share.isUsedUp());
+                })
+                .get(30, TimeUnit.SECONDS);
     }
 
     /** The loop takes up a timer that is due only between two passes, just as it reads sockets. */

@@ -59,7 +59,7 @@ class CallPaceTest {
         final ByteBuf received = Unpooled.buffer();
         final List<Integer> ends = new ArrayList<>();
         final CompletableFuture<EmbeddedChannel> done = new CompletableFuture<>();
-        final ServerLoop loop = new ServerLoops(threads).next();
+        final ServerLoop loop = new ServerLoops(threads.group()).next();
 
         loop.executor().execute(() -> {
             final EmbeddedChannel channel =
