@@ -40,6 +40,7 @@
     <module>integrations/redis-client</module>
     <module>server/storage-node</module>
     <module>testing/testkit</module>
+    <module>server/node-requests</module>
     <module>server/ring-source</module>
     <module>server/storage-rocksdb</module>
     <module>transport-inprocess</module>
@@ -227,6 +228,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-storage-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-node-requests</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

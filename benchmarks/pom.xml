@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-node-requests</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-storage-rocksdb</artifactId>
     </dependency>
     <dependency>

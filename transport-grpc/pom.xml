@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-node-requests</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-proto</artifactId>
     </dependency>
     <dependency>
@@ -148,7 +152,7 @@
                   <arguments>
                     <argument>-classpath</argument>
                     <classpath/>
-                    <argument>io.quorate.transport.grpc.internal.access.AccessFuzzTest</argument>
+                    <argument>io.quorate.serving.internal.access.AccessFuzzTest</argument>
                     <argument>${project.build.directory}/fuzz</argument>
                   </arguments>
                 </configuration>
@@ -165,7 +169,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.grpc.internal.access.CredentialFuzz</argument>
+                    <argument>--target_class=io.quorate.serving.internal.access.CredentialFuzz</argument>
                     <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/CredentialFuzz-</argument>
@@ -188,7 +192,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.grpc.internal.access.GuardedNodeFuzz</argument>
+                    <argument>--target_class=io.quorate.serving.internal.access.GuardedNodeFuzz</argument>
                     <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/GuardedNodeFuzz-</argument>
@@ -211,7 +215,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.grpc.internal.access.Pkcs12Fuzz</argument>
+                    <argument>--target_class=io.quorate.serving.internal.access.Pkcs12Fuzz</argument>
                     <argument>--instrumentation_includes=io.quorate.transport.**${path.separator}io.quorate.internal.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/Pkcs12Fuzz-</argument>

@@ -2,12 +2,12 @@ package io.quorate.node;
 
 import io.quorate.bench.ShortOperation;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.serving.internal.requests.ReplyPacker;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.frame.RequestFrameReader;
 import io.quorate.transport.frame.RequestFrameWriter;
-import io.quorate.transport.grpc.internal.requests.ReplyPacker;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

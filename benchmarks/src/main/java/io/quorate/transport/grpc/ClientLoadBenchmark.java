@@ -1,8 +1,8 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.transport.grpc.internal.limits.ClientLimits;
-import io.quorate.transport.grpc.internal.limits.ClientLoad;
-import io.quorate.transport.grpc.internal.limits.LoadReservation;
+import io.quorate.serving.internal.limits.ClientLimits;
+import io.quorate.serving.internal.limits.ClientLoad;
+import io.quorate.serving.internal.limits.LoadReservation;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -65,6 +65,7 @@ class ModuleRulesTest {
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
     private static final String[] CORE = corePackages();
     private static final String GRPC = "io.quorate.transport.grpc";
+    private static final String SERVING = "io.quorate.serving.internal";
     private static final String DIRECT = "io.quorate.transport.direct..";
     private static final String FILES = "io.quorate.internal..";
     private static final String[] JDK = {"java..", "javax.crypto..", "javax.net.."};
@@ -92,6 +93,11 @@ class ModuleRulesTest {
     static final ArchRule STORAGE_NODE_KNOWS_VERSION_RING_AND_SPI = onlyKnow(
             new String[] {"io.quorate.node.."},
             join(NODE_VIEW_OF_CORE, "org.agrona..", "org.jspecify..", "org.slf4j.."));
+
+    @ArchTest
+    static final ArchRule NODE_REQUESTS_KNOWS_CORE_NODE_AND_NETTY = onlyKnow(
+            new String[] {SERVING + ".."},
+            join(CORE, "io.quorate.node", FILES, "io.grpc.netty.shaded.io.netty..", "org.jspecify..", "org.slf4j.."));
 
     @ArchTest
     static final ArchRule STORAGE_ROCKSDB_KNOWS_NODE_AND_ROCKSDB = onlyKnow(
@@ -163,6 +169,7 @@ class ModuleRulesTest {
             join(
                     CORE,
                     "io.quorate.node..",
+                    SERVING + "..",
                     FILES,
                     "io.quorate.proto..",
                     "com.google.protobuf..",
@@ -204,7 +211,7 @@ class ModuleRulesTest {
     @ArchTest
     static final ArchRule A_SECOND_PROTOCOL_CAN_SHARE_RIGHTS_LIMITS_AND_TLS = noClasses()
             .that()
-            .resideInAnyPackage(GRPC + ".internal.access", GRPC + ".internal.limits", "io.quorate.internal.tls")
+            .resideInAnyPackage(SERVING + ".access", SERVING + ".limits", "io.quorate.internal.tls")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -468,9 +475,7 @@ class ModuleRulesTest {
                         "io.quorate.monitor..",
                         GRPC + ".internal.server..",
                         GRPC + ".internal.direct",
-                        GRPC + ".internal.requests",
-                        GRPC + ".internal.access",
-                        GRPC + ".internal.limits")
+                        SERVING + "..")
                 .or(DescribedPredicate.describe("the server's API in transport-grpc", type -> type.getName()
                         .matches(GRPC + "\\.(GrpcNodeServer|GrpcPeers|RepairCalls|RestoreCalls).*")));
     }

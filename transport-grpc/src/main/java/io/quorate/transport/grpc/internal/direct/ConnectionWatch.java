@@ -1,7 +1,7 @@
 package io.quorate.transport.grpc.internal.direct;
 
+import io.quorate.serving.internal.limits.AddressLimits;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
-import io.quorate.transport.grpc.internal.limits.AddressLimits;
 import java.util.concurrent.TimeUnit;
 
 /** Says when a direct connection is too silent, idle or old, or floods the node. Knows no clock and no socket. */

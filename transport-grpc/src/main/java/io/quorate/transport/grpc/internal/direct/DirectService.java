@@ -1,12 +1,12 @@
 package io.quorate.transport.grpc.internal.direct;
 
 import io.quorate.node.StorageNode;
+import io.quorate.serving.internal.access.Access;
+import io.quorate.serving.internal.access.NodeHandler;
+import io.quorate.serving.internal.limits.AddressLimits;
+import io.quorate.serving.internal.limits.ClientLimits;
+import io.quorate.serving.internal.limits.MessageBudget;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
-import io.quorate.transport.grpc.internal.access.Access;
-import io.quorate.transport.grpc.internal.access.NodeHandler;
-import io.quorate.transport.grpc.internal.limits.AddressLimits;
-import io.quorate.transport.grpc.internal.limits.ClientLimits;
-import io.quorate.transport.grpc.internal.limits.MessageBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package io.quorate.transport.grpc.internal.direct;
 
 import io.quorate.node.NodeReply;
+import io.quorate.serving.internal.limits.ClientLoad;
+import io.quorate.serving.internal.limits.MessageBudget;
+import io.quorate.serving.internal.requests.ReplyPacker;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
-import io.quorate.transport.grpc.internal.limits.ClientLoad;
-import io.quorate.transport.grpc.internal.limits.MessageBudget;
-import io.quorate.transport.grpc.internal.requests.ReplyPacker;
 import io.quorate.transport.internal.packet.LargeBuffers;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;

@@ -2,8 +2,8 @@ package io.quorate.transport.grpc.internal.direct;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.quorate.transport.grpc.internal.requests.LoopAllocator;
-import io.quorate.transport.grpc.internal.requests.ReplyPacker;
+import io.quorate.serving.internal.requests.LoopAllocator;
+import io.quorate.serving.internal.requests.ReplyPacker;
 import io.quorate.transport.internal.packet.Packets;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

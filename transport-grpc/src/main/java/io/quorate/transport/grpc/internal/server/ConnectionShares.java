@@ -2,8 +2,8 @@ package io.quorate.transport.grpc.internal.server;
 
 import io.grpc.Attributes;
 import io.grpc.ServerTransportFilter;
-import io.quorate.transport.grpc.internal.requests.ServerLoops;
-import io.quorate.transport.grpc.internal.requests.Share;
+import io.quorate.serving.internal.requests.ServerLoops;
+import io.quorate.serving.internal.requests.Share;
 import java.util.Objects;
 
 /** Gives each gRPC connection its share of the event loop, for its streams and single calls together. */

@@ -22,10 +22,10 @@ import io.quorate.proto.v1.RepairResponse;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
+import io.quorate.serving.internal.access.NodeHandler;
 import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.transport.grpc.internal.access.NodeHandler;
 import io.quorate.transport.grpc.internal.wire.RingMessages;
 import io.quorate.transport.grpc.internal.wire.RosterMessages;
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.serving.internal.limits.AddressLimits;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
-import io.quorate.transport.grpc.internal.limits.AddressLimits;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

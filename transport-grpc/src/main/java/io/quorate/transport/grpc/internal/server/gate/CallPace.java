@@ -5,7 +5,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2CodecUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes;
-import io.quorate.transport.grpc.internal.requests.Share;
+import io.quorate.serving.internal.requests.Share;
 import java.util.ArrayDeque;
 
 /**

@@ -5,7 +5,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import io.quorate.transport.grpc.internal.limits.ConnectionPace;
+import io.quorate.serving.internal.limits.ConnectionPace;
 import io.quorate.transport.grpc.internal.netty.NettyIo;
 import java.util.ArrayList;
 import java.util.HashSet;

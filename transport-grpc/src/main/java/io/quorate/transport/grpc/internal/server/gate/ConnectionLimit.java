@@ -4,10 +4,10 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.AttributeKey;
+import io.quorate.serving.internal.access.PeerIdentity;
+import io.quorate.serving.internal.limits.AddressLimits;
+import io.quorate.serving.internal.limits.ConnectionCounts;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
-import io.quorate.transport.grpc.internal.access.PeerIdentity;
-import io.quorate.transport.grpc.internal.limits.AddressLimits;
-import io.quorate.transport.grpc.internal.limits.ConnectionCounts;
 import java.net.SocketAddress;
 
 /** Applies the limits on connections to the channels of gRPC's Netty. Thread-safe. */

@@ -12,7 +12,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Flags;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
-import io.quorate.transport.grpc.internal.limits.AddressLimits;
+import io.quorate.serving.internal.limits.AddressLimits;
 import io.quorate.transport.grpc.internal.netty.NettyIo;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;

@@ -1,0 +1,136 @@
+package io.quorate.serving.internal.access;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The text of an access file. Each line names a principal, its role, and optionally the start of its keys and the hash of its token:
+ *
+ * <pre>{@code
+ * spiffe://acme/orders   write  prefix=orders/
+ * dashboard.example      read
+ * reports                read   token=<SHA-256 of the token, 64 hexadecimal digits>
+ * }</pre>
+ *
+ * <p>A principal with a token has no rights by its certificate. <b>Threads.</b> Immutable.
+ */
+final class AccessRules {
+    private static final String PREFIX = "prefix=";
+    private static final String TOKEN = "token=";
+    private static final int HASH_BYTES = 32;
+    /** What a script gets that hashes an unset variable. */
+    private static final List<String> OF_NOTHING =
+            List.of(HexFormat.of().formatHex(sha256("")), HexFormat.of().formatHex(sha256("\n")));
+
+    /** Rights of a certificate's principals, by name. */
+    private final Map<String, Grant> certificates = new HashMap<>();
+
+    private final List<TokenRule> tokens = new ArrayList<>();
+
+    /** Who a token is from, and what it allows. */
+    record TokenRule(String principal, String hash, Grant grant) {}
+
+    private AccessRules() {}
+
+    /** Reads a file's text. Throws an {@link IllegalArgumentException} that names the line. */
+    static AccessRules parse(final String text) {
+        final AccessRules rules = new AccessRules();
+        final Set<String> hashes = new HashSet<>();
+        int number = 0;
+        for (final String line : text.split("\n", -1)) {
+            number++;
+            final String rule = line.strip();
+            if (rule.isEmpty() || rule.startsWith("#")) {
+                continue;
+            }
+            try {
+                rules.add(rule.split("\\s+", -1), hashes);
+            } catch (final IllegalArgumentException e) {
+                throw new IllegalArgumentException("line " + number + ": " + e.getMessage(), e);
+            }
+        }
+        return rules;
+    }
+
+    private void add(final String[] words, final Set<String> hashes) {
+        if (words.length < 2) {
+            throw new IllegalArgumentException("write a principal and its role, for example: app.example read");
+        }
+        final Role role = Role.parse(words[1]);
+        String prefix = "";
+        String hash = "";
+        for (int i = 2; i < words.length; i++) {
+            if (words[i].startsWith(PREFIX) && prefix.isEmpty()) {
+                prefix = words[i].substring(PREFIX.length());
+                if (prefix.isEmpty()) {
+                    throw new IllegalArgumentException("prefix= of " + words[0]
+                            + " is empty: write the start of its keys, or leave the option out to grant every key");
+                }
+            } else if (words[i].startsWith(TOKEN) && hash.isEmpty()) {
+                hash = hashOf(words[i].substring(TOKEN.length()));
+                if (OF_NOTHING.contains(hash)) {
+                    throw new IllegalArgumentException("token= of " + words[0]
+                            + " is the SHA-256 of an empty token, which anybody can send: hash the token itself");
+                }
+            } else {
+                throw new IllegalArgumentException("option " + (i - 1) + " of " + words[0]
+                        + " is neither prefix=... nor token=..., or is given twice");
+            }
+        }
+        if (role == Role.ADMIN && !prefix.isEmpty()) {
+            throw new IllegalArgumentException("role admin is for all keys: remove the prefix of " + words[0]);
+        }
+        final Grant grant = new Grant(role, prefix.getBytes(StandardCharsets.UTF_8));
+        if (hash.isEmpty()) {
+            if (certificates.putIfAbsent(words[0], grant) != null) {
+                throw new IllegalArgumentException(words[0] + " is given twice");
+            }
+        } else if (hashes.add(hash)) {
+            tokens.add(new TokenRule(words[0], hash, grant));
+        } else {
+            throw new IllegalArgumentException("the token of " + words[0] + " belongs to somebody else already");
+        }
+    }
+
+    private static String hashOf(final String digits) {
+        if (digits.length() == 2 * HASH_BYTES) {
+            try {
+                return HexFormat.of().formatHex(HexFormat.of().parseHex(digits));
+            } catch (final IllegalArgumentException e) {
+                throw notAHash(e);
+            }
+        }
+        throw notAHash(null);
+    }
+
+    /** Does not show what was written: it may be the token itself. */
+    private static IllegalArgumentException notAHash(final @Nullable Throwable cause) {
+        return new IllegalArgumentException(
+                "token= needs the SHA-256 of the token, in " + 2 * HASH_BYTES + " hexadecimal digits", cause);
+    }
+
+    static byte[] sha256(final String token) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
+        } catch (final NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+
+    Map<String, Grant> certificates() {
+        return certificates;
+    }
+
+    List<TokenRule> tokens() {
+        return tokens;
+    }
+}

@@ -1,0 +1,129 @@
+package io.quorate.serving.internal.access;
+
+import io.quorate.node.NodeReply;
+import io.quorate.node.NodeRequest;
+import io.quorate.node.ReplySink;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.validation.KeyText;
+import io.quorate.version.Versions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node as one principal sees it: checks every request against the rights that the principal has at that moment.
+ *
+ * <p><b>Threads.</b> As thread-safe as the node. <b>Allocation.</b> None for a request that is allowed.
+ */
+public final class GuardedNode implements NodeHandler {
+    private final NodeHandler node;
+    private final Principal principal;
+    private final String address;
+    private final AccessLog log;
+
+    /** The address is where the principal connects from. */
+    public GuardedNode(final NodeHandler node, final Principal principal, final String address, final AccessLog log) {
+        this.node = node;
+        this.principal = principal;
+        this.address = address;
+        this.log = log;
+    }
+
+    public Principal principal() {
+        return principal;
+    }
+
+    @Override
+    public void handle(final ReplicaRequest request, final NodeReply reply, final ReplySink sink) {
+        final Grant grant = principal.grant();
+        if (grant.allows(request)) {
+            if (Grant.needed(request) == Role.ADMIN) {
+                log.admin(principal.name(), address, actionOf(request));
+            }
+            node.handle(request, reply, sink);
+        } else if (isWriteBack(request) && grant.includes(Role.READ) && grant.covers(request)) {
+            askInstead(request, reply, sink);
+        } else {
+            sink.onFailure(reply, ReplicaListener.REFUSED, ReplicaListener.CODE_PERMISSION_DENIED, refusalOf(request));
+        }
+    }
+
+    private static boolean isWriteBack(final ReplicaRequest request) {
+        return request.kind() == ReplicaRequest.REPAIR && (request.flags() & ReplicaRequest.FLAG_PURGE) == 0;
+    }
+
+    /**
+     * Answers the write-back of a principal that only reads: the node stores nothing, but says whether it has that version by now. Usually the put
+     * that the reader has met arrives a moment later, and the reader's next attempt succeeds.
+     */
+    private void askInstead(final ReplicaRequest request, final NodeReply reply, final ReplySink sink) {
+        final byte[] key = keyOf(request);
+        final long timestamp = request.timestamp();
+        final long writerId = request.writerId();
+        final NodeRequest question = new NodeRequest()
+                .begin(ReplicaRequest.READ_VERSION)
+                .version(0, writerId)
+                .origin(request.requestId(), request.ringEpoch())
+                .roster(request.roster())
+                .key(key);
+        node.handle(question, reply, new ReplySink() {
+            @Override
+            public void onReply(final NodeReply answer) {
+                final int newer = answer.result() == ReplicaReply.ABSENT
+                        ? -1
+                        : Versions.compare(answer.timestamp(), answer.writerId(), timestamp, writerId);
+                if (newer < 0) {
+                    sink.onFailure(
+                            answer,
+                            ReplicaListener.OVERLOADED,
+                            ReplicaListener.CODE_PERMISSION_DENIED,
+                            principal.name() + " may not put, and this node does not have the newest version of key "
+                                    + KeyText.of(key) + " yet");
+                    return;
+                }
+                answer.setHeld(
+                        newer == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER,
+                        answer.timestamp(),
+                        answer.writerId());
+                sink.onReply(answer);
+            }
+
+            @Override
+            public void onFailure(
+                    final NodeReply answer, final int fate, final int code, final @Nullable String detail) {
+                sink.onFailure(answer, fate, code, detail);
+            }
+        });
+    }
+
+    private String refusalOf(final ReplicaRequest request) {
+        final String refusal = principal.name() + " may not " + actionOf(request);
+        log.denied(refusal);
+        return refusal;
+    }
+
+    private static String actionOf(final ReplicaRequest request) {
+        final String verb =
+                switch (request.kind()) {
+                    case ReplicaRequest.READ, ReplicaRequest.READ_VERSION -> "get";
+                    case ReplicaRequest.STORE, ReplicaRequest.REPAIR ->
+                        (request.flags() & ReplicaRequest.FLAG_PURGE) != 0
+                                ? "purge"
+                                : (request.flags() & ReplicaRequest.FLAG_TOMBSTONE) != 0 ? "delete" : "put";
+                    case ReplicaRequest.READ_PAIR -> "get atomic";
+                    case ReplicaRequest.PREPARE, ReplicaRequest.ACCEPT -> "write atomic";
+                    case ReplicaRequest.RING_STATE -> "read the ring";
+                    default -> "send requests of kind " + request.kind();
+                };
+        if (request.keyLength() == 0) {
+            return verb;
+        }
+        return verb + " key " + KeyText.of(keyOf(request));
+    }
+
+    private static byte[] keyOf(final ReplicaRequest request) {
+        final byte[] key = new byte[request.keyLength()];
+        request.bytes().get(request.keyOffset(), key);
+        return key;
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorate.serving.internal.requests;
+
+import io.grpc.netty.shaded.io.netty.channel.SingleThreadEventLoop;
+import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The event loops of a node. Thread-safe. */
+public final class ServerLoops {
+
+    private static final long TRIM_GAP_S = 10;
+
+    private final List<ServerLoop> loops = new ArrayList<>();
+    private final AtomicInteger handedOut = new AtomicInteger();
+
+    public ServerLoops(final Iterable<EventExecutor> group) {
+        for (final EventExecutor executor : group) {
+            loops.add(new ServerLoop((SingleThreadEventLoop) executor));
+        }
+    }
+
+    /** Makes the loops give up memory that they have not needed for a while. Starts their threads. */
+    public void trimRegularly() {
+        for (final ServerLoop loop : loops) {
+            final var unused = loop.executor()
+                    .scheduleWithFixedDelay(loop.buffers()::trim, TRIM_GAP_S, TRIM_GAP_S, TimeUnit.SECONDS);
+        }
+    }
+
+    /** The loop for a new connection. */
+    public ServerLoop next() {
+        return loops.get(Math.floorMod(handedOut.getAndIncrement(), loops.size()));
+    }
+
+    /** The loop that calls this. */
+    public ServerLoop current() {
+        for (final ServerLoop loop : loops) {
+            if (loop.executor().inEventLoop()) {
+                return loop;
+            }
+        }
+        throw new IllegalStateException(Thread.currentThread().getName() + " is no event loop of this node");
+    }
+}

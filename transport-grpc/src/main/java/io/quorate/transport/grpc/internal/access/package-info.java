@@ -1,5 +1,0 @@
-/** Who calls a node, and what they may do. For any protocol: nothing here knows gRPC. */
-@NullMarked
-package io.quorate.transport.grpc.internal.access;
-
-import org.jspecify.annotations.NullMarked;
