@@ -139,18 +139,32 @@ class CheapReadsTest {
     @Test
     void shouldAskAllNowAndThenWhenGetsAskOnlyAQuorum() {
         start(ReadFanOut.QUORUM, "");
-        assertEquals(100, (double) surveysIn(3_200), 40);
+        assertEquals(1, surveysIn(3_200));
         rig.env.advance(100 * MS);
         assertEquals(3, get(SMALL).size());
     }
 
     @Test
+    void shouldKeepToTheSameReplicasWhenAnotherIsOnlyALittleFaster() {
+        start(ReadFanOut.QUORUM, "");
+        get(SMALL);
+        final List<FakePeer> chosen = timedGet(List.of(0, 1, 2));
+        final int spared = peers.indexOf(
+                peers.stream().filter(peer -> !chosen.contains(peer)).findAny().orElseThrow());
+
+        assertTrue(asksIn(5_000, peers.get(spared), List.of(spared, (spared + 1) % 3, (spared + 2) % 3)) < 50);
+    }
+
+    @Test
     void shouldSpareASlowReplicaAndReturnToItWhenItIsFastAgain() {
         start(ReadFanOut.QUORUM, "");
-        asksIn(500, peers.get(0), List.of(1, 2, 0));
-        assertTrue(asksIn(100, peers.get(0), List.of(1, 2, 0)) < 10);
-        asksIn(500, peers.get(0), List.of(0, 2, 1));
-        assertEquals(100, asksIn(100, peers.get(0), List.of(0, 2, 1)));
+        // A replica that stands in the order again only lets time pass.
+        final List<Integer> firstIsSlow = List.of(1, 2, 2, 2, 2, 2, 2, 2, 2, 0);
+        final List<Integer> secondIsSlow = List.of(0, 2, 2, 2, 2, 2, 2, 2, 2, 1);
+        asksIn(500, peers.get(0), firstIsSlow);
+        assertTrue(asksIn(100, peers.get(0), firstIsSlow) < 10);
+        asksIn(2_000, peers.get(0), secondIsSlow);
+        assertEquals(100, asksIn(100, peers.get(0), secondIsSlow));
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Shard {
     /** So many operations are worth a write of their own: the nodes work on them while the shard starts more. */
-    private static final int EVENTS_PER_FLUSH = Integer.getInteger("epf", 64);
+    private static final int EVENTS_PER_FLUSH = 64;
 
     /** Decided operations share one tick every 17 ms, since a silent node keeps thousands of them waiting. */
     public static final long COARSE_TICK_MASK_NS = (1L << 24) - 1;
