@@ -241,7 +241,7 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets from which size a value is large. Default: 4 KiB. A get that expects a large value asks one replica for it,
+     * Sets from which size a value is large. Default: 512 bytes. A get that expects a large value asks one replica for it,
      * and the others for their version. The client learns sizes from its own gets and puts.
      *
      * @param bytes at least 1; with {@link Integer#MAX_VALUE}, every replica that is asked sends its value

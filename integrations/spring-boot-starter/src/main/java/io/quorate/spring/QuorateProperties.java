@@ -30,7 +30,7 @@ import org.springframework.util.unit.DataSize;
  * @param consistency Consistency level. Default: linearizable if the cluster is, otherwise quorum.
  * @param readFanOut How many replicas a get asks. Default: all.
  * @param clientZone Zone of this client, whose replicas gets prefer.
- * @param largeValueBytes Size from which only one replica sends the value. Default: 4KB.
+ * @param largeValueBytes Size from which only one replica sends the value. Default: 512B.
  * @param hash Hash that places keys: xxh3-64, murmur3-32 or siphash-2-4. Default: the cluster's.
  * @param hashKeyFile File with the secret key of siphash-2-4.
  * @param vnodes Tokens per node on the ring. Default: the cluster's.

@@ -2,7 +2,7 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.node.Node;
 
-/** What the error of an operation tells, besides the state of its machine. Valid only for the drainer of its slot. */
+/** What the error of an operation tells, besides the state of its machine. Valid only on the shard of its slot. */
 interface OperationFacts {
 
     /** One of {@link OperationCodes}. */

@@ -1,6 +1,6 @@
 /**
  * An operation from start to end. A get begins in {@code OperationStart}, runs in an {@code OperationSlot}, gets its
- * replies through {@code ReplyRouter}, and may end in {@code ReadRepairer}.
+ * replies through its {@code Shard}, and may end in {@code ReadRepairer}.
  */
 @NullMarked
 package io.quorate.engine.internal.operation;

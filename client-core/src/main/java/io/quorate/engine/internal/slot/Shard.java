@@ -249,7 +249,7 @@ public final class Shard {
             } catch (final Throwable fault) {
                 listener.onFault("an event of an operation", fault);
             }
-            if ((i + 1) % EVENTS_PER_FLUSH == 0) {
+            if ((i + 1) % EVENTS_PER_FLUSH == 0 && batch.size() - i > EVENTS_PER_FLUSH / 2) {
                 traffic.flush();
                 expireClock();
             }
