@@ -140,16 +140,9 @@ public final class QuorumEngine implements Engine {
 
         this.metrics = new ClientMetrics(new EngineGauges(inFlight, () -> shards().lingeringCount(), repairQueue));
         this.listener = new GuardedListener(clientListener, metrics);
-        final LentLoop.Group lent = transport.unwrap(LentLoop.Group.class);
+
         this.shards = new Shards(
-                lent == null ? List.of() : lent.loops(),
-                slots,
-                inFlight,
-                window,
-                limits.maxLingering(),
-                env,
-                metrics,
-                listener);
+                LentLoop.of(transport), slots, inFlight, window, limits.maxLingering(), env, metrics, listener);
 
         // Operations.
         final long attemptTimeoutNs = config.timing().attemptTimeoutNs();

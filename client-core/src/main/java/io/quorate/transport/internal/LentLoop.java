@@ -1,6 +1,7 @@
 package io.quorate.transport.internal;
 
 import io.quorate.thread.internal.Ownership;
+import io.quorate.transport.Transport;
 import java.util.List;
 
 /**
@@ -9,11 +10,17 @@ import java.util.List;
  */
 public interface LentLoop {
     /**
-     * What {@link io.quorate.transport.Transport#unwrap} gives for a transport that lends its loops.
+     * What {@link Transport#unwrap} gives for a transport that lends its loops.
      *
      * @param loops all of them
      */
     record Group(List<? extends LentLoop> loops) {}
+
+    /** Empty if the transport lends none. */
+    static List<? extends LentLoop> of(final Transport transport) {
+        final Group lent = transport.unwrap(Group.class);
+        return lent == null ? List.of() : lent.loops();
+    }
 
     /** Whoever has taken it, other than the loop, must end that with {@link #giveBack}. */
     Ownership ownership();

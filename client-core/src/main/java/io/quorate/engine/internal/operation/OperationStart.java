@@ -163,8 +163,7 @@ public final class OperationStart {
         final long bytes = (long) keyLength + valueLength;
 
         final Reserves reserves = loop == null ? null : loop.reserves();
-        if ((reserves == null || attachment instanceof Patient || !reserves.tryEnter(bytes))
-                && !entrance.enter(bytes, attachment)) {
+        if (!enter(reserves, bytes, attachment)) {
             return keepOut(true, operation, resumed, givenTimestamp, givenWriterId, handler, attachment);
         }
         final OperationSlot slot = acquireSlot(reserves, bytes);
@@ -225,6 +224,11 @@ public final class OperationStart {
             inFlight.leave(bytes);
             throw fault;
         }
+    }
+
+    private boolean enter(final @Nullable Reserves reserves, final long bytes, final Object attachment) {
+        return (reserves != null && !(attachment instanceof Patient) && reserves.tryEnter(bytes))
+                || entrance.enter(bytes, attachment);
     }
 
     private long keepOut(
