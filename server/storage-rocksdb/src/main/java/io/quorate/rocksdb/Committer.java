@@ -33,6 +33,16 @@ final class Committer implements Runnable {
 
     private static final int MAX_CHECKS = 32;
 
+    private static final int RECENT_BYTES = 4 << 20;
+
+    /** What a thread has done within its present frame. */
+    private static final class Frame {
+        private boolean isOpen;
+        private boolean hasStores;
+    }
+
+    private final ThreadLocal<Frame> frames = ThreadLocal.withInitial(Frame::new);
+
     private final Database database;
     private final LogPadding padding;
     private final DiskSpace space;
@@ -56,6 +66,7 @@ final class Committer implements Runnable {
 
     private final WriteBatch writes = new WriteBatch();
     private final Lookup lookup;
+    private final RecentRecords recent = new RecentRecords(RECENT_BYTES);
     private final StoredRecord earlier = new StoredRecord();
     private final StoredRecord sent = new StoredRecord();
     private final ByteBuffer summaryPlace = StoreSummary.newPlace();
@@ -110,13 +121,15 @@ final class Committer implements Runnable {
         if (!expectsAtomicRecords && AtomicNames.isReserved(key, 0, request.keyLength())) {
             expectsAtomicRecords = true;
         }
+        final Frame frame = frames.get();
+        frame.hasStores = frame.isOpen;
         final boolean isOpen;
         boolean isTaken = false;
         synchronized (lock) {
             isOpen = !isClosing && !isFailed;
             if (isOpen) {
                 isTaken = filling.add(token, key, request, reply);
-                if (filling.count() == 1) {
+                if (!frame.isOpen) {
                     lock.notifyAll();
                 }
             }
@@ -125,6 +138,22 @@ final class Committer implements Runnable {
             refuse(reply, ReplicaListener.CODE_NODE_FAULT, "the store is closed");
         } else if (!isTaken) {
             refuse(reply, ReplicaListener.CODE_OVERLOADED, "too many writes wait for the disk");
+        }
+    }
+
+    /** Until {@link #endFrame}, this thread's stores do not wake the committer, which would sync the first one alone. */
+    void beginFrame() {
+        frames.get().isOpen = true;
+    }
+
+    void endFrame() {
+        final Frame frame = frames.get();
+        frame.isOpen = false;
+        if (frame.hasStores) {
+            frame.hasStores = false;
+            synchronized (lock) {
+                lock.notifyAll();
+            }
         }
     }
 
@@ -268,6 +297,11 @@ final class Committer implements Runnable {
             for (int store = 0; store < count; store++) {
                 tree.toggle(batch.token(store), treeChanges[store]);
             }
+            for (int slot = 0; slot <= mask; slot++) {
+                if (changed[slot] != 0) {
+                    batch.addTo(recent, changed[slot] - 1);
+                }
+            }
             space.written(writes.getDataSize());
             commits++;
             commitCount = commits;
@@ -334,9 +368,7 @@ final class Committer implements Runnable {
         final int slot = slotOf(batch, store);
         final StoredRecord held;
         try {
-            held = changed[slot] != 0
-                    ? batch.record(changed[slot] - 1, earlier)
-                    : batch.aim(lookup, store).read(database.db(), database.everywhere());
+            held = changed[slot] != 0 ? batch.record(changed[slot] - 1, earlier) : stored(batch, store);
         } catch (final DamagedRecordException | RocksDBException e) {
             // Nobody knows whether the sent version is the higher one.
             batch.takeReply(store);
@@ -359,8 +391,15 @@ final class Committer implements Runnable {
         treeChanges[store] =
                 held.digest(batch.token(store)) ^ batch.record(store, sent).digest(batch.token(store));
         batch.write(store, writes);
+        recent.evict(batch.token(store));
         changed[slot] = store + 1;
         return isNewKey ? 1 : 0;
+    }
+
+    private StoredRecord stored(final StoreBatch batch, final int store)
+            throws RocksDBException, DamagedRecordException {
+        final StoredRecord cached = batch.findIn(recent, store);
+        return cached != null ? cached : batch.aim(lookup, store).read(database.db(), database.everywhere());
     }
 
     /** Compares the version of a request with the one held. An absent key ranks below every version. */
@@ -383,6 +422,7 @@ final class Committer implements Runnable {
         treeChanges[store] = held.digest(batch.token(store));
         forgottenCount.incrementAndGet();
         batch.forget(store, writes);
+        recent.evict(batch.token(store));
         changed[slot] = store + 1;
         reply.setHeld(ReplicaReply.STORED, 0, 0);
         return -1;

@@ -221,6 +221,16 @@ final class RocksEngine implements StorageEngine {
     }
 
     @Override
+    public void beginFrame() {
+        committer.beginFrame();
+    }
+
+    @Override
+    public void endFrame() {
+        committer.endFrame();
+    }
+
+    @Override
     public byte @Nullable [] scan(
             final byte[] start,
             final byte[] end,

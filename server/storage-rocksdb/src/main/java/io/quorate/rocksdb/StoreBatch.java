@@ -130,6 +130,23 @@ final class StoreBatch {
         return lookup.aimAt(bytes, fields[store * FIELDS + PLACE_AT], fields[store * FIELDS + PLACE_LENGTH]);
     }
 
+    @Nullable
+    StoredRecord findIn(final RecentRecords recent, final int store) {
+        return recent.find(
+                token(store), bytes, fields[store * FIELDS + PLACE_AT], fields[store * FIELDS + PLACE_LENGTH]);
+    }
+
+    void addTo(final RecentRecords recent, final int store) {
+        final int at = store * FIELDS;
+        recent.add(
+                token(store),
+                bytes,
+                fields[at + PLACE_AT],
+                fields[at + PLACE_LENGTH],
+                fields[at + RECORD_AT],
+                fields[at + RECORD_LENGTH]);
+    }
+
     /** Points to the record of a store, as it was sent or as it was replaced. */
     StoredRecord record(final int store, final StoredRecord view) {
         return view.pointTo(bytes, fields[store * FIELDS + RECORD_AT], fields[store * FIELDS + RECORD_LENGTH]);
