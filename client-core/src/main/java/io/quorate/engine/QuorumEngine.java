@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Allocation.</b> None per operation in steady state; failures allocate an exception.
  *
- * <p><b>Guarantee.</b> Every operation is decided exactly once, by its deadline plus the delay of a timer wake-up.
+ * <p><b>Guarantee.</b> Every operation is decided exactly once, by its deadline plus the delay of a timer wake-up and of its shard's callbacks.
  */
 public final class QuorumEngine implements Engine {
 
@@ -436,8 +436,15 @@ public final class QuorumEngine implements Engine {
 
     /** Gives the owners of shards a moment to fail their operations. One that a callback blocks does so later. */
     private void awaitDecisions() {
-        for (int i = 0; i < MAX_CLOSE_POLLS && inFlight.operations() > 0 && !onTransportThread(); i++) {
+        boolean wasInterrupted = false;
+        for (int i = 0;
+                i < MAX_CLOSE_POLLS && (inFlight.operations() > 0 || !shards.hasClosed()) && !onTransportThread();
+                i++) {
+            wasInterrupted |= Thread.interrupted();
             LockSupport.parkNanos(this, DRAIN_POLL_NS);
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -157,6 +157,19 @@ class CallbackChainTest {
         }
     }
 
+    @Test
+    void shouldSendNothingWhenACallbackCancelsWhatItHasJustStarted() {
+        try (Rig rig = new Rig().start()) {
+            final Outcome first = rig.get(Rig.KEY);
+            first.then = () -> rig.engine().cancel(rig.get(Rig.KEY).name);
+
+            rig.engine().cancel(first.name);
+
+            assertEquals(2, rig.count(Counter.FAILED_CANCELLED));
+            assertEquals(3, rig.count(Counter.SENDS));
+        }
+    }
+
     private static void begin(final Rig rig, final DecisionHandler handler) {
         rig.engine()
                 .begin(OperationKind.GET, KEY, 0, KEY.length, Rig.NOTHING, 0, 0, false, 1_000 * Rig.MS, handler, "");

@@ -5,8 +5,8 @@ import io.quorate.transport.Transport;
 import java.util.List;
 
 /**
- * An event loop that its transport lends to the engine. Requests that its owner sends use the loop's own connections,
- * and are answered on it, so an operation never leaves the loop.
+ * An event loop that its transport lends to the engine. Requests that its owner sends are answered on the loop, once it
+ * has its own connection to the node.
  */
 public interface LentLoop {
     /**

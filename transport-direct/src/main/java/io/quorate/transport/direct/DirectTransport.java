@@ -104,7 +104,7 @@ public final class DirectTransport implements Transport {
     @Override
     public boolean onTransportThread() {
         for (int i = 0; i < loops.size(); i++) {
-            if (loops.get(i).isCurrent()) {
+            if (loops.get(i).ownership().isMine()) {
                 return true;
             }
         }

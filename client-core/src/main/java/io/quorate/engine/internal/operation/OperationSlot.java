@@ -237,8 +237,8 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         try {
             readClock();
             final long timeoutNs = request.finalDeadlineNs() - beginNs;
-            if (hasStartedOnLoop()) {
-                // It has only the time of the frame, and slow callbacks since then must not use up its timeout.
+            if (isStartedByOwner() && operation <= OperationCodes.DELETE) {
+                // It has waited for callbacks to return, which must not use up its timeout.
                 state.deadlineNs(state.nowNs() + timeoutNs);
                 request.limits(setup.attemptTimeoutNs(), state.nowNs() + timeoutNs);
             }

@@ -21,7 +21,7 @@ final class Sends {
 
     private static final long[] NO_FACTS = {};
 
-    /** For each send its time, then its kind. It grows when it is needed, which keeps slots small and close together. */
+    /** For each send that is not {@link #first}: its time, then its kind. It grows when it is needed, which keeps slots small and close together. */
     private long[] facts = NO_FACTS;
 
     private final byte[] attempts = new byte[COUNT];

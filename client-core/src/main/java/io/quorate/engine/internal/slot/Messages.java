@@ -37,9 +37,14 @@ final class Messages {
 
     private @Nullable Message[] contents = new Message[FIRST_CAPACITY];
     private int size;
+    private boolean hasCancels;
 
     int size() {
         return size;
+    }
+
+    boolean hasCancels() {
+        return hasCancels;
     }
 
     int kind(final int position) {
@@ -58,6 +63,7 @@ final class Messages {
         reserve();
         entries[2 * size] = kind;
         entries[2 * size + 1] = id;
+        hasCancels |= kind == CANCEL;
         size++;
     }
 
@@ -96,6 +102,7 @@ final class Messages {
             }
         }
         size = 0;
+        hasCancels = false;
     }
 
     private Message nextContent() {

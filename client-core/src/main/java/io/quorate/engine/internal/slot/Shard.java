@@ -59,6 +59,7 @@ public final class Shard {
     private int endedCount;
 
     private volatile boolean isClosed;
+    private volatile boolean hasSweptClosed;
 
     Shard(
             final int index,
@@ -106,6 +107,10 @@ public final class Shard {
     /** From now on it starts nothing, and a send that fails ends its operation as closed. */
     void close() {
         isClosed = true;
+    }
+
+    boolean hasClosed() {
+        return hasSweptClosed || undecidedCount() + decidedCount() == 0;
     }
 
     boolean isClosed() {
@@ -236,6 +241,9 @@ public final class Shard {
 
     /** Delivers a batch, and clears it. Never throws. */
     void deliver(final Messages batch) {
+        if (batch.hasCancels()) {
+            markCancelled(batch);
+        }
         expireClock();
         for (int i = 0; i < batch.size(); i++) {
             try {
@@ -257,18 +265,27 @@ public final class Shard {
         batch.clear();
     }
 
+    /** So that an operation whose start is in the same batch sends nothing. */
+    private void markCancelled(final Messages batch) {
+        for (int i = 0; i < batch.size(); i++) {
+            final Slot slot = batch.kind(i) == Messages.CANCEL ? slots.findOperation(batch.id(i)) : null;
+            if (slot != null) {
+                slot.isCancelledBeforeStart = true;
+            }
+        }
+    }
+
     private void deliverSignal(final int kind, final long operationId) {
         final Slot slot = slots.findOperation(operationId);
-        if (slot == null) {
+        if (slot == null || !slot.isRunning) {
             return;
         }
-        if (!slot.isRunning) {
-            // Its start is in the other queue.
-            slot.isCancelledBeforeStart |= kind == Messages.CANCEL;
-        } else if (kind == Messages.CANCEL) {
+        if (kind == Messages.CANCEL) {
             slot.onAbandon(Decision.CANCELLED);
         } else if (kind == Messages.DISOWN) {
             slot.onDisown();
+        } else if (isClosed) {
+            slot.onAbandon(Decision.CLOSED);
         } else {
             tick(slot);
         }
@@ -301,6 +318,7 @@ public final class Shard {
 
     /** Gives every operation the tick that is due, and tells it of a close, or of a new ring. */
     void sweep(final boolean hasRingChanged) {
+        final boolean wasClosed = isClosed;
         expireClock();
         wantsTick = false;
         final long nextCoarseNs = (nowNs() + 1) | COARSE_TICK_MASK_NS;
@@ -317,6 +335,7 @@ public final class Shard {
                 }
             }
         }
+        hasSweptClosed = wasClosed;
     }
 
     private void sweep(final Slot slot, final boolean hasRingChanged) {

@@ -8,15 +8,16 @@ import io.quorate.transport.internal.FrameListener;
 import io.quorate.transport.internal.LentLoop;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets work to the one thread that owns a {@link Shard}. All hand-overs between threads are here.
+ * Gets work to the one thread that owns a {@link Shard}.
  *
  * <ol>
  *   <li>The owner does the work itself, without an atomic step.
  *   <li>If the shard has no owner, because its loop sleeps or it has none, a thread can take it for the moment.
- *   <li>Otherwise the work goes into the {@link Inbox}. No thread waits for a shard.
+ *   <li>Otherwise the work goes into the {@link Inbox}. Only a loop that wakes up ever waits, for a borrower.
  * </ol>
  *
  * <p>A thread of the application may hold locks. So it does only its own work, and leaves the inbox, with other callers'
@@ -37,12 +38,14 @@ final class ShardAccess implements FrameListener.Replies {
     /** So that a chain of instant answers cannot keep an event loop or a caller for ever. */
     private static final int MAX_ROUNDS = 100;
 
+    private static final long STOPPING_LOOP_NS = 1_000_000;
+
     final Shard shard;
     final Inbox inbox = new Inbox();
 
     private final @Nullable LentLoop loop;
     private final Ownership ownership;
-    private final Runnable wakeTimer;
+    private final LongConsumer wakeTimer;
     private final AtomicInteger signals = new AtomicInteger();
     private final AtomicBoolean isLoopCalled = new AtomicBoolean();
     private final Runnable onCalled = this::onCalled;
@@ -58,7 +61,7 @@ final class ShardAccess implements FrameListener.Replies {
     /** Whose frame is being read. */
     private @Nullable Node frameNode;
 
-    ShardAccess(final Shard shard, final @Nullable LentLoop loop, final Runnable wakeTimer) {
+    ShardAccess(final Shard shard, final @Nullable LentLoop loop, final LongConsumer wakeTimer) {
         this.shard = shard;
         this.loop = loop;
         this.ownership = loop == null ? new Ownership() : loop.ownership();
@@ -147,12 +150,12 @@ final class ShardAccess implements FrameListener.Replies {
     void callOwner() {
         if (loop == null) {
             if (!ownership.isTaken()) {
-                wakeTimer.run();
+                wakeTimer.accept(0);
             }
         } else if (!isLoopCalled.get() && isLoopCalled.compareAndSet(false, true) && !loop.offer(onCalled)) {
             // A loop that stops releases the shard for good.
             isLoopCalled.set(false);
-            wakeTimer.run();
+            wakeTimer.accept(STOPPING_LOOP_NS);
         }
     }
 
@@ -262,7 +265,7 @@ final class ShardAccess implements FrameListener.Replies {
                 shard.sweep((taken & RING_CHANGED) != 0);
             }
             shard.flush();
-            // A loop has sockets to read. Any other thread would have to wake the timer.
+            // A loop returns to its sockets. Other owners go on with the inbox, which saves waking the timer.
             if (shard.queue().size() == 0 && !(takesInbox && loop == null && hasWork())) {
                 return;
             }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each loop that the transport lends has a shard. An operation that starts on a loop stays there; any other goes to
  * the loop of its key. The remaining shards have no thread of their own. They serve transports that call back on any
- * thread, and a caller takes the first that is free. No thread ever owns two shards of a client.
+ * thread, and a caller takes the first that is free. No thread runs the events of two shards at once.
  *
  * <p><b>Threads.</b> Thread-safe; never blocks. <b>Allocation.</b> None in steady state.
  */
@@ -104,6 +104,7 @@ public final class Shards implements ReplyReceiver {
             return startFromOutside(slot, keyHash, nowNs, own == null);
         }
         final long id = slot.assignTo(own.shard.index());
+        slot.isStartedByOwner = true;
         own.queue().add(Messages.START, id);
         return id;
     }
@@ -145,7 +146,7 @@ public final class Shards implements ReplyReceiver {
             own.queue().addTask(callback);
             return;
         }
-        final ShardAccess entered = own == null ? enterAnyWithoutLoop() : null;
+        final ShardAccess entered = own == null ? enterIdleWithoutLoop() : null;
         if (entered == null) {
             final ShardAccess first = use(loopCount);
             first.inbox.addTask(callback);
@@ -190,6 +191,16 @@ public final class Shards implements ReplyReceiver {
             }
         }
         return null;
+    }
+
+    /** One without undecided operations, which would have to wait for the caller's callback. */
+    private @Nullable ShardAccess enterIdleWithoutLoop() {
+        for (int i = loopCount; i < all.length; i++) {
+            if (all[i].shard.undecidedCount() == 0 && use(i).tryEnterAsCaller()) {
+                return all[i];
+            }
+        }
+        return enterAnyWithoutLoop();
     }
 
     private ShardAccess use(final int index) {
@@ -366,6 +377,16 @@ public final class Shards implements ReplyReceiver {
         signalAll(ShardAccess.SWEEP);
     }
 
+    /** Whether every shard with operations has failed them, and has returned from their callbacks. */
+    public boolean hasClosed() {
+        for (int i = 0; i < usedCount.get(); i++) {
+            if (!all[i].shard.hasClosed()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private void signalAll(final int signal) {
         for (int i = 0; i < usedCount.get(); i++) {
             all[i].signal(signal);
@@ -388,7 +409,7 @@ public final class Shards implements ReplyReceiver {
     public void onTimerStopped() {
         hasTimer = false;
         if (hasWork()) {
-            wakeTimer();
+            wakeTimer(0);
         }
     }
 
@@ -401,9 +422,9 @@ public final class Shards implements ReplyReceiver {
         return false;
     }
 
-    private void wakeTimer() {
+    private void wakeTimer(final long delayNs) {
         if (hasTimer) {
-            env.wakeAt(env.nowNs());
+            env.wakeAt(env.nowNs() + delayNs);
         } else if (hasOwnThread.compareAndSet(false, true)) {
             final Thread thread = new Thread(this::workAfterClose, "quorate-after-close");
             thread.setDaemon(true);

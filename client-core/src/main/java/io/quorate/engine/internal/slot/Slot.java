@@ -33,6 +33,7 @@ public abstract class Slot {
     boolean isRunning;
 
     boolean isCancelledBeforeStart;
+    boolean isStartedByOwner;
     boolean isLingeringLocally;
     boolean wantsTick;
     long tickNs;
@@ -51,8 +52,8 @@ public abstract class Slot {
         return (long) ID.getAcquire(this);
     }
 
-    protected final boolean hasStartedOnLoop() {
-        return staysOnLoop;
+    protected final boolean isStartedByOwner() {
+        return isStartedByOwner;
     }
 
     protected final int generation() {
@@ -62,6 +63,7 @@ public abstract class Slot {
     final long assignTo(final int shard) {
         generation = Correlation.nextGeneration(generation, shard);
         isCancelledBeforeStart = false;
+        isStartedByOwner = false;
         final long next = Correlation.operation(generation, index);
         ID.setRelease(this, next);
         return next;

@@ -172,6 +172,13 @@ public final class NodeConnections implements ReplicaConnection {
             if (endsProbe(correlationId)) {
                 connection.disconnect();
             } else {
+                if (code == CODE_DEADLINE
+                        && connection.store() != null
+                        && !connection.wasHeardWithin(RETRY_GAP_NS)
+                        && primary.wasHeardWithin(RETRY_GAP_NS)) {
+                    // Only this socket is dead, and its keepalive would take long to say so.
+                    connection.disconnect();
+                }
                 listener.onFailure(correlationId, fate, code, detail);
             }
         }
