@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-transport-direct</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-grpc</artifactId>
     </dependency>
     <dependency>

@@ -9,7 +9,7 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-/** The two replies that decide a get come at the same time: whoever does not drain must not lose its event. */
+/** The two replies that decide a get come at the same time: whoever does not own the shard must not lose its event. */
 @JCStressTest
 @Outcome(id = "1, 1", expect = ACCEPTABLE, desc = "Both events were handled, the decision came once.")
 @State

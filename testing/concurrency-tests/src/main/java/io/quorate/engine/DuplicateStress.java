@@ -38,7 +38,7 @@ public class DuplicateStress {
     public void end(final II_Result r) {
         r.r1 = get.decisions();
         get.absent(1);
-        r.r2 = get.decisions();
+        r.r2 = get.awaitDecisions();
         get.absent(2);
     }
 }

@@ -22,8 +22,7 @@ import org.openjdk.jcstress.infra.results.IIZ_Result;
 public class SlotReuseStress {
 
     private final StressCluster.Get before = StressCluster.get();
-    private boolean found;
-    private int decisions;
+    private StressCluster.Get after = before;
 
     /** Creates an operation that waits for its last reply only. */
     public SlotReuseStress() {
@@ -35,12 +34,9 @@ public class SlotReuseStress {
     @Actor
     public void next() {
         before.value(2);
-        final StressCluster.Get after = StressCluster.get();
+        after = StressCluster.get();
         after.absent(0);
         after.absent(1);
-        decisions = after.decisions();
-        found = after.exists();
-        after.absent(2);
     }
 
     /** What the operation before was told, once more. */
@@ -59,7 +55,8 @@ public class SlotReuseStress {
     @Arbiter
     public void end(final IIZ_Result r) {
         r.r1 = before.decisions();
-        r.r2 = decisions;
-        r.r3 = found;
+        r.r2 = after.decisions();
+        r.r3 = after.exists();
+        after.absent(2);
     }
 }

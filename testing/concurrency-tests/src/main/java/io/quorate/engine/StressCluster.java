@@ -1,5 +1,6 @@
 package io.quorate.engine;
 
+import io.quorate.engine.internal.slot.StillEnv;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.Consistency;
@@ -11,7 +12,6 @@ import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
 import io.quorate.testkit.InstantConnection;
 import io.quorate.testkit.TestReply;
-import io.quorate.time.Env;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
@@ -23,19 +23,25 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * One engine for all states of a test, over three nodes that take every send and leave the answer to the test. Nothing here locks or
- * publishes, so that it hides no race; time stands still.
+ * publishes, so that it hides no race; time stands still. A thread that wakes the timer plays it afterwards.
  */
 final class StressCluster {
 
     static final int REPLICAS = 3;
+    /** Whether this thread has left work for the timer. */
+    private static final ThreadLocal<Boolean> IS_TIMER_DUE = ThreadLocal.withInitial(() -> false);
+
     static final QuorumEngine ENGINE = startEngine();
 
     private static final byte[] KEY = "key".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NOTHING = {};
     private static final int MANY = 400_000;
+    private static final int MAX_POLLS = 200_000;
+    private static final long POLL_NS = 50_000;
     private static final long TIMEOUT_NS = 1_000_000_000_000L;
 
     /** What an operation of this thread has sent, in the order of its sends. */
@@ -83,9 +89,18 @@ final class StressCluster {
 
         void cancel() {
             ENGINE.cancel(name);
+            playTimer();
         }
 
         int decisions() {
+            return decisions;
+        }
+
+        /** For a reply of an arbiter: another arbiter may own the shard, and deliver it a moment later. */
+        int awaitDecisions() {
+            for (int i = 0; i < MAX_POLLS && decisions == 0; i++) {
+                LockSupport.parkNanos(POLL_NS);
+            }
             return decisions;
         }
 
@@ -99,6 +114,7 @@ final class StressCluster {
 
         private void reply(final int replica, final ReplicaReply reply) {
             listeners[replica].onReply(ids[replica], reply);
+            playTimer();
         }
     }
 
@@ -108,12 +124,20 @@ final class StressCluster {
         sends.count = 0;
         final Get get = new Get(new long[REPLICAS], new ReplicaListener[REPLICAS]);
         get.name = ENGINE.begin(OperationKind.GET, KEY, 0, KEY.length, NOTHING, 0, 0, false, TIMEOUT_NS, get, get);
+        playTimer();
         if (sends.count != REPLICAS) {
             throw new IllegalStateException("the get was sent " + sends.count + " times: " + ENGINE.nodes());
         }
         System.arraycopy(sends.ids, 0, get.ids, 0, REPLICAS);
         System.arraycopy(sends.listeners, 0, get.listeners, 0, REPLICAS);
         return get;
+    }
+
+    private static void playTimer() {
+        while (IS_TIMER_DUE.get()) {
+            IS_TIMER_DUE.set(false);
+            ENGINE.shards().onTimer(0);
+        }
     }
 
     private static QuorumEngine startEngine() {
@@ -127,49 +151,14 @@ final class StressCluster {
                 KeyValuePolicy.original(),
                 EngineConfig.Timing.DEFAULT,
                 limits);
-        final QuorumEngine engine =
-                new QuorumEngine(config, new StillEnv(), new AllTaking(config), ClientListener.NONE);
+        final QuorumEngine engine = new QuorumEngine(
+                config, new StillEnv(() -> IS_TIMER_DUE.set(true)), new AllTaking(config), ClientListener.NONE);
         engine.start(error -> {
             if (error != null) {
                 throw error;
             }
         });
         return engine;
-    }
-
-    /** Time stands still, wake-ups never come. */
-    private static final class StillEnv implements Env {
-        private static final long WALL_MS = 1_700_000_000_000L;
-
-        @Override
-        public long nowNs() {
-            return 0;
-        }
-
-        @Override
-        public long wallMs() {
-            return WALL_MS;
-        }
-
-        @Override
-        public long random() {
-            return 1;
-        }
-
-        @Override
-        public void wakeAt(final long atNs) {
-            // Time never comes so far.
-        }
-
-        @Override
-        public void start(final Runnable onWake) {
-            // There is nothing to wake up for.
-        }
-
-        @Override
-        public void close() {
-            // The engine lives as long as the JVM.
-        }
     }
 
     /** Connects at once, tells the ring at once, and takes everything else. */

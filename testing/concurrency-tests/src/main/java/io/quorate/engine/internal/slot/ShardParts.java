@@ -1,0 +1,35 @@
+package io.quorate.engine.internal.slot;
+
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.metrics.ClientListener;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.Gauges;
+import io.quorate.time.Env;
+import io.quorate.transport.internal.LentLoop;
+import java.util.List;
+
+/** What shards need and the races do not use. All states share it, since metrics are large. */
+final class ShardParts {
+    static final Env ENV = new StillEnv(() -> {});
+    static final InFlight IN_FLIGHT = new InFlight(1, 1);
+    static final SendWindow WINDOW = new SendWindow(() -> 1);
+    static final ClientMetrics METRICS = new ClientMetrics(new NoGauges());
+    static final GuardedListener LISTENER = new GuardedListener(ClientListener.NONE, METRICS);
+
+    private ShardParts() {}
+
+    static Shard shard() {
+        final SlotPool<IdleSlot> slots = new SlotPool<>(1);
+        return new Shard(0, Reserves.none(slots, IN_FLIGHT, WINDOW), slots, ENV, METRICS, LISTENER);
+    }
+
+    static Shards shards(final LentLoop loop, final SlotPool<?> slots) {
+        return new Shards(List.of(loop), slots, new InFlight(1, 1), WINDOW, 1, ENV, METRICS, LISTENER);
+    }
+
+    private record NoGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs) implements Gauges {
+        NoGauges() {
+            this(0, 0, 0, 0);
+        }
+    }
+}
