@@ -91,7 +91,7 @@ public class DirectPacketsBenchmark extends ShortOperation {
         answer();
         receiveAnswers();
         while (answers.next()) {
-            calls.onAnswer(answers);
+            calls.onAnswer(answers, null);
         }
         return heard.bytes;
     }
