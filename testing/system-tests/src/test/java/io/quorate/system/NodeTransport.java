@@ -29,6 +29,14 @@ public enum NodeTransport {
             }
             return GrpcTransport.create(options.build());
         }
+
+        @Override
+        Transport create(final int loops) {
+            return GrpcTransport.create(GrpcTransportOptions.builder()
+                    .dialTimeout(PATIENT)
+                    .eventLoopThreads(loops)
+                    .build());
+        }
     },
     DIRECT {
         @Override
@@ -43,6 +51,14 @@ public enum NodeTransport {
             }
             return DirectTransport.create(options.build());
         }
+
+        @Override
+        Transport create(final int loops) {
+            return DirectTransport.create(DirectTransportOptions.builder()
+                    .dialTimeout(PATIENT)
+                    .eventLoopThreads(loops)
+                    .build());
+        }
     };
 
     private static final Duration PATIENT = Duration.ofSeconds(60);
@@ -50,9 +66,16 @@ public enum NodeTransport {
     /** Creates the transport; without TLS files, it sends plaintext. */
     public abstract Transport create(Duration dialTimeout, @Nullable GrpcTls tls, @Nullable Path token);
 
+    abstract Transport create(int loops);
+
     /** Settings of a client that a busy machine does not keep from connecting. */
     public QuorateClientBuilder client(final String target) {
         return client(target, null, null);
+    }
+
+    /** The same with so many event loops. */
+    public QuorateClientBuilder client(final String target, final int loops) {
+        return QuorateClient.builder().target(target).transport(create(loops)).dialTimeout(PATIENT);
     }
 
     /** The same with TLS, and perhaps a token. */

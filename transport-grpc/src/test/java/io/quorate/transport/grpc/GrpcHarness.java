@@ -18,17 +18,21 @@ final class GrpcHarness implements ReplicaHarness {
     private static final int MAX_KEY_BYTES = 256;
     private static final int MAX_VALUE_BYTES = 1 << 20;
 
-    private final GrpcWire wire;
+    private final GrpcTransportOptions options;
     private final ContractNodes nodes = new ContractNodes(MAX_KEY_BYTES, MAX_VALUE_BYTES);
     private final Map<String, GrpcNodeServer> servers = new ConcurrentHashMap<>();
 
     GrpcHarness(final GrpcWire wire) {
-        this.wire = wire;
+        this(GrpcTransportOptions.builder().wire(wire).build());
+    }
+
+    GrpcHarness(final GrpcTransportOptions options) {
+        this.options = options;
     }
 
     @Override
     public Transport newTransport() {
-        return GrpcTransport.create(GrpcTransportOptions.builder().wire(wire).build());
+        return GrpcTransport.create(options);
     }
 
     @Override

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Linearizable registers over real servers that are paused, killed and started again, judged by their history. Runs for
- * {@code -Dquorate.redis.seconds}.
+ * {@code -Dquorate.redis.seconds}. Four clients take their event loops in turn from {@code quorate.redis.loops}, a list
+ * with commas, and share {@code quorate.redis.threads} callers.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 @Tag("slow")
@@ -38,6 +39,9 @@ class RedisConsistencyTest {
     private static final int SECONDS = Integer.getInteger("quorate.redis.seconds", 5);
     private static final int SERVERS = 3;
     private static final int CLIENTS = 4;
+    private static final int THREADS = Integer.getInteger("quorate.redis.threads", CLIENTS);
+    private static final String[] LOOPS =
+            System.getProperty("quorate.redis.loops", "1,2").split(",", -1);
     private static final int KEYS = 20;
     private static final long CALM_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(700);
@@ -102,9 +106,11 @@ class RedisConsistencyTest {
             new RedisRing(members, RingConfig.DEFAULT, true, 1, env)
                     .write(members, RedisDurability.CHECKED, RedisTransportOptions.DEFAULT, env);
             for (int i = 0; i < CLIENTS; i++) {
+                clients.add(connect(members, Integer.parseInt(LOOPS[i % LOOPS.length])));
+            }
+            for (int i = 0; i < THREADS; i++) {
                 final int number = i;
-                clients.add(connect(members));
-                threads.add(new Thread(() -> run(number, clients.get(number)), "client-" + i));
+                threads.add(new Thread(() -> run(number, clients.get(number % CLIENTS)), "client-" + i));
             }
             threads.forEach(Thread::start);
 
@@ -117,7 +123,7 @@ class RedisConsistencyTest {
             }
             // A write that was acknowledged and lost shows at the latest now.
             for (int key = 0; key < KEYS; key++) {
-                get(CLIENTS, clients.get(0), "key-" + key);
+                get(THREADS, clients.get(0), "key-" + key);
             }
             System.out.println(history.operations().size() + " operations, " + successes + " succeeded, seed " + seed);
             assertEquals(List.of(), history.checkLinearizable(), "seed " + seed);
@@ -129,10 +135,10 @@ class RedisConsistencyTest {
         }
     }
 
-    private static QuorateClient connect(final List<NodeDescriptor> members) {
+    private static QuorateClient connect(final List<NodeDescriptor> members, final int loops) {
         return QuorateClient.builder()
                 .seeds(members.stream().map(NodeDescriptor::address).toList())
-                .transport(RedisTransport.create(RedisTransportOptions.DEFAULT))
+                .transport(RedisTransport.create(RedisHarness.options(loops)))
                 .consistency(Consistency.LINEARIZABLE)
                 .dialTimeout(Duration.ofSeconds(20))
                 .requestTimeout(Duration.ofSeconds(2))

@@ -32,11 +32,34 @@ final class RedisHarness implements ReplicaHarness {
     private final List<NodeDescriptor> members = new ArrayList<>();
     private final Map<String, TestRedis> servers = new LinkedHashMap<>();
     private final List<NodeDescriptor> running = new ArrayList<>();
+    private final int loops;
     private long epoch;
+
+    RedisHarness() {
+        this(OPTIONS.eventLoopThreads());
+    }
+
+    RedisHarness(final int loops) {
+        this.loops = loops;
+    }
+
+    static RedisTransportOptions options(final int loops) {
+        return new RedisTransportOptions(
+                null,
+                null,
+                null,
+                OPTIONS.keyPrefix(),
+                MAX_KEY_BYTES,
+                MAX_VALUE_BYTES,
+                OPTIONS.maxInFlight(),
+                loops,
+                OPTIONS.dialTimeoutNs(),
+                OPTIONS.silenceNs());
+    }
 
     @Override
     public Transport newTransport() {
-        return RedisTransport.create(OPTIONS);
+        return RedisTransport.create(options(loops));
     }
 
     @Override

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Real node processes that are paused and killed, real clients of both transports whose clocks disagree, and the checkers of the simulation: what the
  * clients saw must be linearizable. Runs for 15 s, and for 5 minutes with {@code testing/long-suite consistency}; {@code quorate.consistency.seconds} and
- * {@code quorate.consistency.seed} say otherwise.
+ * {@code quorate.consistency.seed} say otherwise. There are clients for each of {@code quorate.consistency.transports} with each of
+ * {@code quorate.consistency.loops}, both lists with commas. They share {@code quorate.consistency.threads} callers.
  */
 @Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
@@ -46,7 +47,13 @@ class ConsistencyIT {
     private static final long SECONDS = Long.getLong("quorate.consistency.seconds", 15);
     private static final long SEED = Long.getLong("quorate.consistency.seed", System.nanoTime() & Integer.MAX_VALUE);
     private static final Logger OWN_LOG = Logger.getLogger("io.quorate");
-    private static final int CALLERS_PER_CLIENT = 2;
+    private static final String TRANSPORTS = System.getProperty("quorate.consistency.transports", "grpc,direct");
+    private static final String LOOPS = System.getProperty("quorate.consistency.loops", "2");
+
+    /** The search for a second opinion takes no key with more callers. */
+    private static final int MAX_SEARCHED_CALLERS = 6;
+
+    private static final int THREADS = Integer.getInteger("quorate.consistency.threads", MAX_SEARCHED_CALLERS);
     private static final long MAX_SKEW_MS = 2_000;
     private static final long PATIENCE_S = 60;
     private static final double NS_PER_MS = 1e6;
@@ -61,7 +68,8 @@ class ConsistencyIT {
     @Test
     void shouldStayLinearizableWhenNodesPauseAndOneDies() throws Exception {
         OWN_LOG.setLevel(Level.OFF);
-        System.out.println("seed " + SEED + ", " + SECONDS + " s");
+        System.out.println("seed " + SEED + ", " + SECONDS + " s, " + TRANSPORTS + " with " + LOOPS + " loops, "
+                + THREADS + " threads");
         try (NodeProcesses nodes = NodeProcesses.start(temp, "--linearizable-puts", "--stop-with-input")) {
             nodes.awaitVotes();
             try {
@@ -71,9 +79,9 @@ class ConsistencyIT {
                             .env(new SkewedEnv(skews.between(-MAX_SKEW_MS, MAX_SKEW_MS)))
                             .connect();
                     clients.add(client);
-                    for (int j = 0; j < CALLERS_PER_CLIENT; j++) {
-                        callers.add(new RecordingClient(client, callers.size(), history, SEED));
-                    }
+                }
+                for (int i = 0; i < Math.max(THREADS, clients.size()); i++) {
+                    callers.add(new RecordingClient(clients.get(i % clients.size()), i, history, SEED));
                 }
                 final Nemesis nemesis = new Nemesis(nodes, SEED);
                 try (Callers working = new Callers(callers)) {
@@ -89,10 +97,18 @@ class ConsistencyIT {
     }
 
     private static List<QuorateClientBuilder> clients(final String target) {
-        return List.of(
-                NodeTransport.GRPC.client(target),
-                NodeTransport.DIRECT.client(target),
-                NodeTransport.DIRECT.client(target).readFanOut(ReadFanOut.QUORUM));
+        final List<QuorateClientBuilder> builders = new ArrayList<>();
+        for (final String name : TRANSPORTS.split(",", -1)) {
+            final NodeTransport transport = NodeTransport.valueOf(name.toUpperCase(Locale.ROOT));
+            for (final String loops : LOOPS.split(",", -1)) {
+                builders.add(transport.client(target, Integer.parseInt(loops)));
+                if (transport == NodeTransport.DIRECT) {
+                    builders.add(
+                            transport.client(target, Integer.parseInt(loops)).readFanOut(ReadFanOut.QUORUM));
+                }
+            }
+        }
+        return builders;
     }
 
     /** Two of three nodes run: what lasts can be read, which shows lost writes, and written. */
@@ -130,7 +146,9 @@ class ConsistencyIT {
         for (final RecordingClient caller : callers) {
             assertTrue(caller.successes() > 2 * SECONDS, () -> "a caller hardly took part: " + caller.lastFailure());
         }
-        assertTrue(check.searched() > SECONDS / 4, () -> "second opinions: " + check.searched());
+        assertTrue(
+                callers.size() > MAX_SEARCHED_CALLERS || check.searched() > SECONDS / 4,
+                () -> "second opinions: " + check.searched());
         assertEquals(
                 1, faults.stream().filter(fault -> fault.kind().equals("kill")).count(), faults::toString);
         assertTrue(faults.size() > SECONDS / 8, () -> "too little trouble: " + faults);

@@ -1,0 +1,27 @@
+package io.quorate.transport.redis;
+
+import io.quorate.testkit.contract.ReplicaHarness;
+import io.quorate.testkit.contract.ReplicaTransportContract;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** The contract with several event loops, whatever this machine's default is. */
+@Tag("slow")
+class RedisLoopsContractTest {
+
+    @Nested
+    class TwoLoops extends ReplicaTransportContract {
+        @Override
+        protected ReplicaHarness newHarness() {
+            return new RedisHarness(2);
+        }
+    }
+
+    @Nested
+    class FourLoops extends ReplicaTransportContract {
+        @Override
+        protected ReplicaHarness newHarness() {
+            return new RedisHarness(4);
+        }
+    }
+}

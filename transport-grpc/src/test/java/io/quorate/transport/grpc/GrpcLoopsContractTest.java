@@ -1,0 +1,29 @@
+package io.quorate.transport.grpc;
+
+import io.quorate.testkit.contract.ReplicaHarness;
+import io.quorate.testkit.contract.ReplicaTransportContract;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** The contract with several event loops, whatever this machine's default is. */
+@Tag("slow")
+class GrpcLoopsContractTest {
+
+    @Nested
+    class TwoLoops extends ReplicaTransportContract {
+        @Override
+        protected ReplicaHarness newHarness() {
+            return new GrpcHarness(
+                    GrpcTransportOptions.builder().eventLoopThreads(2).build());
+        }
+    }
+
+    @Nested
+    class FourLoops extends ReplicaTransportContract {
+        @Override
+        protected ReplicaHarness newHarness() {
+            return new GrpcHarness(
+                    GrpcTransportOptions.builder().eventLoopThreads(4).build());
+        }
+    }
+}
