@@ -33,7 +33,7 @@ public final class InFlight {
     /** Admits an operation; false, with unchanged counts, if a limit is reached. */
     public boolean enter(final long operationBytes) {
         final long entered = counts.addAndGet(1 + (operationBytes << OPERATION_BITS));
-        if (isBeyondLimits(entered) && isBeyondLimits(withoutCredits(entered))) {
+        if (isBeyondLimits(entered) && isBeyondLimits(withoutCredits(counts.get()))) {
             leave(operationBytes);
             return false;
         }
@@ -112,7 +112,8 @@ public final class InFlight {
 
     /**
      * The capacity that a loop's operations have left during one frame. Those that their callbacks start take it over,
-     * so neither needs an atomic step. Near a limit it stays empty, and every operation is counted singly.
+     * so neither needs an atomic step. Beyond half of a limit it stays empty, and every operation is counted singly. If
+     * callers fill the other half within one frame, each loop can pass the limit by one, or cause a refusal just below it.
      */
     final class Credit {
         /** As {@link #counts}. Only the loop's owner writes it. */

@@ -38,7 +38,7 @@ public final class Traffic {
 
     /** {@link Topology#areAllUsual}, once per frame. False for a ring so large that this would cost more than it saves. */
     public boolean areAllUsual(final Topology topology) {
-        if (usual != topology && topology.ring().nodes().size() <= MAX_SCANNED_NODES && topology.areAllUsual()) {
+        if (usual != topology && topology.ring().nodeCount() <= MAX_SCANNED_NODES && topology.areAllUsual()) {
             usual = topology;
         }
         return usual == topology;
