@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,21 @@ class ValueTextTest {
         final ValueStamp stamp = new ValueStamp();
         assertTrue(stamp.read(ByteBuffer.wrap(operation.value()), 0, 40));
         assertEquals(77, stamp.writeId());
+    }
+
+    @Test
+    void shouldWriteTheBytesOfEarlierReleasesWhenTheSeedIsTheSame() {
+        final CRC32 all = new CRC32();
+        for (final double compressible : new double[] {0, 0.3, 1}) {
+            for (final int from : new int[] {0, ValueStamp.BYTES}) {
+                for (int length = from; length < 300; length++) {
+                    final byte[] value = new byte[300];
+                    new ValueText(42, compressible).write(length, value, from, length);
+                    all.update(value);
+                }
+            }
+        }
+        assertEquals(2_396_803_381L, all.getValue());
     }
 
     private static int deflated(final byte[] value) {
