@@ -17,6 +17,7 @@
 
   <properties>
     <module.name>io.quorate.internal.files</module.name>
+    <maven.javadoc.skip>${internal.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>
