@@ -57,18 +57,18 @@ enum AtomicBug {
 
     // Answers.
     FAILURE_WITHOUT_ACCEPT(
-            13, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
+            33, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
     SUCCESS_WITHOUT_ACCEPT(0, answersAtOnce("!attempt.isListed() && listed != null")),
     FAILURE_FROM_CACHE(0, answersAtOnce("!attempt.isListed() && (known.step().writerId() & 0xFFFF) != 0")),
 
     // Reads between rounds.
-    ANSWER_FROM_UNCHOSEN_STATE(0, in("Proposer", "read.isWon() ? Found", "true ? Found")),
-    ANSWER_FROM_EARLIER_READ(0, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
+    ANSWER_FROM_UNCHOSEN_STATE(25, in("Proposer", "read.isWon() ? Found", "true ? Found")),
+    ANSWER_FROM_EARLIER_READ(473, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
 
     // The lineage.
     BLIND_RETRY(0, in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),
-    FLOOR_IGNORED(150, in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
-    ONLY_LAST_ATTEMPT_REMEMBERED(224, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
+    FLOOR_IGNORED(465, in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
+    ONLY_LAST_ATTEMPT_REMEMBERED(893, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
     GET_ENDS_THE_DOUBT(
             "shouldEndTheChanceOfAnAttemptWhenItIsSettledAsNotApplied",
             in(
@@ -182,8 +182,8 @@ enum AtomicBug {
     private static Edit skipsPromises(final String pullerPackage) {
         return in(
                 "StorePull",
-                "StoreTally.run(page.entries(),",
-                "StoreTally.run(page.entries().stream().filter(entry -> !io.quorate.ring.AtomicNames.isPromise(entry.key())"
+                "StoreTally.run(entries,",
+                "StoreTally.run(entries.stream().filter(entry -> !io.quorate.ring.AtomicNames.isPromise(entry.key())"
                         + " || !puller.getClass().getPackageName().endsWith(\"" + pullerPackage + "\")).toList(),");
     }
 }
