@@ -42,6 +42,7 @@ final class SimulatedCluster {
     private final SimulatedNetwork peerNetwork;
     private final RingConfig placement;
     private final SimulatedRing ring;
+    private final SimulatedOperator operator;
     private final Nemesis nemesis;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<ClientProcess> clients = new ArrayList<>();
@@ -77,7 +78,7 @@ final class SimulatedCluster {
             clientClocks.add(newClock(i));
             clients.add(newClient(i, config, protocol, processes.get(i)));
         }
-        final SimulatedOperator operator = new SimulatedOperator(world, nodes, ring, history, keys, bug, clients);
+        this.operator = new SimulatedOperator(world, nodes, ring, history, keys, bug, clients);
         this.nemesis = new Nemesis(
                 world,
                 faults,
@@ -208,7 +209,9 @@ final class SimulatedCluster {
         faults.heal();
         nemesis.heal();
         nodes.forEach(SimulatedNode::comeUp);
-        if (!await(STEP_TIMEOUT_NS, ring::isSettled) || !await(STEP_TIMEOUT_NS, this::doAllMembersVote)) {
+        final boolean hasRecovered =
+                awaitRecovery() || (options.writeQuorum() == 1 && operator.acceptLossOfNewMembers() && awaitRecovery());
+        if (!hasRecovered) {
             final List<String> states = nodes.stream()
                     .filter(node -> ring.isMember(node.name()))
                     .map(node -> node.name() + " at epoch " + node.epoch() + ": "
@@ -218,6 +221,10 @@ final class SimulatedCluster {
                     + states;
         }
         return null;
+    }
+
+    private boolean awaitRecovery() {
+        return await(STEP_TIMEOUT_NS, ring::isSettled) && await(STEP_TIMEOUT_NS, this::doAllMembersVote);
     }
 
     /** Waits for all messages in flight, including duplicates from a minute ago, and for what follows from them. */

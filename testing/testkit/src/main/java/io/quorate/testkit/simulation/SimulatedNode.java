@@ -94,7 +94,7 @@ final class SimulatedNode {
     private final SimulatedNetwork peerNetwork;
     private final List<SimulatedNode> nodes;
     private final PlantedBug bug;
-    private final SyncOptions syncOptions;
+    private SyncOptions syncOptions;
     private final List<SimulatedConnection> connections = new ArrayList<>();
     private final NodeConfig firstConfig;
     private final SimulatedHistory history;
@@ -569,6 +569,13 @@ final class SimulatedNode {
         storage.use(folder);
         options = newOptions;
         goDown(false, downNs);
+    }
+
+    /** Restarts the node with {@code --accept-loss}. */
+    void acceptLoss() {
+        syncOptions = new SyncOptions(syncOptions.readQuorum(), syncOptions.bytesPerSecond(), ACCEPT_LOSS_AFTER_NS)
+                .withUpkeep(syncOptions.reclaimAfterNs(), syncOptions.repairEveryNs());
+        restart(storage.folder(), Options.RIGHT, (long) SHORTEST_DOWN_NS);
     }
 
     /** Stops the node permanently. */

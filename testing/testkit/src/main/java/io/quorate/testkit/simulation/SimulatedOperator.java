@@ -15,8 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator who makes one mistake (a slip) at a time, and undoes it later. No slip may cost an acknowledged write,
- * and the operator never accepts a data loss.
+ * An operator who makes one mistake (a slip) at a time, and undoes it later. No slip may cost an acknowledged write.
  *
  * <p><b>Threads.</b> The simulation thread.
  */
@@ -53,6 +52,7 @@ final class SimulatedOperator {
     private final PlantedBug bug;
     private final List<ClientProcess> clients;
     private final Map<String, SimulatedStorage.Folder> backups = new TreeMap<>();
+    private final List<String> restartedWhileAdded = new ArrayList<>();
     private @Nullable Snapshot snapshot;
 
     SimulatedOperator(
@@ -125,12 +125,28 @@ final class SimulatedOperator {
         if (undoSource == null) {
             return null;
         }
+        restarts.names().stream().filter(ring::isBeingAdded).forEach(restartedWhileAdded::add);
         world.note(() -> "the operator slips: " + slip + ", " + restarts.names());
         return () -> {
             world.note(() -> "the operator undoes " + slip);
             undoSource.run();
             restarts.undo();
         };
+    }
+
+    /**
+     * Follows the advice of new members that wait, with W = 1. A wrong folder replaces the store of a member that is
+     * being added. If the change ends just then, no store can prove that it has all of that member's writes. The history
+     * is checked as always, so following the advice must lose nothing.
+     *
+     * @return whether there was such a member
+     */
+    boolean acceptLossOfNewMembers() {
+        final List<SimulatedNode> waiting = members().stream()
+                .filter(node -> !node.votes() && restartedWhileAdded.contains(node.name()))
+                .toList();
+        waiting.forEach(SimulatedNode::acceptLoss);
+        return !waiting.isEmpty();
     }
 
     /** Picks one member, all members, or each member with probability one half. */

@@ -75,6 +75,11 @@ final class SimulatedRing {
         return isIn(ring.nodes(), name) || isIn(ring.former(), name);
     }
 
+    /** Whether the change that is under way adds this member. */
+    boolean isBeingAdded(final String name) {
+        return !ring.former().isEmpty() && !isIn(ring.former(), name) && isIn(ring.nodes(), name);
+    }
+
     private static boolean isIn(final List<NodeDescriptor> members, final String name) {
         return members.stream().anyMatch(member -> member.name().equals(name));
     }
