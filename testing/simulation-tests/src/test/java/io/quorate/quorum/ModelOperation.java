@@ -84,6 +84,7 @@ final class ModelOperation {
     static final int UNKNOWN = -1;
 
     private static final int[] IN_PLACE = {0, 1, 2, 3};
+    private static final StateImage UNUSED = StateImage.of(new OperationState());
     private static final int MOST_REPLICAS = 4;
     private static final int REPLY = 8;
     private static final int FAIL = REPLY + MOST_REPLICAS * 2 * ModelVersions.COUNT;
@@ -359,6 +360,8 @@ final class ModelOperation {
     private void reset(final int begin) {
         final Placement placement = rings.get(rings.size() == 1 ? 0 : begin - 1);
         final int timestamp = rings.size() == 1 ? begin : 1;
+        // A reset leaves behind what no mask points to. That would make equal states look different.
+        UNUSED.restore(op, IN_PLACE);
         op.reset(placement.n(), setting.required(), setting.confirm(), setting.eventual(), 0);
         op.limits(NEVER_NS, NEVER_NS, 1, 1, 1, PATIENCE_NS);
         op.nowNs(BEGIN_NS);
