@@ -35,7 +35,10 @@ class TrafficTest {
     private final SystemEnv env = new SystemEnv("traffic-nodes");
     private final List<StorageNode> nodes = new ArrayList<>();
     private final List<GrpcNodeServer> servers = new ArrayList<>();
-    private final GrpcTransport transport = GrpcTransport.create(Wire.PATIENT);
+    private final GrpcTransport transport = GrpcTransport.create(GrpcTransportOptions.builder()
+            .dialTimeout(Wire.PATIENCE)
+            .eventLoopThreads(1)
+            .build());
     private QuorateClient client;
 
     @BeforeEach

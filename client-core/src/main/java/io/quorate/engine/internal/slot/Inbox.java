@@ -24,6 +24,20 @@ final class Inbox {
         markFilled();
     }
 
+    /** Adds a start that the owner need not notice before {@link #endBurst}. Other work may take it along. */
+    synchronized void addToBurst(final long operationId) {
+        filling.add(Messages.START, operationId);
+        filling.markBurst();
+    }
+
+    /** Returns whether starts of a burst are left, for which the owner must be called. */
+    synchronized boolean endBurst() {
+        if (filling.hasBurst()) {
+            markFilled();
+        }
+        return filling.hasBurst();
+    }
+
     synchronized void addReply(final Node node, final long correlationId, final ReplicaReply reply) {
         filling.addReply(node, correlationId, reply);
         markFilled();

@@ -38,6 +38,7 @@ final class Messages {
     private @Nullable Message[] contents = new Message[FIRST_CAPACITY];
     private int size;
     private boolean hasCancels;
+    private boolean hasBurst;
 
     int size() {
         return size;
@@ -45,6 +46,15 @@ final class Messages {
 
     boolean hasCancels() {
         return hasCancels;
+    }
+
+    /** Whether the requests of its operations should leave together. */
+    boolean hasBurst() {
+        return hasBurst;
+    }
+
+    void markBurst() {
+        hasBurst = true;
     }
 
     int kind(final int position) {
@@ -103,6 +113,7 @@ final class Messages {
         }
         size = 0;
         hasCancels = false;
+        hasBurst = false;
     }
 
     private Message nextContent() {

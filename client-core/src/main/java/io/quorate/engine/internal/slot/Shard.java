@@ -258,7 +258,9 @@ public final class Shard {
                 listener.onFault("an event of an operation", fault);
             }
             if ((i + 1) % EVENTS_PER_FLUSH == 0 && batch.size() - i > EVENTS_PER_FLUSH / 2) {
-                traffic.flush();
+                if (!batch.hasBurst()) {
+                    traffic.flush();
+                }
                 expireClock();
             }
         }

@@ -58,6 +58,9 @@ final class ShardAccess implements FrameListener.Replies {
     /** Whether the loop will call {@link #afterFrame}. */
     private boolean isInFrame;
 
+    /** Whether the owner has taken this shard, which has no loop, for a burst. */
+    boolean isBursting;
+
     /** Whose frame is being read. */
     private @Nullable Node frameNode;
 

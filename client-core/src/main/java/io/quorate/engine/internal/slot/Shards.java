@@ -101,7 +101,9 @@ public final class Shards implements ReplyReceiver {
     public long start(final Slot slot, final long keyHash, final long nowNs) {
         final ShardAccess own = own();
         if (own == null || (loopCount > 0 && !own.hasLoop())) {
-            return startFromOutside(slot, keyHash, nowNs, own == null);
+            return own != null && own.isBursting
+                    ? startInBurst(slot, loopOf(keyHash))
+                    : startFromOutside(slot, keyHash, nowNs, own == null);
         }
         final long id = slot.assignTo(own.shard.index());
         slot.isStartedByOwner = true;
@@ -109,8 +111,18 @@ public final class Shards implements ReplyReceiver {
         return id;
     }
 
+    private ShardAccess loopOf(final long keyHash) {
+        return all[Math.floorMod((int) keyHash, loopCount)];
+    }
+
+    private static long startInBurst(final Slot slot, final ShardAccess home) {
+        final long id = slot.assignTo(home.shard.index());
+        home.inbox.addToBurst(id);
+        return id;
+    }
+
     private long startFromOutside(final Slot slot, final long keyHash, final long nowNs, final boolean mayEnter) {
-        final ShardAccess home = all[loopCount > 0 ? Math.floorMod((int) keyHash, loopCount) : slot.index % all.length];
+        final ShardAccess home = loopCount > 0 ? loopOf(keyHash) : all[slot.index % all.length];
         final ShardAccess entered;
         if (loopCount == 0) {
             entered = enterAnyWithoutLoop();
@@ -162,11 +174,29 @@ public final class Shards implements ReplyReceiver {
 
     /** Holds this thread's operations back until {@link #endBurst}. False if they will leave together anyway, or cannot. */
     public boolean beginBurst() {
-        return loopCount == 0 && own() == null && enterAnyWithoutLoop() != null;
+        final ShardAccess own = own();
+        if (own != null) {
+            own.shard.queue().markBurst();
+            return false;
+        }
+        final ShardAccess entered = enterAnyWithoutLoop();
+        if (entered == null) {
+            return false;
+        }
+        entered.isBursting = true;
+        entered.shard.queue().markBurst();
+        return true;
     }
 
     public void endBurst() {
-        Objects.requireNonNull(own()).leaveAsCaller();
+        final ShardAccess own = Objects.requireNonNull(own());
+        own.isBursting = false;
+        for (int i = 0; i < loopCount; i++) {
+            if (all[i].inbox.endBurst()) {
+                all[i].callOwner();
+            }
+        }
+        own.leaveAsCaller();
     }
 
     /** Whether this thread owns a shard, and so must not wait for an operation. */
