@@ -399,7 +399,10 @@ final class Committer implements Runnable {
     private StoredRecord stored(final StoreBatch batch, final int store)
             throws RocksDBException, DamagedRecordException {
         final StoredRecord cached = batch.findIn(recent, store);
-        return cached != null ? cached : batch.aim(lookup, store).read(database.db(), database.everywhere());
+        // A store that writes nothing is acknowledged for the copy on disk, so that must still be readable.
+        return cached != null && compare(batch.record(store, sent), cached) > 0
+                ? cached
+                : batch.aim(lookup, store).read(database.db(), database.everywhere());
     }
 
     /** Compares the version of a request with the one held. An absent key ranks below every version. */

@@ -9,6 +9,7 @@ import io.quorate.node.StoreRefusedException;
 import io.quorate.node.SyncMode;
 import io.quorate.testkit.SeededRandom;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,6 +173,27 @@ class DamageTest {
                     () -> store.engine.scan(new byte[0], new byte[0], 1_000, true, (key, entry) -> true));
             store.store("other", "works", 1);
             assertEquals("works", store.read("other"));
+        }
+    }
+
+    @Test
+    void shouldRefuseARepeatedStoreWhenTheRecentCopyOnDiskIsDamaged() throws Exception {
+        final Path data = temp.resolve("data");
+        final String marked = "0vK2xQ9pZ";
+        try (Stores store = Stores.open(data);
+                FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
+            store.store("k", marked, 1);
+            final Field database = RocksEngine.class.getDeclaredField("database");
+            database.setAccessible(true);
+            ((Database) database.get(store.engine)).db().flush(flush);
+            final Path sorted = Stores.newest(data, ".sst");
+            Stores.flip(
+                    sorted,
+                    Files.readString(sorted, StandardCharsets.ISO_8859_1).indexOf(marked));
+
+            final AssertionError refused = assertThrows(AssertionError.class, () -> store.store("k", marked, 1));
+
+            assertTrue(refused.getMessage().contains("the record of this key cannot be read"), refused::getMessage);
         }
     }
 }
