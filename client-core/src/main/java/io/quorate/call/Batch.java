@@ -204,7 +204,7 @@ public final class Batch<T, E, R> extends CallFuture<R> {
 
     /** Starts operations in a burst, so that each node gets its share in one batch. */
     private void beginAsManyAsMayBe() {
-        final boolean burst = calls.engine().beginBurst();
+        final boolean burst = begun < keys.size() && calls.engine().beginBurst();
         bursting = burst ? Thread.currentThread() : null;
         try {
             while (begun < keys.size()

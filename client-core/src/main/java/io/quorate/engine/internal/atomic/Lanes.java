@@ -135,7 +135,8 @@ final class Lanes {
     }
 
     private void proceed() {
-        final boolean hasBurst = due.size() > 1 && shards.beginBurst();
+        // Handlers may run meanwhile, and a loop would not see the deadlines of what a burst holds back.
+        final boolean hasBurst = due.size() > 1 && !shards.hasLoops() && shards.beginBurst();
         try {
             for (Lane lane = nextDue(); lane != null; lane = nextDue()) {
                 lane.isDue = false;

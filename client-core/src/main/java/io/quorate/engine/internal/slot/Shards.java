@@ -172,6 +172,10 @@ public final class Shards implements ReplyReceiver {
         }
     }
 
+    public boolean hasLoops() {
+        return loopCount > 0;
+    }
+
     /** Holds this thread's operations back until {@link #endBurst}. False if they will leave together anyway, or cannot. */
     public boolean beginBurst() {
         final ShardAccess own = own();
