@@ -18,7 +18,7 @@ import org.openjdk.jcstress.infra.results.IIZ_Result;
 public class InboxCallerStress {
     private int runs;
     private int timerWakes;
-    private final ShardAccess access = new ShardAccess(ShardParts.shard(), null, () -> timerWakes++);
+    private final ShardAccess access = new ShardAccess(ShardParts.shard(), null, delayNs -> timerWakes++);
     private @Nullable Thread worker;
 
     @Actor

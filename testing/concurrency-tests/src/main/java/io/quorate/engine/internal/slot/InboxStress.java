@@ -17,7 +17,7 @@ import org.openjdk.jcstress.infra.results.II_Result;
 public class InboxStress {
     private boolean isTimerDue;
     private int runs;
-    private final ShardAccess access = new ShardAccess(ShardParts.shard(), null, () -> isTimerDue = true);
+    private final ShardAccess access = new ShardAccess(ShardParts.shard(), null, delayNs -> isTimerDue = true);
 
     @Actor
     public void owner() {
