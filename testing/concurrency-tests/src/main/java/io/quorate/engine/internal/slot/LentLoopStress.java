@@ -73,6 +73,8 @@ public class LentLoopStress {
             events.add(ownership.isMine() ? "start" : "unowned");
             if (verdict != Decision.NONE) {
                 onAbandon(verdict);
+                // It has sent nothing, so it ends at once, as a real operation does.
+                free();
             }
         }
 
