@@ -50,6 +50,9 @@ public final class AllocationGate {
      */
     private static final String IN_FLIGHT = "inFlight";
 
+    /** It is treated alike: its queues grow whenever the timer for hedges holds a shard longer than ever before. */
+    private static final String HEDGED = "QueuedRepliesBenchmark.getFromQuorum";
+
     private static final int NETWORK_ITERATIONS = 16;
     private static final int NETWORK_ITERATION_MS = 1_000;
 
@@ -93,7 +96,7 @@ public final class AllocationGate {
         final List<String> faults = new ArrayList<>();
         for (final AllocationBaseline one : baseline.perBenchmark()) {
             faults.addAll(
-                    one.parameters().containsKey(IN_FLIGHT)
+                    one.allowedBytes().keySet().stream().anyMatch(AllocationGate::hasGrowingPools)
                             ? check(one, options, NETWORK_ITERATIONS, NETWORK_ITERATION_MS, out)
                             : check(one, options, ITERATIONS, ITERATION_MS, out));
         }
@@ -140,6 +143,10 @@ public final class AllocationGate {
         return faults;
     }
 
+    private static boolean hasGrowingPools(final String name) {
+        return name.contains(IN_FLIGHT + '=') || name.contains(HEDGED);
+    }
+
     private static Collection<RunResult> run(final Options options) throws RunnerException {
         try {
             return new Runner(options).run();
@@ -154,7 +161,7 @@ public final class AllocationGate {
         final Double allowed = baseline.allowedBytes().get(name);
         final double limit = allowed == null ? Double.NaN : allowed;
         final List<IterationResult> counted = iterations.subList(0, iterations.size() - 1);
-        if (!fork.getParams().getParamsKeys().contains(IN_FLIGHT)) {
+        if (!hasGrowingPools(name)) {
             return Allocation.mean(name, limit, counted);
         }
         return counted.stream()
