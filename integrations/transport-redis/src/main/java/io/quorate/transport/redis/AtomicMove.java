@@ -90,14 +90,33 @@ final class AtomicMove {
                         || former.nodes().stream().anyMatch(node -> node.name()
                                 .equals(server.node().name())))
                 .toList();
+        requireNoMissedSweep(witnesses, moved);
         return new AtomicMove(ring, targets, sources, witnesses);
+    }
+
+    private static void requireNoMissedSweep(final List<Server> witnesses, final List<Server> moved)
+            throws IOException {
+        for (final Server witness : witnesses) {
+            final long floor = witness.marker().ledger().floor();
+            if (!moved.contains(witness)
+                    && moved.stream().anyMatch(other -> other.marker().ledger().floor() > floor)) {
+                throw new IOException(
+                        witness.address() + " has missed a sweep, and too few members of the new ring can"
+                                + " tell which atomic keys were deleted: start the other members, and write the ring to them first");
+            }
+        }
     }
 
     /** A store that has lost its vote on atomic keys is left to a rebuild. */
     private static boolean needsRecords(final Server server, final RingState ring) {
         return !hasVoted(server)
                 || server.atomicVote() == AtomicVote.MOVING
-                || (server.atomicVote().isComplete() && !placesAs(server, ring));
+                || (server.atomicVote().isComplete() && (!placesAs(server, ring) || mayHaveSkippedARing(server, ring)));
+    }
+
+    /** The ring in between may have given its keys to other members. */
+    private static boolean mayHaveSkippedARing(final Server server, final RingState ring) {
+        return server.marker().requireStore().epoch() < ring.epoch() - 1;
     }
 
     private static boolean hasVoted(final Server server) {

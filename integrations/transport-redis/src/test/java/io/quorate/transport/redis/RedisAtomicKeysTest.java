@@ -400,6 +400,30 @@ class RedisAtomicKeysTest {
     }
 
     @Test
+    void shouldBringNoSweptValueBackWhenAMemberReturnsLateToItsOldPlacement() throws Exception {
+        found(4);
+        cluster.init(new RedisRing(cluster.nodes(A, B, C), RingConfig.DEFAULT, false, 2, cluster.env), USUAL, A, B, C);
+        link(C).ask(accept(KEY, oldBallot(1), AtomicStates.NEVER));
+        cluster.stop(C);
+        cluster.init(new RedisRing(cluster.nodes(A, B, D), RingConfig.DEFAULT, false, 3, cluster.env), USUAL, A, B, D);
+        link(A).ask(accept(KEY, oldBallot(2), nowMs - 1));
+        link(A).ask(accept(new byte[] {'l'}, oldBallot(2), AtomicStates.NEVER));
+        link(A).ask(accept(new byte[] {'m'}, oldBallot(2), AtomicStates.NEVER));
+        sweep();
+        final RedisRing back = new RedisRing(cluster.nodes(A, B, C), RingConfig.DEFAULT, false, 4, cluster.env);
+        cluster.init(back, USUAL, A, B);
+        cluster.restart(C);
+        cluster.stop(B);
+
+        final Exception refused = assertThrows(Exception.class, () -> cluster.init(back, USUAL, A, C));
+        assertTrue(refused.getMessage().contains("start the other members"), refused::getMessage);
+        cluster.restart(B);
+        cluster.init(back, USUAL, A, B, C);
+
+        assertEquals(List.of(2L, 2L, 2L), List.of(records(A), records(B), records(C)));
+    }
+
+    @Test
     void shouldSayWhyRecordsStayWhenAMemberAnUpgradeOrARightIsMissing() throws Exception {
         found(3);
         link(A).ask(prepare(KEY, oldBallot(1)));
