@@ -195,6 +195,11 @@ public final class OperationState {
         return planned ? found.ahead() : 0;
     }
 
+    /** {@return bit mask of the replicas that a planned get of only a quorum leaves out, by their costs} */
+    public int sparedReplicas() {
+        return plan.spared(this);
+    }
+
     /** Marks this write as a retry of an in-doubt one: whatever its outcome, it may already have been applied. */
     public void sentBefore() {
         sender.noteApplied();

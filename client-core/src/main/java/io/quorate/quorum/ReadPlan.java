@@ -69,12 +69,7 @@ public final class ReadPlan {
         pauseNs = firstPauseNs;
     }
 
-    /**
-     * {@return bit mask of the replicas that a get of only a quorum leaves out, by their costs}
-     *
-     * @param op the get
-     */
-    public int spared(final OperationState op) {
+    int spared(final OperationState op) {
         int rest = (1 << op.n) - 1;
         for (int i = 0; i < quorum(op) && rest != 0; i++) {
             rest &= ~(1 << cheapest(rest));

@@ -89,7 +89,7 @@ public final class ReadPlanner {
             plan.cost(i, costOf(topology.node(topology.ring().replica(ringSlot, i)), isLarge));
         }
         if (fanOut == ReadFanOut.QUORUM) {
-            noteSpared(plan.spared(state), topology, ringSlot);
+            noteSpared(state.sparedReplicas(), topology, ringSlot);
         }
         final HedgeDelay delay = isLarge ? largeDelay : smallDelay;
         plan.hedgeAt(delay.dueNs(nowNs), delay.gridNs());
