@@ -218,6 +218,15 @@ final class RingAdoption {
         }
     }
 
+    /** Whether this cluster has a later ring, and no member of the one in use serves any more. */
+    boolean isLeftBehindBy(final RingState state) {
+        final Topology current = topology.get();
+        return current != null
+                && state.epoch() > current.ring().epoch()
+                && !choice.isOfOtherHistory(state)
+                && hasLostAllMembers(current);
+    }
+
     /** A copy of the cluster has its history too, so that counts as proof only when no member is left. */
     private boolean hasLostAllMembers(final Topology current) {
         return members.all().stream().noneMatch(member -> current.includes(member) && member.isServing());

@@ -384,6 +384,10 @@ public final class RingManager implements RingWatcher {
                 return "the client is closed";
             }
             problem = adoption.adopt(node, state, store, prepared, afterwards);
+            if (problem != null && adoption.isLeftBehindBy(state)) {
+                // Members that have left stay connected, so nothing else makes this client turn to its seeds.
+                afterwards.add(this::refreshSoon);
+            }
         }
         afterwards.forEach(Runnable::run);
         return problem;

@@ -42,6 +42,15 @@ final class AtomicSimulationTest {
     }
 
     @Test
+    void shouldTurnToItsSeedsWhenTheOnlyKnownMemberHasLeftButStillAnswers() {
+        final long seed = 16_397;
+        assertEquals(
+                List.of(),
+                AtomicSimulation.run(AtomicSimulation.optionsOf(seed)).violations(),
+                "seed " + seed);
+    }
+
+    @Test
     void shouldRunTheSameEventsWhenASeedIsRepeated() {
         for (long seed = 0; seed < 5; seed++) {
             final SimulationOptions options = AtomicSimulation.optionsOf(seed);
