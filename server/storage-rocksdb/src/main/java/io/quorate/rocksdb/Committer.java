@@ -2,6 +2,7 @@ package io.quorate.rocksdb;
 
 import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
+import io.quorate.node.ReplyBatch;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncMode;
 import io.quorate.ring.AtomicNames;
@@ -204,13 +205,14 @@ final class Committer implements Runnable {
 
     @Override
     public void run() {
+        final ReplyBatch replies = ReplyBatch.forThisThread();
         while (awaitStores()) {
             if (syncs) {
                 awaitEndOfBurst();
             }
             takeBatch();
             try {
-                commit(committing);
+                commit(committing, replies);
             } catch (final Throwable e) {
                 // Whether the batch was written is not known, and neither is what comes of the next one.
                 fail(e);
@@ -263,7 +265,7 @@ final class Committer implements Runnable {
         }
     }
 
-    private void commit(final StoreBatch batch) throws RocksDBException {
+    private void commit(final StoreBatch batch, final ReplyBatch replies) throws RocksDBException {
         if (isFailed()) {
             answerAll(batch, ReplicaListener.OVERLOADED, "the disk has failed");
             return;
@@ -312,11 +314,16 @@ final class Committer implements Runnable {
             answerAll(batch, ReplicaListener.MAYBE_APPLIED, "the folder of the store is gone");
             return;
         }
-        for (int store = 0; store < count; store++) {
-            final NodeReply reply = batch.takeReply(store);
-            if (reply != null) {
-                reply.complete();
+        replies.begin();
+        try {
+            for (int store = 0; store < count; store++) {
+                final NodeReply reply = batch.takeReply(store);
+                if (reply != null) {
+                    reply.complete();
+                }
             }
+        } finally {
+            replies.end();
         }
     }
 
@@ -343,6 +350,9 @@ final class Committer implements Runnable {
         long keys = before;
         startTable(batch.count());
         writes.clear();
+        for (int store = 0; store < batch.count(); store++) {
+            recent.prefetch(batch.token(store));
+        }
         for (int store = 0; store < batch.count(); store++) {
             treeChanges[store] = 0;
             keys += decide(batch, store);

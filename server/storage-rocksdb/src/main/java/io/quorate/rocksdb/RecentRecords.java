@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentRecords {
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
-    private static final int BYTES_PER_INDEX_ENTRY = 32;
+    private static final int CACHE_LINE_BYTES = 64;
+    private static final int BYTES_PER_INDEX_WORD = 32;
+
+    /** A bucket has two entries, each a token and a start. */
+    private static final int WORDS_PER_BUCKET = 4;
 
     /** So that a few large values do not evict all others. */
     private static final int LEAST_RECORDS = 256;
@@ -21,8 +25,11 @@ final class RecentRecords {
     private final byte[] ring;
     private final ByteBuffer view;
 
-    /** Where each record starts, counted like {@link #end}. */
-    private final long[] starts;
+    /** Where each record starts, counted like {@link #end}. A token has at most one entry that is in use. */
+    private final long[] index;
+
+    @SuppressWarnings("unused") // keeps the compiler from dropping the loads
+    private int prefetched;
 
     private final StoredRecord found = new StoredRecord();
     private final byte[] wanted;
@@ -34,7 +41,7 @@ final class RecentRecords {
     RecentRecords(final int bytes) {
         ring = new byte[bytes];
         view = ByteBuffer.wrap(ring);
-        starts = new long[bytes / BYTES_PER_INDEX_ENTRY];
+        index = new long[bytes / BYTES_PER_INDEX_WORD];
         wanted = new byte[bytes / LEAST_RECORDS];
         end = 2L * bytes;
     }
@@ -42,7 +49,7 @@ final class RecentRecords {
     /** Returns null if it does not have the key. The result is valid until the next call. */
     @Nullable
     StoredRecord find(final long token, final ByteBuffer from, final int placeAt, final int placeLength) {
-        final long start = starts[indexOf(token)];
+        final long start = startOf(token);
         final int at = offsetOf(start);
         if (end - start > ring.length || view.getInt(at) != placeLength) {
             return null;
@@ -56,7 +63,10 @@ final class RecentRecords {
 
     /** Must precede every write of a key, so that the cache is right whether or not that succeeds. */
     void evict(final long token) {
-        starts[indexOf(token)] = 0;
+        final int entry = entryOf(token);
+        if (index[entry] == token) {
+            index[entry + 1] = 0;
+        }
     }
 
     /** Adds a record that the database now has. Skips one that is large, or empty because its key was forgotten. */
@@ -78,12 +88,31 @@ final class RecentRecords {
         view.putInt(at, placeLength).putInt(at + Integer.BYTES, recordLength);
         from.get(placeAt, ring, at + HEADER_BYTES, placeLength);
         from.get(recordAt, ring, at + HEADER_BYTES + placeLength, recordLength);
-        starts[indexOf(token)] = end;
+        final int entry = entryOf(token);
+        index[entry] = token;
+        index[entry + 1] = end;
         end += length;
     }
 
-    private int indexOf(final long token) {
-        return Long.hashCode(token) & (starts.length - 1);
+    /** Touches what {@link #find} will read. In a loop of its own, the cache misses of many tokens overlap. */
+    void prefetch(final long token) {
+        final long start = startOf(token);
+        prefetched += ring[offsetOf(start)] + ring[offsetOf(start + CACHE_LINE_BYTES)];
+    }
+
+    private long startOf(final long token) {
+        final int entry = entryOf(token);
+        return index[entry] == token ? index[entry + 1] : 0;
+    }
+
+    /** The token's entry, or else the older one of its bucket. */
+    private int entryOf(final long token) {
+        final int first = (Long.hashCode(token) * WORDS_PER_BUCKET) & (index.length - 1);
+        final int second = first + 2;
+        if (index[first] == token) {
+            return first;
+        }
+        return index[second] == token || index[second + 1] < index[first + 1] ? second : first;
     }
 
     private int offsetOf(final long position) {

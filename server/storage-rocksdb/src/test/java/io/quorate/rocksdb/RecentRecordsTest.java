@@ -18,7 +18,8 @@ final class RecentRecordsTest {
         int hits = 0;
         for (int step = 1; step <= 50_000; step++) {
             final int key = random.nextInt(latest.length);
-            final long token = key / 2;
+            // Two keys share a token, and up to four tokens a bucket.
+            final long token = key & ~1;
             bytes.putInt(0, key);
             final StoredRecord found = recent.find(token, bytes, 0, Integer.BYTES);
             if (found != null) {

@@ -3,6 +3,7 @@ package io.quorate.serving.internal.requests;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.quorate.node.NodeFrame;
 import io.quorate.node.NodeReply;
+import io.quorate.node.ReplyBatch;
 import io.quorate.node.ReplySink;
 import io.quorate.serving.internal.access.NodeHandler;
 import io.quorate.serving.internal.limits.ClientLimits;
@@ -76,6 +77,7 @@ public final class OpenRequests {
     private final AtomicBoolean willDrainElsewhere = new AtomicBoolean();
     private final Runnable drain = this::drain;
     private final Runnable onTurn = this::onTurn;
+    private final Runnable wakeLoop = this::wakeLoop;
 
     private long receivedNs = System.nanoTime();
     private int firstFree = NONE;
@@ -222,6 +224,19 @@ public final class OpenRequests {
         }
     }
 
+    /** On any thread. */
+    private void wakeLoop() {
+        try {
+            loop.execute(drain);
+        } catch (final RejectedExecutionException e) {
+            LOG.debug("an answer came after the server had been stopped", e);
+        } catch (final OutOfMemoryError e) {
+            // The next answer tries again.
+            willDrainElsewhere.set(false);
+            throw e;
+        }
+    }
+
     private void onTurn() {
         awaitsTurn = false;
         protocol.drain();
@@ -358,14 +373,9 @@ public final class OpenRequests {
                 return;
             }
             answeredElsewhere.add(this);
-            if (willDrainElsewhere.getAndSet(true)) {
-                // An engine that syncs many stores at once answers them all at once: one task does for all.
-                return;
-            }
-            try {
-                loop.execute(drain);
-            } catch (final RejectedExecutionException e) {
-                LOG.debug("an answer came after the server had been stopped", e);
+            // An engine that syncs many stores at once answers them all at once: one task does for all.
+            if (!willDrainElsewhere.get() && !willDrainElsewhere.getAndSet(true)) {
+                ReplyBatch.wake(wakeLoop);
             }
         }
     }
