@@ -23,8 +23,8 @@ final class RingTokens {
     /** Sorts a copy of the tokens; there must be at least one. */
     RingTokens(final long[] tokens) {
         this.count = tokens.length;
-        this.flipped = new long[count + 1];
-        flipped[count] = Long.MAX_VALUE;
+        this.flipped = new long[count + 2];
+        Arrays.fill(flipped, count, flipped.length, Long.MAX_VALUE);
         final int bucketBits = Math.max(1, Integer.SIZE - Integer.numberOfLeadingZeros(count - 1));
         this.bucketShift = Long.SIZE - bucketBits;
         this.firstSlotOfBucket = countBuckets(tokens, bucketBits, bucketShift);
@@ -48,6 +48,8 @@ final class RingTokens {
         final long wanted = flip(hash);
         final long[] sorted = flipped;
         int slot = firstSlotOfBucket[(int) (hash >>> bucketShift)];
+        // Two steps reach nearly every token. Without a branch, the processor need not guess how many it takes.
+        slot += isLess(sorted[slot], wanted) + isLess(sorted[slot + 1], wanted);
         while (sorted[slot] < wanted) {
             slot++;
         }
@@ -109,5 +111,11 @@ final class RingTokens {
 
     private static long flip(final long value) {
         return value ^ Long.MIN_VALUE;
+    }
+
+    /** 1 if a is less than b, else 0: the sign of their difference, corrected for an overflow. */
+    private static int isLess(final long a, final long b) {
+        final long difference = a - b;
+        return (int) ((difference ^ ((a ^ b) & (difference ^ a))) >>> (Long.SIZE - 1));
     }
 }

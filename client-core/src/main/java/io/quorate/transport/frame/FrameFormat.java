@@ -125,6 +125,10 @@ public final class FrameFormat {
         return (long) LONG.get(buffer, at);
     }
 
+    static long getLong(final byte[] array, final int at) {
+        return (long) LONG_OF_ARRAY.get(array, at);
+    }
+
     static void putLong(final ByteBuffer buffer, final int at, final long value) {
         LONG.set(buffer, at, value);
     }

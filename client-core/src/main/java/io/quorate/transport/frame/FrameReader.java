@@ -19,6 +19,11 @@ abstract class FrameReader {
     private final boolean mayBeLarge;
 
     private ByteBuffer buffer = NO_BYTES;
+
+    /** The buffer's array, if their offsets are the same. It is read with a third of the instructions. */
+    private byte @Nullable [] array;
+
+    private long callId;
     private int end;
     private int next;
     private int remaining;
@@ -67,6 +72,7 @@ abstract class FrameReader {
                     "a frame of " + length + " bytes claims " + Integer.toUnsignedLong(count) + " entries");
         }
         buffer = frame;
+        array = frame.hasArray() && frame.arrayOffset() == 0 ? frame.array() : null;
         end = offset + length;
         next = offset + headerBytes;
         remaining = count;
@@ -81,28 +87,22 @@ abstract class FrameReader {
      */
     public final boolean next() {
         if (remaining <= 0) {
-            if (remaining < 0) {
-                throw new FrameFormatException("the frame was refused before");
-            }
-            if (next != end) {
-                refuseTheRest();
-                throw new FrameFormatException((end - next) + " bytes behind the last entry");
-            }
+            checkEnd();
             return false;
         }
-        final int left = end - next;
-        final int length =
-                left < FrameFormat.ENTRY_MIN_BYTES ? 0 : FrameFormat.getInt(buffer, next + FrameFormat.ENTRY_LENGTH);
+        final int at = next;
+        final int left = end - at;
+        final long lengthAndKind = left < FrameFormat.ENTRY_MIN_BYTES ? 0 : word(at + FrameFormat.ENTRY_LENGTH);
+        final int length = (int) lengthAndKind;
         if (length < FrameFormat.ENTRY_MIN_BYTES || length > left || length > maxEntryBytes) {
-            refuseTheRest();
-            throw new FrameFormatException("an entry of " + Integer.toUnsignedLong(length) + " bytes where " + left
-                    + " are left: it must have " + FrameFormat.ENTRY_MIN_BYTES + " to " + maxEntryBytes);
+            throw refuseLength(length);
         }
         remaining--;
-        entry = next;
+        entry = at;
         entryBytes = length;
-        next += length;
-        kind = byteAt(FrameFormat.ENTRY_KIND);
+        next = at + length;
+        kind = (byte) (lengthAndKind >>> (FrameFormat.ENTRY_KIND * Byte.SIZE));
+        callId = word(at + FrameFormat.ENTRY_CALL_ID);
         final String flaw = flaw();
         if (flaw != null) {
             refuseTheRest();
@@ -111,9 +111,31 @@ abstract class FrameReader {
         return true;
     }
 
+    private void checkEnd() {
+        if (remaining < 0) {
+            throw new FrameFormatException("the frame was refused before");
+        }
+        if (next != end) {
+            refuseTheRest();
+            throw new FrameFormatException((end - next) + " bytes behind the last entry");
+        }
+    }
+
+    private FrameFormatException refuseLength(final int length) {
+        refuseTheRest();
+        return new FrameFormatException("an entry of " + Integer.toUnsignedLong(length) + " bytes where " + (end - next)
+                + " are left: it must have " + FrameFormat.ENTRY_MIN_BYTES + " to " + maxEntryBytes);
+    }
+
+    private long word(final int at) {
+        final byte[] bytes = array;
+        return bytes == null ? FrameFormat.getLong(buffer, at) : FrameFormat.getLong(bytes, at);
+    }
+
     /** {@return the client's id for the call, opaque to the node} */
     public final long callId() {
-        return longAt(FrameFormat.ENTRY_CALL_ID);
+        Objects.checkIndex(FrameFormat.ENTRY_CALL_ID, entryBytes);
+        return callId;
     }
 
     /** Makes every later read fail too, so that a caller who ignores the exception sees no malformed data. */
@@ -155,7 +177,8 @@ abstract class FrameReader {
     }
 
     final long longAt(final int field) {
-        return FrameFormat.getLong(buffer, entry + Objects.checkFromIndexSize(field, Long.BYTES, entryBytes));
+        Objects.checkIndex(field + Long.BYTES - 1, entryBytes);
+        return word(entry + field);
     }
 
     final String tooShort(final int needed) {

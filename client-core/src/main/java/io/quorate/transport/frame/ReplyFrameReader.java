@@ -71,6 +71,18 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
     @Override
     @Nullable
     String flaw() {
+        if (hasVersion()) {
+            timestamp = longAt(FrameFormat.REPLY_TIMESTAMP);
+            writerId = longAt(FrameFormat.REPLY_WRITER_ID);
+            if (entryKind() == VALUE && entryBytes() <= FrameFormat.MAX_ENTRY_BYTES) {
+                headerBytes = FrameFormat.READ_REPLY_HEADER_BYTES;
+                return null;
+            }
+        }
+        return flawOfKind();
+    }
+
+    private @Nullable String flawOfKind() {
         switch (entryKind()) {
             case ABSENT, VALUE, TOMBSTONE -> headerBytes = FrameFormat.READ_REPLY_HEADER_BYTES;
             case STORED, KEPT_NEWER, EQUAL -> headerBytes = FrameFormat.STORE_REPLY_HEADER_BYTES;
@@ -82,10 +94,6 @@ public final class ReplyFrameReader extends FrameReader implements ReplicaReply 
         }
         if (entryBytes() < headerBytes) {
             return tooShort(headerBytes);
-        }
-        if (hasVersion()) {
-            timestamp = longAt(FrameFormat.REPLY_TIMESTAMP);
-            writerId = longAt(FrameFormat.REPLY_WRITER_ID);
         }
         if (isStore()) {
             final int previous = previous();
