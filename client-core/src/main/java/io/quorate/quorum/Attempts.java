@@ -70,7 +70,11 @@ final class Attempts {
 
     /** Removes a send. */
     void end(final int replica, final int attempt) {
-        final long others = ~placeOf(replica, attempt);
+        end(placeOf(replica, attempt));
+    }
+
+    private void end(final long place) {
+        final long others = ~place;
         outstandingMasks &= others;
         storeMasks &= others;
         formerMasks &= others;
@@ -79,10 +83,16 @@ final class Attempts {
 
     /** Removes a send that was answered. A replica votes once per request, so its other copies no longer count. */
     void answered(final int replica, final int attempt) {
-        if (!isFormer(replica, attempt)) {
-            formerMasks |= placesOf(replica, isStore(replica, attempt));
+        final long place = placeOf(replica, attempt);
+        if ((outstandingMasks & IN_EVERY_BYTE << replica) != place && (formerMasks & place) == 0) {
+            formerMasks |= placesOf(replica, (storeMasks & place) != 0);
         }
-        end(replica, attempt);
+        end(place);
+    }
+
+    /** Whether every outstanding send is a read whose answer counts. */
+    boolean areAllReadVotes() {
+        return (storeMasks | formerMasks) == 0;
     }
 
     /** Whether an outstanding send of a round can still bring the replica's vote. */

@@ -8,12 +8,16 @@ import java.util.Arrays;
  *
  * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}.
  *
- * <p><b>Allocation.</b> Only if a value is larger than all before it.
+ * <p><b>Allocation.</b> If a value is larger than all before it, and for the first state that is not the candidate.
  */
 final class Findings {
 
     /** Never changed. */
     private static final Held NOTHING = new Held();
+
+    private static final Held[] NO_STATES = {};
+    private static final int[] NO_ORDER = {};
+    private static final ValueBuffer[] NO_VALUES = {};
 
     /** Replicas that have reported exactly the candidate. Mostly all do, and then a reply only sets its bit. */
     private int agreeMask;
@@ -21,7 +25,7 @@ final class Findings {
     /** Replicas whose state is in {@link #others}. */
     private int otherMask;
 
-    private final Held[] others = new Held[OperationLimits.MAX_REPLICAS];
+    private Held[] others = NO_STATES;
     /** The state that a get returns, or the newest that a put found before it. Its value is in {@link #value}. */
     final Held candidate = new Held();
 
@@ -33,12 +37,12 @@ final class Findings {
 
     int candidateReplica;
     /** Rank of each replica's node among all nodes, by name. */
-    private final int[] nodeOrder = new int[OperationLimits.MAX_REPLICAS];
+    private int[] nodeOrder = NO_ORDER;
 
     ValueBuffer value = new ValueBuffer();
     private ValueBuffer newestValue = new ValueBuffer();
     /** Values of all replicas; filled only if timestamps cannot identify a value, see {@link #ownTimestamps}. */
-    private ValueBuffer[] values = {};
+    private ValueBuffer[] values = NO_VALUES;
 
     /** Whether {@link #values} may hold memory for {@link #release} to free. */
     private boolean keepsValues;
@@ -53,9 +57,13 @@ final class Findings {
     /** Whether two replicas had different values with the same timestamp. */
     boolean tied;
 
-    Findings() {
-        for (int i = 0; i < OperationLimits.MAX_REPLICAS; i++) {
-            others[i] = new Held();
+    /** Allocates what a get of agreeing values does not need. Comes before any change, since it may throw. */
+    void expand() {
+        if (others.length == 0) {
+            final Held[] made = new Held[OperationLimits.MAX_REPLICAS];
+            Arrays.setAll(made, i -> new Held());
+            nodeOrder = new int[OperationLimits.MAX_REPLICAS];
+            others = made;
         }
     }
 
@@ -84,6 +92,7 @@ final class Findings {
 
     /** Sets a replica's capabilities. The rank of its node breaks ties that nothing else decides. */
     void replica(final int replica, final int order, final boolean knowsWriterIds, final boolean stampsItself) {
+        expand();
         nodeOrder[replica] = order;
         ignoreWriters |= !knowsWriterIds;
         ownTimestamps |= stampsItself;
@@ -136,11 +145,14 @@ final class Findings {
                 && held(replica).compareTo(result, timestamp, writerId, ignoreWriters) >= 0) {
             return;
         }
+        if (!candidate.is(result, timestamp, writerId)) {
+            expand();
+        }
         forget(replica);
         if (result == Held.UNKNOWN) {
             return;
         }
-        if (candidate.timestamp == timestamp && candidate.writerId == writerId && candidate.result == result) {
+        if (candidate.is(result, timestamp, writerId)) {
             agreeMask |= bit;
         } else {
             otherMask |= bit;
@@ -168,6 +180,33 @@ final class Findings {
         otherMask |= agreeMask;
         agreeMask = 0;
         candidate.set(result, timestamp, writerId);
+        // Versions often arrive before the value that they agree with.
+        for (int rest = otherMask; rest != 0; rest &= rest - 1) {
+            if (others[Integer.numberOfTrailingZeros(rest)].is(result, timestamp, writerId)) {
+                agreeMask |= Integer.lowestOneBit(rest);
+            }
+        }
+        otherMask &= ~agreeMask;
+    }
+
+    /**
+     * Learns a value that needs no comparison of versions: it is the first that anybody reports, or all report the same.
+     * For any other reply it changes nothing, and returns false.
+     */
+    boolean learnUndisputed(final int replica, final boolean isVersionOnly, final ReplicaReply reply) {
+        if (otherMask != 0 || ignoreWriters || ownTimestamps || reply.result() != ReplicaReply.VALUE) {
+            return false;
+        }
+        final long timestamp = reply.timestamp();
+        final long writerId = reply.writerId();
+        if (!candidate.is(ReplicaReply.VALUE, timestamp, writerId)) {
+            if (candidate.isKnown() || isVersionOnly) {
+                return false;
+            }
+            nominate(replica, ReplicaReply.VALUE, timestamp, writerId, reply);
+        }
+        agreeMask |= 1 << replica;
+        return true;
     }
 
     /**
@@ -194,6 +233,9 @@ final class Findings {
     /** Makes a reply the new candidate. Copies the value first, because that may run out of memory. */
     void nominate(
             final int replica, final int result, final long timestamp, final long writerId, final ReplicaReply reply) {
+        if (agreeMask != 0) {
+            expand();
+        }
         value.copyFrom(reply.bytes(), reply.valueOffset(), reply.valueLength());
         setCandidate(result, timestamp, writerId);
         candidateReplica = replica;
@@ -208,6 +250,7 @@ final class Findings {
     /** Keeps a newer state for later, because the candidate and its value are in use. */
     void keepNewest(final ReplicaReply reply) {
         if (newest.compareTo(reply.result(), reply.timestamp(), reply.writerId(), ignoreWriters) < 0) {
+            expand();
             newestValue.copyFrom(reply.bytes(), reply.valueOffset(), reply.valueLength());
             newest.set(reply.result(), reply.timestamp(), reply.writerId());
         }
@@ -234,7 +277,8 @@ final class Findings {
 
     /** Bit mask of the replicas that have reported something newer than the candidate. */
     int ahead() {
-        return othersWith(1);
+        // Without a candidate, all that have answered are ahead of it.
+        return otherMask == 0 || !candidate.isKnown() ? otherMask : othersWith(1);
     }
 
     /** Bit mask of the replicas that have reported or acknowledged the candidate or something newer. */

@@ -68,8 +68,16 @@ public final class GetMachine implements QuorumMachine {
             final int attempt,
             final ReplicaReply reply,
             final Effects out) {
+        learn(op, replica, attempt, reply);
+        proceed(op, out);
+    }
+
+    private static void learn(final OperationState op, final int replica, final int attempt, final ReplicaReply reply) {
         final Attempts attempts = op.sender.attempts;
-        if (!attempts.isFormer(replica, attempt)) {
+        if (attempts.areAllReadVotes()
+                && op.found.learnUndisputed(replica, op.planned && op.read.asksVersion(replica), reply)) {
+            op.read.set(replica, Round.ANSWERED);
+        } else if (!attempts.isFormer(replica, attempt)) {
             if (attempts.isStore(replica, attempt)) {
                 onWrittenBack(op, replica, reply);
             } else {
@@ -77,7 +85,6 @@ public final class GetMachine implements QuorumMachine {
             }
         }
         attempts.answered(replica, attempt);
-        proceed(op, out);
     }
 
     @Override
@@ -141,17 +148,11 @@ public final class GetMachine implements QuorumMachine {
         if (op.decision == Decision.NONE) {
             if (op.candidateFixed) {
                 confirm(op, out);
-            } else {
-                collect(op, out);
+            } else if (op.planned ? awaitVotes(op, out) : op.awaitAnswers(op.read, ReplicaRequest.READ, out)) {
+                fixCandidate(op, out);
             }
         }
         op.retireIfDone(out);
-    }
-
-    private static void collect(final OperationState op, final Effects out) {
-        if (op.planned ? awaitVotes(op, out) : op.awaitAnswers(op.read, ReplicaRequest.READ, out)) {
-            fixCandidate(op, out);
-        }
     }
 
     /** Returns true once a planned get has enough votes. Until then, asks for more, or fails if none can come. */

@@ -44,6 +44,10 @@ public final class Held {
         return result > ReplicaReply.ABSENT;
     }
 
+    boolean is(final int otherResult, final long otherTimestamp, final long otherWriterId) {
+        return timestamp == otherTimestamp && writerId == otherWriterId && result == otherResult;
+    }
+
     void clear() {
         set(UNKNOWN, 0, 0);
     }
@@ -57,7 +61,7 @@ public final class Held {
     /** Compares with another state. Unknown ranks below absent, and absent below every version, including (0, 0). */
     int compareTo(
             final int otherResult, final long otherTimestamp, final long otherWriterId, final boolean ignoreWriters) {
-        if (timestamp == otherTimestamp && writerId == otherWriterId && result == otherResult) {
+        if (is(otherResult, otherTimestamp, otherWriterId)) {
             // Replicas mostly agree.
             return 0;
         }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Not thread-safe: the driver delivers one event at a time.
  *
- * <p><b>Allocation.</b> None after construction, except when value buffers grow. Reused for one operation after another.
+ * <p><b>Allocation.</b> None in steady state: it is reused for one operation after another. Value buffers grow, and what a
+ * healthy get does not need is made at its first use. So the states of such gets fill fewer cache lines.
  *
  * <p><b>Units.</b> {@code Ns} instants are on the driver's monotonic clock.
  */
@@ -172,6 +173,7 @@ public final class OperationState {
      * @return the plan, which the driver must fill before the get begins
      */
     public ReadPlan planRead() {
+        plan.expand();
         planned = true;
         return plan;
     }

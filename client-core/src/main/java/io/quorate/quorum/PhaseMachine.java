@@ -36,6 +36,8 @@ public final class PhaseMachine implements QuorumMachine {
      */
     public static void prepare(
             final OperationState op, final byte kind, final Version version, final long wallMs, final long nowNs) {
+        // Now, since a promise must never be counted without the state that came with it.
+        op.found.expand();
         op.pairs = new Pairs(kind, version, wallMs, nowNs);
         op.write.version(version.timestamp(), version.writerId());
         op.write.storing = kind != ReplicaRequest.READ_PAIR;

@@ -9,7 +9,7 @@ import io.quorate.transport.ReplicaReply;
  * <p><b>Threads.</b> Stateless: everything mutable is in the {@link OperationState}. The driver delivers the events of one operation one at a
  * time, and sets {@link OperationState#nowNs(long)} before every call.
  *
- * <p><b>Allocation.</b> None, except when the reused value buffers grow.
+ * <p><b>Allocation.</b> None in steady state; see {@link OperationState}.
  *
  * <p><b>Guarantee.</b> Calls {@link Effects#decide} exactly once, and then {@link Effects#retire} exactly once, when the last send has ended. Do
  * not call the machine again for a retired operation.

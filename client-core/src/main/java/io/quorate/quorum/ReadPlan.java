@@ -10,13 +10,15 @@ import io.quorate.transport.ReplicaRequest;
  * <p><b>Guarantee.</b> The get hedges before half of its time, or of an attempt's, is over. From then on it asks for
  * all that could help it, so it needs no more replicas than a get without a plan. It may need more time.
  *
- * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}. <b>Allocation.</b> None.
+ * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}. <b>Allocation.</b> At its first use.
  *
  * <p>Source: J. Dean, L. A. Barroso, "The Tail at Scale", CACM 56(2), 2013, for hedged requests.
  */
 public final class ReadPlan {
 
-    private final long[] costs = new long[OperationLimits.MAX_REPLICAS];
+    private static final long[] NO_COSTS = {};
+
+    private long[] costs = NO_COSTS;
     private boolean asksAll;
     private boolean asksOneValue;
 
@@ -28,6 +30,12 @@ public final class ReadPlan {
     private long lastChanceNs;
 
     ReadPlan() {}
+
+    void expand() {
+        if (costs.length == 0) {
+            costs = new long[OperationLimits.MAX_REPLICAS];
+        }
+    }
 
     /** What a get asks the replicas for. */
     public enum Values {

@@ -28,6 +28,8 @@ final class Round {
     /** Most sends to one replica that can be counted. */
     static final int MAX_SENDS = 0xFF;
 
+    private static final long[] NO_INSTANTS = {};
+    private static final int[] NO_COUNTS = {};
     private static final int ONE_BYTE = 0xFF;
     private static final long IN_EVERY_BYTE = 0x0101_0101_0101_0101L;
 
@@ -49,12 +51,25 @@ final class Round {
     /** Replicas that a get asks for their version alone. A bit never changes while its send is outstanding. */
     int versionMask;
 
-    final long[] retryAtNs = new long[OperationLimits.MAX_REPLICAS];
+    long[] retryAtNs = NO_INSTANTS;
     /** How often in a row backpressure or the retry budget held back a send. Valid after {@link #noteTrouble}. */
-    final int[] heldBack = new int[OperationLimits.MAX_REPLICAS];
+    int[] heldBack = NO_COUNTS;
 
     Round(final boolean stores) {
         this.stores = stores;
+    }
+
+    /** Allocates what only retries need. Returns false if there is no memory: the failure must be counted all the same. */
+    boolean tryExpand() {
+        try {
+            if (heldBack.length == 0) {
+                retryAtNs = new long[OperationLimits.MAX_REPLICAS];
+                heldBack = new int[OperationLimits.MAX_REPLICAS];
+            }
+            return true;
+        } catch (final OutOfMemoryError e) {
+            return false;
+        }
     }
 
     void clear() {
@@ -147,7 +162,9 @@ final class Round {
     void noteTrouble(final int replica) {
         if ((troubledMask & 1 << replica) == 0) {
             troubledMask |= 1 << replica;
-            heldBack[replica] = 0;
+            if (heldBack.length != 0) {
+                heldBack[replica] = 0;
+            }
         }
     }
 

@@ -19,6 +19,8 @@ final class Sender {
     /** Further sends to a silent replica end at their attempt timeout, or they would leave no place for the next phase. */
     private static final int MAX_AWAITED_SENDS = 3;
 
+    private static final long[] NO_INSTANTS = {};
+
     final Attempts attempts = new Attempts();
     final Quorums quorums = new Quorums();
 
@@ -40,7 +42,7 @@ final class Sender {
     private long commonCheckAtNs;
 
     private int apartMask;
-    private final long[] checkAtNs = new long[OperationLimits.MAX_REPLICAS];
+    private long[] checkAtNs = NO_INSTANTS;
 
     /** Replicas that were found silent since their latest send. */
     private int silentMask;
@@ -50,6 +52,18 @@ final class Sender {
     private boolean applied;
     /** Whether a replica has refused for a stale epoch. */
     private boolean refusedForEpoch;
+
+    /** Allocates what only sends at different times need. Returns false if there is no memory: they then share one check. */
+    boolean tryExpand() {
+        try {
+            if (checkAtNs.length == 0) {
+                checkAtNs = new long[OperationLimits.MAX_REPLICAS];
+            }
+            return true;
+        } catch (final OutOfMemoryError e) {
+            return false;
+        }
+    }
 
     void clear(final long randomSeed) {
         attempts.clear();
@@ -155,7 +169,7 @@ final class Sender {
             watchedMask &= ~(1 << replica);
             return false;
         }
-        if (watchedMask == 0) {
+        if (watchedMask == 0 || (atNs != commonCheckAtNs && !tryExpand())) {
             commonCheckAtNs = atNs;
         }
         if (atNs == commonCheckAtNs) {
@@ -238,7 +252,7 @@ final class Sender {
     private void planRetry(final Round round, final int replica, final int fate) {
         final boolean hasLeft = fate != ReplicaListener.NOT_SENT;
         final boolean secondStoreHarms = round.stores && stampsItself(replica) && hasLeft;
-        if (secondStoreHarms || round.sends(replica) >= maxSends) {
+        if (secondStoreHarms || round.sends(replica) >= maxSends || !round.tryExpand()) {
             stopRetrying(round, replica);
             return;
         }
@@ -256,6 +270,10 @@ final class Sender {
 
     /** Postpones a send that backpressure or the retry budget does not allow now. */
     private void holdBack(final Round round, final int replica) {
+        if (!round.tryExpand()) {
+            stopRetrying(round, replica);
+            return;
+        }
         round.heldBack[replica]++;
         final long leftNs = deadlineNs - nowNs;
         // Cap the pause, so that the send can still go out before the deadline.

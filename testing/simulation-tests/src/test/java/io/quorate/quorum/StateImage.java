@@ -95,6 +95,7 @@ final class StateImage {
     }
 
     static StateImage of(final OperationState op) {
+        expand(op);
         final Out out = new Out();
         save(op, STATE, out);
         return new StateImage(Arrays.copyOf(out.numbers, out.length));
@@ -106,11 +107,21 @@ final class StateImage {
      * @param to the new index of each replica
      */
     void restore(final OperationState op, final int[] to) {
+        expand(op);
         final In in = new In(numbers, to);
         restore(op, STATE, in);
         if (in.next != numbers.length) {
             throw new AssertionError("read " + in.next + " of " + numbers.length + " numbers");
         }
+    }
+
+    /** Gives all images one shape. */
+    private static void expand(final OperationState op) {
+        op.found.expand();
+        op.plan.expand();
+        op.sender.tryExpand();
+        op.read.tryExpand();
+        op.store.tryExpand();
     }
 
     @Override
