@@ -33,4 +33,14 @@ public interface LentLoop {
 
     /** For any thread: runs a task on the loop, unless that is stopping; then it returns false. */
     boolean offer(Runnable task);
+
+    /**
+     * Runs a task on the loop after a delay, and after the replies that have arrived by then. It may run a
+     * millisecond late, or early if the loop stops. A further call for the same task moves it.
+     *
+     * @return false if this is not the loop's own thread, or the loop holds another such task
+     */
+    default boolean schedule(final Runnable task, final long delayNs) {
+        return false;
+    }
 }

@@ -5,7 +5,6 @@ import io.quorate.transport.Capabilities;
 
 /** A ring and the nodes behind its indices. Immutable and published as one reference; an operation keeps it to its end. */
 public final class Topology {
-
     /** What a node takes of one connection at a time, by default. */
     private static final int REQUESTS_PER_NODE = 1_024;
 
@@ -76,5 +75,18 @@ public final class Topology {
     /** Whether the members come from Quorate nodes; false if they are the user's own server list. */
     public boolean quorate() {
         return quorate;
+    }
+
+    /** The present roster of each node. Returns the given array if that is still right, and never changes it. */
+    public int[] rosters(final int[] before) {
+        int[] now = before.length == nodes.length ? before : new int[nodes.length];
+        for (int i = 0; i < nodes.length; i++) {
+            final int roster = nodes[i].roster();
+            if (roster != now[i]) {
+                now = now == before ? before.clone() : now;
+                now[i] = roster;
+            }
+        }
+        return now;
     }
 }

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LastFailures {
 
-    private final int[] fates = new int[OperationLimits.MAX_REPLICAS];
-    private final int[] codes = new int[OperationLimits.MAX_REPLICAS];
+    // A byte for each replica.
+    private long fates;
+    private long codes;
     private final @Nullable String[] details = new String[OperationLimits.MAX_REPLICAS];
     /** Bit mask of replicas with a recorded failure. */
     private int notedMask;
@@ -30,18 +31,18 @@ final class LastFailures {
     void note(final int replica, final int fate, final int code, final @Nullable String detail) {
         notedMask |= 1 << replica;
         outsideMask |= fate == ReplicaListener.NOT_SENT ? 0 : 1 << replica;
-        fates[replica] = fate;
-        codes[replica] = code;
+        fates = with(fates, replica, fate);
+        codes = with(codes, replica, code == (byte) code ? code : ReplicaListener.CODE_UNKNOWN);
         details[replica] = detail;
     }
 
     /** One of the fates of {@link ReplicaListener}, 0 if nothing failed. */
     int fate(final int replica) {
-        return isNoted(replica) ? fates[replica] : 0;
+        return isNoted(replica) ? (byte) (fates >>> (replica * Byte.SIZE)) : 0;
     }
 
     int code(final int replica) {
-        return isNoted(replica) ? codes[replica] : ReplicaListener.CODE_UNKNOWN;
+        return isNoted(replica) ? (byte) (codes >>> (replica * Byte.SIZE)) : ReplicaListener.CODE_UNKNOWN;
     }
 
     @Nullable
@@ -52,6 +53,11 @@ final class LastFailures {
     /** Whether none of the failed sends to a replica ever left this process. */
     boolean isHereOnly(final int replica) {
         return isNoted(replica) && (outsideMask & 1 << replica) == 0;
+    }
+
+    private static long with(final long bytes, final int replica, final int value) {
+        final int shift = replica * Byte.SIZE;
+        return (bytes & ~(0xFFL << shift)) | (value & 0xFFL) << shift;
     }
 
     private boolean isNoted(final int replica) {

@@ -155,12 +155,13 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
 
     /** Sets the operation's replicas. */
     void replicas(final Topology current, final int ringSlot) {
-        replicas(current, ringSlot, current.areUsual(ringSlot));
+        replicas(current, ringSlot, current.areUsual(ringSlot), null);
     }
 
-    void replicas(final Topology current, final int ringSlot, final boolean areUsual) {
+    void replicas(
+            final Topology current, final int ringSlot, final boolean areUsual, final int @Nullable [] rostersByNode) {
         final RingSnapshot ring = current.ring();
-        replicas.place(current, ringSlot);
+        replicas.place(current, ringSlot, rostersByNode);
         final int former = ring.formerReplicas(ringSlot);
         if (former != 0) {
             state.changing((1 << ring.replicaCount()) - 1, former);
@@ -190,10 +191,11 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             final int ringSlot,
             final boolean areUsual,
             final long newKeyHash,
-            final long nowNs) {
+            final long nowNs,
+            final @Nullable Shard loop) {
         keyHash = newKeyHash;
         if (reads.isWorthAPlan(keyHash) && (areUsual || ReadPlanner.areAllCapable(current, ringSlot))) {
-            reads.plan(state, keyHash, current, ringSlot, nowNs);
+            reads.plan(state, keyHash, current, ringSlot, nowNs, loop == null ? null : loop.readCosts());
         }
     }
 
@@ -337,7 +339,9 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     public void sendFirst(final int n, final byte kind, final int versionMask, final long deadlineNs) {
         sends.beginFirst(n, kind, versionMask, state.nowNs());
         for (int replica = 0; replica < n; replica++) {
-            request.kind((versionMask & 1 << replica) == 0 ? kind : ReplicaRequest.READ_VERSION);
+            if (replica == 0 || versionMask != 0) {
+                request.kind((versionMask & 1 << replica) == 0 ? kind : ReplicaRequest.READ_VERSION);
+            }
             transmit(Correlation.of(generation(), index, replica, 0), replica, deadlineNs);
         }
     }

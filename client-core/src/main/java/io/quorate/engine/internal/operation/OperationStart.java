@@ -205,9 +205,13 @@ public final class OperationStart {
                     state.write().version(timestamp, hasVersion ? givenWriterId : clock.writerId());
                 }
             }
-            slot.replicas(current, ringSlot, areUsual);
+            slot.replicas(
+                    current,
+                    ringSlot,
+                    areUsual,
+                    loop == null ? null : loop.traffic().rosters(current));
             if (isGet) {
-                slot.planRead(current, ringSlot, areUsual, keyHash, nowNs);
+                slot.planRead(current, ringSlot, areUsual, keyHash, nowNs, loop);
             } else if (operation == OperationCodes.PUT) {
                 reads.wrote(keyHash, valueLength);
             }

@@ -3,6 +3,7 @@ package io.quorate.engine.internal.operation;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.quorum.OperationLimits;
+import io.quorate.ring.RingSnapshot;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,25 +29,38 @@ final class Replicas {
     private @Nullable Topology topology;
     private int count;
 
+    /** What the operations of a frame share in place of {@link #rosters}. */
+    private int @Nullable [] rostersByNode;
+
     /** Takes the replicas of a slot of the ring. */
-    void place(final Topology current, final int ringSlot) {
+    void place(final Topology current, final int ringSlot, final int @Nullable [] newRostersByNode) {
         if (topology != current) {
             topology = current;
         }
 
-        firstIndices = 0;
-        furtherIndices = 0;
-        count = current.ring().replicaCount(ringSlot);
-        for (int i = 0; i < count; i++) {
-            final int nodeIndex = current.ring().replica(ringSlot, i);
+        final RingSnapshot ring = current.ring();
+        final int n = ring.replicaCount(ringSlot);
+        long first = 0;
+        long further = 0;
+        for (int i = 0; i < n; i++) {
+            final int nodeIndex = ring.replica(ringSlot, i);
             final long bits = (long) nodeIndex << (i % INDICES_PER_WORD * Character.SIZE);
             if (i < INDICES_PER_WORD) {
-                firstIndices |= bits;
+                first |= bits;
             } else {
-                furtherIndices |= bits;
+                further |= bits;
             }
-            final Node node = current.node(nodeIndex);
-            rosters[i] = node.roster();
+        }
+        count = n;
+        firstIndices = first;
+        furtherIndices = further;
+        if (rostersByNode != newRostersByNode) {
+            rostersByNode = newRostersByNode;
+        }
+        if (newRostersByNode == null) {
+            for (int i = 0; i < n; i++) {
+                rosters[i] = node(i).roster();
+            }
         }
     }
 
@@ -75,7 +89,7 @@ final class Replicas {
      * new store, so that an answer from before may be that of a lost one.
      */
     int roster(final int replica) {
-        return rosters[replica];
+        return rostersByNode == null ? rosters[replica] : rostersByNode[nodeIndex(replica)];
     }
 
     /** Whether a replica has heard of a new store since the operation began or moved. */

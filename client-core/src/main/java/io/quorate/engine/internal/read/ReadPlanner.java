@@ -8,9 +8,11 @@ import io.quorate.metrics.Counter;
 import io.quorate.quorum.OperationState;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.quorum.ReadPlan;
+import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaReply;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a {@link ReadPlan} to the gets that can do with less than every replica's value, and learns from operations
@@ -75,24 +77,54 @@ public final class ReadPlanner {
             final long keyHash,
             final Topology topology,
             final int ringSlot,
-            final long nowNs) {
+            final long nowNs,
+            final @Nullable FrameCosts ofBusyLoop) {
         // A plan knows only one quorum, and a key that moves needs two.
         if (topology.ring().formerReplicas(ringSlot) != 0) {
             return;
         }
-        final boolean isLarge = sizes.isLarge(keyHash);
+        final boolean isLarge = isPlannedAsLarge(keyHash);
         final ReadPlan plan = state.planRead();
         plan.ask(
                 fanOut == ReadFanOut.QUORUM && isSurveyDue(nowNs) ? ReadFanOut.ALL : fanOut,
                 isLarge ? ReadPlan.Values.FROM_ONE : ReadPlan.Values.FROM_EACH);
-        for (int i = 0; i < topology.ring().replicaCount(ringSlot); i++) {
-            plan.cost(i, costOf(topology.node(topology.ring().replica(ringSlot, i)), isLarge));
+        final RingSnapshot ring = topology.ring();
+        final int n = ring.replicaCount(ringSlot);
+        if (ofBusyLoop != null && fanOut == ReadFanOut.ALL && ring.nodeCount() <= FrameCosts.MAX_NODES) {
+            if (ofBusyLoop.frameNs != nowNs) {
+                update(ofBusyLoop, topology, nowNs);
+            }
+            for (int i = 0; i < n; i++) {
+                plan.cost(i, ofBusyLoop.byNode[ring.replica(ringSlot, i)]);
+            }
+        } else {
+            for (int i = 0; i < n; i++) {
+                plan.cost(i, costOf(topology.node(ring.replica(ringSlot, i)), isLarge));
+            }
         }
         if (fanOut == ReadFanOut.QUORUM) {
             noteSpared(state.sparedReplicas(), topology, ringSlot);
         }
         final HedgeDelay delay = isLarge ? largeDelay : smallDelay;
         plan.hedgeAt(delay.dueNs(nowNs), delay.gridNs());
+        if (ofBusyLoop == null) {
+            keepTimerAwake(isLarge);
+        }
+    }
+
+    /** A get that asks all replicas has no other reason for a plan. */
+    private boolean isPlannedAsLarge(final long keyHash) {
+        return fanOut == ReadFanOut.ALL || sizes.isLarge(keyHash);
+    }
+
+    private void update(final FrameCosts costs, final Topology topology, final long nowNs) {
+        costs.frameNs = nowNs;
+        for (int node = 0; node < topology.ring().nodeCount(); node++) {
+            costs.byNode[node] = costOf(topology.node(node), true);
+        }
+    }
+
+    private void keepTimerAwake(final boolean isLarge) {
         if (isLarge && !hasPlannedLarge) {
             hasPlannedLarge = true;
         } else if (!isLarge && !hasPlannedSmall) {
@@ -172,7 +204,7 @@ public final class ReadPlanner {
 
     /** Learns how long a planned get took to succeed. */
     public void succeeded(final long keyHash, final long latencyNs) {
-        (sizes.isLarge(keyHash) ? largeDelay : smallDelay).record(latencyNs);
+        (isPlannedAsLarge(keyHash) ? largeDelay : smallDelay).record(latencyNs);
     }
 
     /** Learns from a get whose last reply has arrived. */

@@ -3,6 +3,7 @@ package io.quorate.engine.internal.slot;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.read.FrameCosts;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.Decision;
@@ -10,6 +11,7 @@ import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,9 @@ public final class Shard {
     /** Decided operations share one tick every 17 ms, since a silent node keeps thousands of them waiting. */
     public static final long COARSE_TICK_MASK_NS = (1L << 24) - 1;
 
+    /** From 100,000 starts a second on, a loop is mostly awake. Its ticks then cost less without the timer thread. */
+    private static final long BUSY_START_GAP_NS = 10_000;
+
     private final int index;
     private final SlotPool<?> slots;
     private final Env env;
@@ -45,6 +50,17 @@ public final class Shard {
     /** The coarse tick that was the next one when the decided operations were last looked at. */
     private long coarseTickNs;
 
+    /** A bit for each slot, set while it has any operation of this shard. */
+    private final long[] runningSlots;
+
+    private final FrameCosts readCosts = new FrameCosts();
+
+    /** Requests a sweep from the shard's loop after a delay; false if that cannot. */
+    private LongPredicate loopTimer = delayNs -> false;
+
+    private long sweptNs;
+    private long startsSinceSweep;
+    private boolean isBusy;
     private int filling;
     private long nowNs;
     private boolean isClockStale = true;
@@ -54,6 +70,7 @@ public final class Shard {
     private final AtomicInteger decided = new AtomicInteger();
     private volatile boolean wantsTick;
     private volatile long tickNs;
+    private volatile boolean isTickOnLoop;
 
     /** Operations that have ended, and are still in {@link #decided}: whoever sees a client idle sees all its counts. */
     private int endedCount;
@@ -72,10 +89,17 @@ public final class Shard {
         this.reserves = reserves;
         this.slots = slots;
         this.undecidedSlots = new long[slots.capacity() / Long.SIZE + 1];
+        this.runningSlots = new long[undecidedSlots.length];
         this.env = env;
+        this.sweptNs = env.nowNs();
         this.metrics = metrics;
         this.listener = listener;
         this.traffic = new Traffic(index, metrics);
+    }
+
+    /** Before its first operation. */
+    void useLoopTimer(final LongPredicate timer) {
+        loopTimer = timer;
     }
 
     // ---- for any thread
@@ -98,7 +122,7 @@ public final class Shard {
             return false;
         }
         final long wantedNs = tickNs;
-        if (wantedNs - atNs > 0) {
+        if (wantedNs - atNs > 0 && !isTickOnLoop) {
             env.wakeAt(wantedNs);
         }
         return wantedNs - atNs <= 0;
@@ -129,6 +153,11 @@ public final class Shard {
 
     public Reserves reserves() {
         return reserves;
+    }
+
+    /** Null unless it is so busy that its gets come many to a frame, and it asks its loop for ticks. */
+    public @Nullable FrameCosts readCosts() {
+        return isBusy ? readCosts : null;
     }
 
     public Traffic traffic() {
@@ -168,6 +197,7 @@ public final class Shard {
     /** Returns the slot of an operation that has ended to the pool. Another thread may have it at once. */
     public void onEnded(final Slot slot) {
         endedCount++;
+        runningSlots[slot.index / Long.SIZE] &= ~(1L << slot.index);
         reserves.release(slot);
     }
 
@@ -189,6 +219,8 @@ public final class Shard {
 
     void start(final Slot slot) {
         slot.isRunning = true;
+        startsSinceSweep++;
+        runningSlots[slot.index / Long.SIZE] |= 1L << slot.index;
         undecidedSlots[slot.index / Long.SIZE] |= 1L << slot.index;
         undecided.setRelease(undecided.getPlain() + 1);
         slot.onStart(
@@ -323,6 +355,9 @@ public final class Shard {
         final boolean wasClosed = isClosed;
         expireClock();
         wantsTick = false;
+        isBusy = startsSinceSweep * BUSY_START_GAP_NS > nowNs() - sweptNs;
+        startsSinceSweep = 0;
+        sweptNs = nowNs();
         final long nextCoarseNs = (nowNs() + 1) | COARSE_TICK_MASK_NS;
         final boolean isCoarse = nextCoarseNs != coarseTickNs;
         coarseTickNs = nextCoarseNs;
@@ -330,7 +365,9 @@ public final class Shard {
             wakeAt(nextCoarseNs);
         }
         for (int first = 0; first < slots.size(); first += Long.SIZE) {
-            for (long rest = isCoarse ? -1L : undecidedSlots[first / Long.SIZE]; rest != 0; rest &= rest - 1) {
+            for (long rest = (isCoarse ? runningSlots : undecidedSlots)[first / Long.SIZE];
+                    rest != 0;
+                    rest &= rest - 1) {
                 final Slot slot = slots.find(first + Long.numberOfTrailingZeros(rest));
                 if (slot != null && runs(slot)) {
                     sweep(slot, hasRingChanged);
@@ -368,8 +405,16 @@ public final class Shard {
     /** Deadlines mostly rise, so few operations get here with an earlier instant. */
     void wakeAt(final long atNs) {
         if (!wantsTick || atNs - tickNs < 0) {
-            tickNs = atNs;
-            wantsTick = true;
+            requestTick(atNs);
+        }
+    }
+
+    private void requestTick(final long atNs) {
+        final long delayNs = isBusy ? atNs - env.nowNs() : Long.MAX_VALUE;
+        isTickOnLoop = delayNs <= COARSE_TICK_MASK_NS && loopTimer.test(delayNs);
+        tickNs = atNs;
+        wantsTick = true;
+        if (!isTickOnLoop) {
             env.wakeAt(atNs);
         }
     }

@@ -69,6 +69,10 @@ final class ShardAccess implements FrameListener.Replies {
         this.loop = loop;
         this.ownership = loop == null ? new Ownership() : loop.ownership();
         this.wakeTimer = wakeTimer;
+        if (loop != null) {
+            final Runnable onTick = this::onTick;
+            shard.useLoopTimer(delayNs -> loop.schedule(onTick, delayNs));
+        }
     }
 
     boolean hasLoop() {
@@ -166,6 +170,11 @@ final class ShardAccess implements FrameListener.Replies {
 
     private void onCalled() {
         isLoopCalled.set(false);
+        workOnLoop();
+    }
+
+    private void onTick() {
+        signal(SWEEP);
         workOnLoop();
     }
 

@@ -88,13 +88,15 @@ public final class Shards implements ReplyReceiver {
 
     /** The shard of the loop that this thread owns; null if it owns none. */
     public @Nullable Shard ownLoop() {
-        for (int i = 0; i < loopCount; i++) {
-            if (all[i].isMine()) {
-                all[i].beginFrame();
-                return all[i].shard;
-            }
+        if (loopCount == 0) {
+            return null;
         }
-        return null;
+        final ShardAccess own = ownAmong(loopCount);
+        if (own == null) {
+            return null;
+        }
+        own.beginFrame();
+        return own.shard;
     }
 
     /** Starts the operation in a slot, and returns its id. If this throws, it has not started. */
@@ -209,8 +211,15 @@ public final class Shards implements ReplyReceiver {
     }
 
     private @Nullable ShardAccess own() {
-        final int count = usedCount.get();
-        for (int i = 0; i < count; i++) {
+        return ownAmong(usedCount.get());
+    }
+
+    private @Nullable ShardAccess ownAmong(final int count) {
+        // Many clients have one loop, and a search costs more than its first step.
+        if (all[0].isMine()) {
+            return all[0];
+        }
+        for (int i = 1; i < count; i++) {
             if (all[i].isMine()) {
                 return all[i];
             }

@@ -6,6 +6,7 @@ import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class Traffic {
     private static final int MAX_SCANNED_NODES = 16;
 
+    private static final int MAX_GROUPS = 128;
+
     private final int shard;
     private final ClientMetrics metrics;
     private final List<Node> unflushed = new ArrayList<>();
     private @Nullable Topology usual;
+    private int[] rosters = {};
+
     private int sends;
     private int replies;
     private int lateReplies;
@@ -31,6 +36,13 @@ public final class Traffic {
 
     private int repeats;
 
+    // Groups of alike replies before the last one. Recording them is too much code for the compiler to have in a
+    // reply's path.
+    private final @Nullable Node[] groupNodes = new Node[MAX_GROUPS];
+    private final long[] groupReplyNs = new long[MAX_GROUPS];
+    private final int[] groupSizes = new int[MAX_GROUPS];
+    private int groupCount;
+
     Traffic(final int shard, final ClientMetrics metrics) {
         this.shard = shard;
         this.metrics = metrics;
@@ -39,9 +51,15 @@ public final class Traffic {
     /** {@link Topology#areAllUsual}, once per frame. False for a ring so large that this would cost more than it saves. */
     public boolean areAllUsual(final Topology topology) {
         if (usual != topology && topology.ring().nodeCount() <= MAX_SCANNED_NODES && topology.areAllUsual()) {
+            rosters = topology.rosters(rosters);
             usual = topology;
         }
         return usual == topology;
+    }
+
+    /** By node, as {@link #areAllUsual} has found them. A send checks that its roster is still the present one. */
+    public int @Nullable [] rosters(final Topology topology) {
+        return usual == topology ? rosters : null;
     }
 
     public void sent(final Node node) {
@@ -67,21 +85,24 @@ public final class Traffic {
 
     /** Counts a reply that is no repeat. */
     public void replied(final Node node, final long replyNs) {
-        replies++;
-        recordRepeats();
+        endGroup();
+        if (groupCount == MAX_GROUPS) {
+            recordGroups();
+        }
         if (lastNode != node) {
             lastNode = node;
         }
         lastReplyNs = replyNs;
 
-        node.recordReplies(replyNs, 1);
+        repeats = 1;
     }
 
     /** Never throws. */
     void flush() {
         usual = null;
-        if (replies != 0) {
-            recordRepeats();
+        if (repeats != 0) {
+            endGroup();
+            recordGroups();
             metrics.add(Counter.REPLIES, replies);
             metrics.add(Counter.LATE_REPLIES, lateReplies);
             lastNode = null;
@@ -98,11 +119,21 @@ public final class Traffic {
         }
     }
 
-    private void recordRepeats() {
-        if (repeats != 0 && lastNode != null) {
-            lastNode.recordReplies(lastReplyNs, repeats);
+    private void endGroup() {
+        if (repeats != 0) {
+            groupNodes[groupCount] = lastNode;
+            groupReplyNs[groupCount] = lastReplyNs;
+            groupSizes[groupCount++] = repeats;
             replies += repeats;
             repeats = 0;
+        }
+    }
+
+    private void recordGroups() {
+        while (groupCount > 0) {
+            final Node node = Objects.requireNonNull(groupNodes[--groupCount]);
+            groupNodes[groupCount] = null;
+            node.recordReplies(groupReplyNs[groupCount], groupSizes[groupCount]);
         }
     }
 }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,6 +81,8 @@ public final class EventLoop implements LentLoop {
     private final Consumer<SelectionKey> onReady = this::onReady;
     private long sweptNs = System.nanoTime();
     private long trimmedNs = sweptNs;
+    private @Nullable Runnable scheduled;
+    private long scheduledNs;
 
     private EventLoop(final String name, final IdleStrategy strategy) throws IOException {
         this.selector = Selector.open();
@@ -192,6 +195,16 @@ public final class EventLoop implements LentLoop {
         deferred.add(task);
     }
 
+    @Override
+    public boolean schedule(final Runnable task, final long delayNs) {
+        if (!isCurrent() || isStopping || (scheduled != null && scheduled != task)) {
+            return false;
+        }
+        scheduled = task;
+        scheduledNs = System.nanoTime() + delayNs;
+        return true;
+    }
+
     /** Makes sure that there is a sweep by then. */
     void sweepBy(final long atNs) {
         if (atNs - dueNs < 0) {
@@ -213,7 +226,7 @@ public final class EventLoop implements LentLoop {
     // ---- on the loop
 
     /** Never inside a callback. Tasks that these defer wait for the next call. */
-    void runDeferred() {
+    private void runDeferred() {
         for (int left = deferred.size(); left > 0; left--) {
             runGuarded(deferred.remove(0));
         }
@@ -270,7 +283,8 @@ public final class EventLoop implements LentLoop {
         // Before the sockets are read, so that an answer that has come by this time is not taken for late.
         final long nowNs = System.nanoTime();
         final boolean isSweepDue = nowNs - nextSweepNs() >= 0;
-        if (isSweepDue || hasWork() || idler.staysAwake()) {
+        final boolean isTaskDue = scheduled != null && nowNs - scheduledNs >= 0;
+        if (isSweepDue || isTaskDue || hasWork() || idler.staysAwake()) {
             selector.selectNow(onReady);
         } else {
             sleep(nowNs);
@@ -278,12 +292,24 @@ public final class EventLoop implements LentLoop {
         if (hasTasks) {
             runTasks();
         }
+        // A task may have moved it.
+        if (isTaskDue && nowNs - scheduledNs >= 0) {
+            runScheduled();
+        }
         if (isSweepDue) {
             sweep(nowNs);
         }
         runDeferred();
         if (!unflushed.isEmpty()) {
             flush();
+        }
+    }
+
+    private void runScheduled() {
+        final Runnable task = scheduled;
+        scheduled = null;
+        if (task != null) {
+            runGuarded(task);
         }
     }
 
@@ -302,7 +328,7 @@ public final class EventLoop implements LentLoop {
     private void sleep(final long nowNs) throws IOException {
         // An interrupt that a callback has left would end every sleep at once.
         final boolean unused = Thread.interrupted();
-        final long leftNs = nextSweepNs() - nowNs;
+        final long leftNs = Math.min(nextSweepNs() - nowNs, scheduled == null ? TICK_NS : scheduledNs - nowNs);
         sleepsTooLong = false;
         isAsleep = true;
         ownership.release();
@@ -380,6 +406,7 @@ public final class EventLoop implements LentLoop {
             onFault("a connection could not be closed yet", e);
             return false;
         }
+        runScheduled();
         runDeferred();
         synchronized (tasks) {
             hasEnded = tasks.isEmpty() && deferred.isEmpty();

@@ -256,7 +256,6 @@ final class Link {
                 onOther(packet);
             }
         }
-        loop.runDeferred();
         goOn();
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.transport.IdleStrategy;
 import java.lang.reflect.Field;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -50,6 +51,35 @@ class EventLoopTest {
             assertTrue(loop.offer(task));
             loop.giveBack();
         });
+    }
+
+    @Test
+    void shouldRunAScheduledTaskWhenItWasMovedFromTheFarFuture() throws Exception {
+        final CompletableFuture<Long> ranAtNs = new CompletableFuture<>();
+        final Runnable task = () -> ranAtNs.complete(System.nanoTime());
+        final long delayNs = TimeUnit.MILLISECONDS.toNanos(5);
+        final long startNs = System.nanoTime();
+
+        assertFalse(loop.schedule(task, 0), "only the loop's own thread may");
+        assertTrue(scheduleOnLoop(task, TimeUnit.HOURS.toNanos(1)));
+        assertFalse(scheduleOnLoop(runs::incrementAndGet, 0), "the first task would be lost");
+        assertTrue(scheduleOnLoop(task, delayNs));
+
+        assertTrue(ranAtNs.get(30, TimeUnit.SECONDS) - startNs >= delayNs);
+    }
+
+    @Test
+    void shouldRunAScheduledTaskWhenTheLoopStops() throws Exception {
+        assertTrue(scheduleOnLoop(runs::incrementAndGet, TimeUnit.HOURS.toNanos(1)));
+
+        stop();
+
+        assertEquals(1, runs.get());
+    }
+
+    private boolean scheduleOnLoop(final Runnable task, final long delayNs) throws Exception {
+        return CompletableFuture.supplyAsync(() -> loop.schedule(task, delayNs), loop::execute)
+                .get(30, TimeUnit.SECONDS);
     }
 
     @Test
