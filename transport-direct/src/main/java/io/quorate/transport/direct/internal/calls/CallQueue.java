@@ -4,8 +4,8 @@ package io.quorate.transport.direct.internal.calls;
 final class CallQueue {
 
     private final CallTable table;
-    private int first = Call.NONE;
-    private int last = Call.NONE;
+    private int first = CallTable.NONE;
+    private int last = CallTable.NONE;
     private int count;
     private long bytes;
 
@@ -13,29 +13,35 @@ final class CallQueue {
         this.table = table;
     }
 
-    void add(final Call call) {
-        call.next = Call.NONE;
+    void add(final int call, final int length) {
         if (count == 0) {
-            first = call.index;
+            first = call;
         } else {
-            table.get(last).next = call.index;
+            table.link(last, call);
         }
-        last = call.index;
+        last = call;
         count++;
-        bytes += call.length;
+        bytes += length;
     }
 
-    /** The queue must not be empty. */
-    Call first() {
-        return table.get(first);
+    /** Undefined if the queue is empty. */
+    int first() {
+        return first;
     }
 
-    Call removeFirst() {
-        final Call call = first();
-        first = call.next;
+    int removeFirst() {
+        final int call = first();
+        first = table.next(call);
         count--;
-        bytes -= call.length;
+        bytes -= table.length(call);
         return call;
+    }
+
+    /** Removes the calls before this one. The caller has counted them and their lengths. */
+    void removeUpTo(final int call, final int removedCount, final int removedBytes) {
+        first = call;
+        count -= removedCount;
+        bytes -= removedBytes;
     }
 
     boolean isEmpty() {

@@ -1,78 +1,182 @@
 package io.quorate.transport.direct.internal.calls;
 
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.SoftDeadline;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of one connection, found by id. They are made on demand and reused last-in first-out, so that a few stay
- * warm in the cache.
+ * The calls of one connection. A call is an index into flat arrays, so the calls of a frame share cache lines. They are
+ * reused last-in first-out, so that a few stay warm.
+ *
+ * <p>A call's id has its index in the low half, and above it how often that was used. So a late answer finds no call.
  *
  * <p><b>Threads.</b> Not thread-safe. <b>Allocation.</b> None once there are enough for the peak load.
  */
 final class CallTable {
+    static final int NONE = -1;
 
+    /** The node cannot have the whole request yet. A free call has stage 0. */
+    static final int QUEUED = 1;
+
+    /** The node may have it. */
+    static final int SENT = 2;
+
+    /** It will never be sent, and waits for the event loop to say so. */
+    static final int REFUSED = 3;
+
+    // The words of a call.
+    private static final int STATE = 0;
+    private static final int CORRELATION_ID = 1;
+    private static final int DEADLINE_NS = 2;
+    private static final int FINAL_DEADLINE_NS = 3;
+    private static final int WORDS = 4;
+
+    // The bits of its state.
+    private static final long STAGE = 3;
+    private static final long HAS_SILENCE_LIMIT = 4;
+    private static final int KIND_SHIFT = Byte.SIZE;
     private static final long ONE_USE = 1L << Integer.SIZE;
+    private static final long USES = -ONE_USE;
 
     private static final int FIRST_CAPACITY = 16;
 
-    private Call[] calls = {};
-    private int madeCount;
-    private int openCount;
-    private int firstFree = Call.NONE;
+    private long[] words = {};
 
-    /** The call that {@link #open} would take. Filling it first means that an exception leaves nothing open. */
-    Call nextFree() {
-        if (firstFree == Call.NONE) {
+    /** For each call the next one of its queue or of the free list, then the length of its entry or large frame. */
+    private int[] links = {};
+
+    // The engine's small requests touch neither of these.
+    private long[] silencesNs = {};
+
+    /** The frame of a large request, or the failure of a refused one. */
+    private @Nullable Object[] attachments = {};
+
+    private int openCount;
+    private int firstFree = NONE;
+
+    /** Fills the call that {@link #open} would take. An exception before that leaves nothing open. */
+    int prepare(final long correlationId, final ReplicaRequest request, final long deadlineNs, final int length) {
+        if (firstFree == NONE) {
             grow();
         }
-        return calls[firstFree];
-    }
-
-    /** Many at once, so that they are adjacent in memory. Changes nothing if memory runs out. */
-    private void grow() {
-        final Call[] more = Arrays.copyOf(calls, Math.max(FIRST_CAPACITY, 2 * madeCount));
-        for (int i = madeCount; i < more.length; i++) {
-            more[i] = new Call(i);
-            more[i].next = i + 1 < more.length ? i + 1 : Call.NONE;
+        final int call = firstFree;
+        final int at = call * WORDS;
+        final long silenceNs = request.silenceNs();
+        words[at + FINAL_DEADLINE_NS] = silenceNs == 0 ? deadlineNs : request.finalDeadlineNs();
+        words[at + DEADLINE_NS] = deadlineNs;
+        words[at + CORRELATION_ID] = correlationId;
+        words[at + STATE] = (words[at + STATE] & USES) | Byte.toUnsignedLong(request.kind()) << KIND_SHIFT;
+        if (silenceNs != SoftDeadline.ANY_SILENCE_NS) {
+            words[at + STATE] |= HAS_SILENCE_LIMIT;
+            silencesNs[call] = silenceNs;
         }
-        calls = more;
-        firstFree = madeCount;
-        madeCount = more.length;
+        links[2 * call + 1] = length;
+        return call;
     }
 
-    void open(final Call call, final byte stage) {
-        firstFree = call.next;
-        call.next = Call.NONE;
-        call.stage = stage;
+    /** If memory runs out, some arrays are only longer than they need be. */
+    private void grow() {
+        final int before = capacity();
+        final int after = Math.max(FIRST_CAPACITY, 2 * before);
+        links = Arrays.copyOf(links, 2 * after);
+        silencesNs = Arrays.copyOf(silencesNs, after);
+        attachments = Arrays.copyOf(attachments, after);
+        words = Arrays.copyOf(words, WORDS * after);
+        for (int call = before; call < after; call++) {
+            link(call, call + 1 < after ? call + 1 : NONE);
+        }
+        firstFree = before;
+    }
+
+    void open(final int call, final int stage) {
+        firstFree = next(call);
+        words[call * WORDS + STATE] |= stage;
         openCount++;
     }
 
+    /** For a queued call. */
+    void markSent(final int call) {
+        words[call * WORDS + STATE] += SENT - QUEUED;
+    }
+
     /** Frees a call that is in no queue. */
-    void free(final Call call) {
-        call.stage = Call.FREE;
-        call.id += ONE_USE;
-        call.next = firstFree;
-        firstFree = call.index;
+    void free(final int call) {
+        words[call * WORDS + STATE] = (words[call * WORDS + STATE] & USES) + ONE_USE;
+        link(call, firstFree);
+        firstFree = call;
         openCount--;
     }
 
-    /** The call that waits for an answer with this untrusted id; null if there is none. */
-    @Nullable
-    Call findSent(final long id) {
-        final int index = (int) id;
-        if (index < 0 || index >= madeCount) {
-            return null;
-        }
-        final Call call = calls[index];
-        return call.id == id && call.stage == Call.SENT ? call : null;
+    /** The call that waits for an answer with this untrusted id; {@link #NONE} if there is none. */
+    int findSent(final long id) {
+        final int call = (int) id;
+        return call >= 0 && call < capacity() && (words[call * WORDS + STATE] & (USES | STAGE)) == ((id & USES) | SENT)
+                ? call
+                : NONE;
     }
 
-    Call get(final int index) {
-        return calls[index];
+    long id(final int call) {
+        return (words[call * WORDS + STATE] & USES) | call;
     }
 
-    int madeCount() {
-        return madeCount;
+    int stage(final int call) {
+        return (int) (words[call * WORDS + STATE] & STAGE);
+    }
+
+    byte kind(final int call) {
+        return (byte) (words[call * WORDS + STATE] >>> KIND_SHIFT);
+    }
+
+    long correlationId(final int call) {
+        return words[call * WORDS + CORRELATION_ID];
+    }
+
+    long deadlineNs(final int call) {
+        return words[call * WORDS + DEADLINE_NS];
+    }
+
+    long finalDeadlineNs(final int call) {
+        return words[call * WORDS + FINAL_DEADLINE_NS];
+    }
+
+    long silenceNs(final int call) {
+        return (words[call * WORDS + STATE] & HAS_SILENCE_LIMIT) == 0 ? SoftDeadline.ANY_SILENCE_NS : silencesNs[call];
+    }
+
+    /** The time that the node gets for the request, in whole microseconds, rounded up; 0 or less if it is over. */
+    long timeoutUs(final int call, final long nowNs) {
+        return (finalDeadlineNs(call) - nowNs + 999) / 1_000;
+    }
+
+    int length(final int call) {
+        return links[2 * call + 1];
+    }
+
+    int next(final int call) {
+        return links[2 * call];
+    }
+
+    void link(final int call, final int next) {
+        links[2 * call] = next;
+    }
+
+    void attach(final int call, final @Nullable Object frameOrRefusal) {
+        attachments[call] = frameOrRefusal;
+    }
+
+    ByteBuffer largeFrame(final int call) {
+        return (ByteBuffer) Objects.requireNonNull(attachments[call]);
+    }
+
+    Failure refusal(final int call) {
+        return (Failure) Objects.requireNonNull(attachments[call]);
+    }
+
+    int capacity() {
+        return words.length / WORDS;
     }
 
     int openCount() {

@@ -13,8 +13,7 @@ import io.quorate.transport.internal.SoftDeadline;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;
 import java.nio.ByteBuffer;
-import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,11 +92,11 @@ public final class Calls {
         if (table.openCount() >= limits.maxOpen()) {
             return ReplicaConnection.BACK_PRESSURED;
         }
-        final Call call = table.nextFree();
-        call.begin(correlationId, request, deadlineNs);
+        final int length = (int) entryBytes + (isSmall ? 0 : FrameFormat.REQUEST_FRAME_HEADER_BYTES);
+        final int call = table.prepare(correlationId, request, deadlineNs, length);
         if (refusal != null) {
-            call.refusal = refusal;
-            table.open(call, Call.REFUSED);
+            table.attach(call, refusal);
+            table.open(call, CallTable.REFUSED);
             return REFUSED;
         }
         return (isSmall ? queueSmall(call, request, (int) entryBytes) : queueLarge(call, request, (int) entryBytes))
@@ -105,25 +104,23 @@ public final class Calls {
                 : ReplicaConnection.BACK_PRESSURED;
     }
 
-    private boolean queueSmall(final Call call, final ReplicaRequest request, final int entryBytes) {
-        call.length = entryBytes;
+    private boolean queueSmall(final int call, final ReplicaRequest request, final int entryBytes) {
         // Large requests do not count, so that they cannot keep small ones out.
-        if (isOverLimit(small.queue().bytes(), entryBytes) || !small.encode(call, request)) {
+        if (isOverLimit(small.queue().bytes(), entryBytes) || !small.encode(call, request, entryBytes)) {
             return false;
         }
-        table.open(call, Call.QUEUED);
-        small.add(call);
+        table.open(call, CallTable.QUEUED);
+        small.add(call, entryBytes);
         return true;
     }
 
-    private boolean queueLarge(final Call call, final ReplicaRequest request, final int entryBytes) {
-        call.length = FrameFormat.REQUEST_FRAME_HEADER_BYTES + entryBytes;
+    private boolean queueLarge(final int call, final ReplicaRequest request, final int entryBytes) {
         if (isOverLimit(small.queue().bytes() + large.queue().bytes(), entryBytes)) {
             return false;
         }
         large.encode(call, request);
-        table.open(call, Call.QUEUED);
-        large.queue().add(call);
+        table.open(call, CallTable.QUEUED);
+        large.queue().add(call, table.length(call));
         return true;
     }
 
@@ -276,14 +273,15 @@ public final class Calls {
 
     /** Ends the call that the reader's entry answers. Does nothing if that has ended already. */
     public void onAnswer(final ReplyFrameReader answer, final FrameListener.@Nullable Replies replies) {
-        final Call call = table.findSent(answer.callId());
-        if (call == null) {
+        final int call = table.findSent(answer.callId());
+        if (call == CallTable.NONE) {
             return;
         }
-        final long correlationId = call.correlationId;
+        final long correlationId = table.correlationId(call);
+        final byte kind = table.kind(call);
         atNode--;
         table.free(call);
-        if (fits(call.kind, answer)) {
+        if (fits(kind, answer)) {
             if (replies == null || !replies.take(correlationId, answer)) {
                 listener.onReply(correlationId, answer);
             }
@@ -302,7 +300,7 @@ public final class Calls {
 
     /** Whether it is a reply of the right kind, from a store that names itself. */
     private static boolean fits(final byte kind, final ReplyFrameReader answer) {
-        final boolean isStore = ReplicaRequest.hasStoreReply(kind);
+        final boolean isStore = kind > ReplicaRequest.READ_VERSION && ReplicaRequest.hasStoreReply(kind);
         final int result = answer.result();
         return result <= ReplicaReply.EQUAL
                 && isStore == (result >= ReplicaReply.STORED)
@@ -337,27 +335,27 @@ public final class Calls {
         final Failure unsent = new Failure(ReplicaListener.NOT_SENT, code, why);
         final Failure inDoubt = new Failure(ReplicaListener.MAYBE_APPLIED, code, why);
         isAccepting = false;
-        endIf(call -> end(call, call.stage == Call.SENT ? inDoubt : unsent));
+        endIf(call -> end(call, table.stage(call) == CallTable.SENT ? inDoubt : unsent));
         ended.tell(listener);
     }
 
-    private void endIf(final Predicate<Call> ends) {
+    private void endIf(final IntPredicate ends) {
         ended.makeRoom(table.openCount());
         small.removeIf(ends);
         large.removeIf(ends);
-        for (int i = 0; i < table.madeCount(); i++) {
-            final Call call = table.get(i);
-            if (call.stage == Call.REFUSED) {
-                end(call, Objects.requireNonNull(call.refusal));
-            } else if (call.stage == Call.SENT && ends.test(call)) {
+        for (int call = 0; call < table.capacity(); call++) {
+            if (table.stage(call) == CallTable.REFUSED) {
+                end(call, table.refusal(call));
+                table.attach(call, null);
+            } else if (table.stage(call) == CallTable.SENT && ends.test(call)) {
                 atNode--;
             }
         }
     }
 
-    private boolean end(final Call call, final Failure failure) {
-        ended.add(call.correlationId, failure);
-        call.refusal = null;
+    private boolean end(final int call, final Failure failure) {
+        ended.add(table.correlationId(call), failure);
+
         table.free(call);
         return true;
     }
@@ -378,22 +376,22 @@ public final class Calls {
     }
 
     /** Ends a call if it is overdue, and otherwise notes its deadline. Reused, so that a sweep allocates nothing. */
-    private final class Sweep implements Predicate<Call> {
-
+    private final class Sweep implements IntPredicate {
         private long nowNs;
         private long heardNs;
         private long firstNs;
         private boolean isNodeFull;
 
         @Override
-        public boolean test(final Call call) {
+        public boolean test(final int call) {
             // Requests that the node has no room for get no more time: in a growing queue, all of them would be late.
-            final boolean isHeldBack = isNodeFull && call.stage == Call.QUEUED;
+            final boolean isHeldBack = isNodeFull && table.stage(call) == CallTable.QUEUED;
             final long endNs = isHeldBack
-                    ? call.deadlineNs
-                    : SoftDeadline.endNs(call.deadlineNs, call.silenceNs, call.finalDeadlineNs, heardNs);
-            if (endNs - nowNs <= 0 || call.finalDeadlineNs - nowNs <= 0) {
-                return end(call, call.stage == Call.SENT ? UNANSWERED : isHeldBack ? NO_ROOM : UNSENT);
+                    ? table.deadlineNs(call)
+                    : SoftDeadline.endNs(
+                            table.deadlineNs(call), table.silenceNs(call), table.finalDeadlineNs(call), heardNs);
+            if (endNs - nowNs <= 0 || table.finalDeadlineNs(call) - nowNs <= 0) {
+                return end(call, table.stage(call) == CallTable.SENT ? UNANSWERED : isHeldBack ? NO_ROOM : UNSENT);
             }
             if (endNs - firstNs < 0) {
                 firstNs = endNs;

@@ -8,8 +8,7 @@ import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;
 import io.quorate.transport.internal.packet.PieceWindow;
 import java.nio.ByteBuffer;
-import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 
 /**
  * The waiting requests that are too large to share a frame. They leave one after the other, in pieces, and small ones
@@ -20,6 +19,7 @@ import java.util.function.Predicate;
 @SuppressWarnings("ByteBufferBackingArray") // its buffers are whole arrays
 final class LargeRequests {
 
+    private final CallTable table;
     private final CallQueue queue;
     private final LargeBuffers buffers = new LargeBuffers();
     private final PieceWindow window = new PieceWindow();
@@ -29,15 +29,16 @@ final class LargeRequests {
     private boolean mustDrop;
 
     LargeRequests(final CallTable table) {
+        this.table = table;
         this.queue = new CallQueue(table);
     }
 
     /** Copies a request into a frame of its own. */
-    void encode(final Call call, final ReplicaRequest request) {
-        final ByteBuffer frame = buffers.take(call.length);
+    void encode(final int call, final ReplicaRequest request) {
+        final ByteBuffer frame = buffers.take(table.length(call));
         RequestFrameWriter.header(frame, 0, 1);
-        RequestFrameWriter.entry(request, call.id, frame, FrameFormat.REQUEST_FRAME_HEADER_BYTES);
-        call.largeFrame = frame;
+        RequestFrameWriter.entry(request, table.id(call), frame, FrameFormat.REQUEST_FRAME_HEADER_BYTES);
+        table.attach(call, frame);
     }
 
     boolean canWrite() {
@@ -58,21 +59,21 @@ final class LargeRequests {
     /** Writes pieces, as far as the window allows. Returns how many requests it has completed, at most so many. */
     int writePieces(final Outgoing out, final int maxCount, final long nowNs) {
         int count = 0;
-        while (count < maxCount && canWrite() && !out.isFull() && queue.first().timeoutUs(nowNs) > 0) {
-            final Call call = queue.first();
-            final ByteBuffer frame = Objects.requireNonNull(call.largeFrame);
+        while (count < maxCount && canWrite() && !out.isFull() && table.timeoutUs(queue.first(), nowNs) > 0) {
+            final int call = queue.first();
+            final ByteBuffer frame = table.largeFrame(call);
             if (sentBytes == 0) {
-                RequestFrameWriter.timeout(frame, FrameFormat.REQUEST_FRAME_HEADER_BYTES, call.timeoutUs(nowNs));
+                RequestFrameWriter.timeout(frame, FrameFormat.REQUEST_FRAME_HEADER_BYTES, table.timeoutUs(call, nowNs));
                 out.begin(Packets.LARGE, Packets.LARGE_BYTES)
-                        .putInt(call.length)
-                        .putLong(call.id);
+                        .putInt(table.length(call))
+                        .putLong(table.id(call));
             }
-            final int bytes = window.take(call.length - sentBytes);
+            final int bytes = window.take(table.length(call) - sentBytes);
             out.begin(Packets.PIECE, bytes).put(frame.array(), sentBytes, bytes);
             sentBytes += bytes;
-            if (sentBytes == call.length) {
+            if (sentBytes == table.length(call)) {
                 sentBytes = 0;
-                queue.removeFirst().stage = Call.SENT;
+                table.markSent(queue.removeFirst());
                 release(call);
                 count++;
             }
@@ -85,12 +86,12 @@ final class LargeRequests {
     }
 
     /** Offers each call to {@code ends}, and keeps those that it declines, in their order. */
-    void removeIf(final Predicate<Call> ends) {
+    void removeIf(final IntPredicate ends) {
         final int count = queue.count();
         for (int i = 0; i < count; i++) {
-            final Call call = queue.removeFirst();
+            final int call = queue.removeFirst();
             if (!ends.test(call)) {
-                queue.add(call);
+                queue.add(call, table.length(call));
                 continue;
             }
             if (i == 0 && sentBytes > 0) {
@@ -101,9 +102,9 @@ final class LargeRequests {
         }
     }
 
-    private void release(final Call call) {
-        final ByteBuffer frame = Objects.requireNonNull(call.largeFrame);
-        call.largeFrame = null;
+    private void release(final int call) {
+        final ByteBuffer frame = table.largeFrame(call);
+        table.attach(call, null);
         buffers.give(frame);
     }
 

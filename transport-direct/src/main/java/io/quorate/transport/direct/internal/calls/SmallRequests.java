@@ -5,7 +5,7 @@ import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.frame.RequestFrameWriter;
 import io.quorate.transport.internal.packet.Packets;
 import java.nio.ByteBuffer;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 
 /**
  * The waiting requests that share frames. Their entries lie one behind the other, so that one copy makes a frame.
@@ -19,34 +19,36 @@ final class SmallRequests {
     private static final int MAX_BYTES = 1 << 30;
     private static final int MAX_ENTRIES_BYTES = FrameFormat.MAX_FRAME_BYTES - FrameFormat.REQUEST_FRAME_HEADER_BYTES;
 
+    private final CallTable table;
     private final CallQueue queue;
     private ByteBuffer entries = ByteBuffer.allocate(INITIAL_BYTES);
+    private byte[] array = entries.array();
     private int head;
     private int tail;
-    /** The highest tail since the last trim. */
+    /** The highest tail at a write since the last trim. */
     private int peak;
 
     SmallRequests(final CallTable table) {
+        this.table = table;
         this.queue = new CallQueue(table);
     }
 
     /** Copies a request; false if there can be no room for it. {@link #add} must follow, or the copy is void. */
-    boolean encode(final Call call, final ReplicaRequest request) {
-        if (call.length > entries.capacity() - tail && !makeRoom(call.length)) {
+    boolean encode(final int call, final ReplicaRequest request, final int length) {
+        if (length > array.length - tail && !makeRoom(length)) {
             return false;
         }
         if (request instanceof RequestFrameWriter.Encoded encoded) {
-            encoded.copyTo(call.id, entries.array(), tail);
+            encoded.copyTo(table.id(call), array, tail);
         } else {
-            RequestFrameWriter.entry(request, call.id, entries, tail);
+            RequestFrameWriter.entry(request, table.id(call), entries, tail);
         }
         return true;
     }
 
-    void add(final Call call) {
-        queue.add(call);
-        tail += call.length;
-        peak = Math.max(peak, tail);
+    void add(final int call, final int length) {
+        queue.add(call, length);
+        tail += length;
     }
 
     private boolean makeRoom(final int bytes) {
@@ -58,7 +60,7 @@ final class SmallRequests {
         final int wanted = 2 * (kept + bytes);
         final ByteBuffer target = wanted <= entries.capacity() ? entries : ByteBuffer.allocate(wanted);
         System.arraycopy(entries.array(), head, target.array(), 0, kept);
-        entries = target;
+        use(target);
         head = 0;
         tail = kept;
         return true;
@@ -69,20 +71,25 @@ final class SmallRequests {
      * will end as not sent.
      */
     int writeFrame(final Outgoing out, final int maxCount, final long nowNs) {
+        peak = Math.max(peak, tail);
         int count = 0;
         int end = head;
-        while (count < maxCount && !queue.isEmpty()) {
-            final Call call = queue.first();
-            final long timeoutUs = call.timeoutUs(nowNs);
-            if (timeoutUs <= 0 || end - head + call.length > MAX_ENTRIES_BYTES) {
+        final int most = Math.min(maxCount, queue.count());
+        int call = queue.first();
+        while (count < most) {
+            final int length = table.length(call);
+            final long timeoutUs = table.timeoutUs(call, nowNs);
+            if (timeoutUs <= 0 || end - head + length > MAX_ENTRIES_BYTES) {
                 break;
             }
             RequestFrameWriter.timeout(entries, end, timeoutUs);
-            queue.removeFirst().stage = Call.SENT;
-            end += call.length;
+            table.markSent(call);
+            call = table.next(call);
+            end += length;
             count++;
         }
         if (count > 0) {
+            queue.removeUpTo(call, count, end - head);
             final ByteBuffer frame = out.begin(Packets.FRAME, FrameFormat.REQUEST_FRAME_HEADER_BYTES + end - head);
             RequestFrameWriter.header(frame, frame.position(), count);
             frame.position(frame.position() + FrameFormat.REQUEST_FRAME_HEADER_BYTES)
@@ -94,17 +101,17 @@ final class SmallRequests {
     }
 
     /** Offers each call to {@code ends}, and keeps those that it declines, in their order. */
-    void removeIf(final Predicate<Call> ends) {
+    void removeIf(final IntPredicate ends) {
         int from = head;
         int to = head;
         for (int left = queue.count(); left > 0; left--) {
-            final Call call = queue.removeFirst();
-            final int length = call.length;
+            final int call = queue.removeFirst();
+            final int length = table.length(call);
             if (!ends.test(call)) {
                 if (to != from) {
                     System.arraycopy(entries.array(), from, entries.array(), to, length);
                 }
-                queue.add(call);
+                queue.add(call, length);
                 to += length;
             }
             from += length;
@@ -115,11 +122,16 @@ final class SmallRequests {
     /** Gives up the memory that only a past backlog has needed. */
     void trim() {
         if (queue.isEmpty() && entries.capacity() > FrameFormat.MAX_FRAME_BYTES && peak < entries.capacity() / 16) {
-            entries = ByteBuffer.allocate(Math.max(INITIAL_BYTES, 2 * peak));
+            use(ByteBuffer.allocate(Math.max(INITIAL_BYTES, 2 * peak)));
             head = 0;
             tail = 0;
         }
         peak = 0;
+    }
+
+    private void use(final ByteBuffer buffer) {
+        entries = buffer;
+        array = buffer.array();
     }
 
     CallQueue queue() {
