@@ -2,14 +2,7 @@ package io.quorate.engine.internal.slot;
 
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 
-import io.quorate.quorum.Decision;
-import io.quorate.thread.internal.Ownership;
-import io.quorate.transport.internal.LentLoop;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.JCStressTest;
@@ -26,7 +19,7 @@ import org.openjdk.jcstress.infra.results.LLL_Result;
 @Outcome(id = "start cancel, start cancel, true", expect = ACCEPTABLE, desc = "Both were cancelled.")
 @State
 public class LentLoopStress {
-    private final Loop loop = new Loop();
+    private final ManualLoop loop = new ManualLoop();
     private final SlotPool<RecordingSlot> slots = new SlotPool<>(2);
     private final Shards shards = ShardParts.shards(loop, slots);
     private final RecordingSlot ofCaller;
@@ -34,7 +27,7 @@ public class LentLoopStress {
     private volatile long idOfLoop;
 
     public LentLoopStress() {
-        slots.makeSlotsWith(index -> new RecordingSlot(index, loop.ownership));
+        slots.makeSlotsWith(index -> new RecordingSlot(index, loop.ownership()));
         ofCaller = Objects.requireNonNull(slots.acquire());
         ofLoop = Objects.requireNonNull(slots.acquire());
     }
@@ -57,64 +50,5 @@ public class LentLoopStress {
         loop.pass(() -> {});
         r.r1 = String.join(" ", ofCaller.events);
         r.r2 = String.join(" ", ofLoop.events);
-    }
-
-    private static final class RecordingSlot extends IdleSlot {
-        private final List<String> events = new ArrayList<>();
-        private final Ownership ownership;
-
-        RecordingSlot(final int index, final Ownership ownership) {
-            super(index);
-            this.ownership = ownership;
-        }
-
-        @Override
-        protected void onStart(final Shard shard, final int verdict) {
-            events.add(ownership.isMine() ? "start" : "unowned");
-            if (verdict != Decision.NONE) {
-                onAbandon(verdict);
-                // It has sent nothing, so it ends at once, as a real operation does.
-                free();
-            }
-        }
-
-        @Override
-        protected void onAbandon(final int decision) {
-            events.add(ownership.isMine() ? "cancel" : "unowned");
-        }
-    }
-
-    /** Runs only what it was given, so work of which it was not told stays undone. */
-    private static final class Loop implements LentLoop {
-        private final Ownership ownership = new Ownership();
-        private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-
-        void pass(final Runnable first) {
-            ownership.take();
-            for (Runnable task = first; task != null; task = tasks.poll()) {
-                task.run();
-            }
-            ownership.release();
-        }
-
-        @Override
-        public boolean offer(final Runnable task) {
-            return tasks.add(task);
-        }
-
-        @Override
-        public void defer(final Runnable task) {
-            tasks.add(task);
-        }
-
-        @Override
-        public void giveBack() {
-            ownership.release();
-        }
-
-        @Override
-        public Ownership ownership() {
-            return ownership;
-        }
     }
 }
