@@ -348,8 +348,9 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
 
     /** Hands the request to a replica's connection. Returns whether that has accepted it. */
     private boolean transmit(final long correlationId, final int replica, final long deadlineNs) {
-        final Node node = node(replica);
-        final int roster = replicas.roster(replica);
+        final int nodeIndex = replicas.nodeIndex(replica);
+        final Node node = replicas.nodeAt(nodeIndex);
+        final int roster = replicas.roster(replica, nodeIndex);
         try {
             if (roster != node.roster()) {
                 fail(correlationId, ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_ROSTER, STALE_ROSTER);

@@ -217,7 +217,11 @@ public final class OperationStart {
             }
             noteTimeout(timeoutNs);
             slot.describe(operation, bytes);
-            accounting.begun(operation);
+            if (isGet && loop != null) {
+                loop.traffic().beganGet();
+            } else {
+                accounting.begun(operation);
+            }
             return slot.start(
                     isGet ? protocol.get() : stampedLater ? protocol.linearizablePut() : protocol.put(),
                     keyHash,

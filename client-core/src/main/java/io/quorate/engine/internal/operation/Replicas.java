@@ -3,7 +3,6 @@ package io.quorate.engine.internal.operation;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.quorum.OperationLimits;
-import io.quorate.ring.RingSnapshot;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Replicas {
 
-    private static final int INDICES_PER_WORD = Long.SIZE / Character.SIZE;
-
     private final int[] rosters = new int[OperationLimits.MAX_REPLICAS];
 
-    /** For each replica, its node's index in the topology, in 16 bits. */
-    private long firstIndices;
-
-    private long furtherIndices;
+    private int ringSlot;
 
     private @Nullable Topology topology;
     private int count;
@@ -33,32 +27,18 @@ final class Replicas {
     private int @Nullable [] rostersByNode;
 
     /** Takes the replicas of a slot of the ring. */
-    void place(final Topology current, final int ringSlot, final int @Nullable [] newRostersByNode) {
+    void place(final Topology current, final int newRingSlot, final int @Nullable [] newRostersByNode) {
         if (topology != current) {
             topology = current;
         }
 
-        final RingSnapshot ring = current.ring();
-        final int n = ring.replicaCount(ringSlot);
-        long first = 0;
-        long further = 0;
-        for (int i = 0; i < n; i++) {
-            final int nodeIndex = ring.replica(ringSlot, i);
-            final long bits = (long) nodeIndex << (i % INDICES_PER_WORD * Character.SIZE);
-            if (i < INDICES_PER_WORD) {
-                first |= bits;
-            } else {
-                further |= bits;
-            }
-        }
-        count = n;
-        firstIndices = first;
-        furtherIndices = further;
+        ringSlot = newRingSlot;
+        count = current.ring().replicaCount(newRingSlot);
         if (rostersByNode != newRostersByNode) {
             rostersByNode = newRostersByNode;
         }
         if (newRostersByNode == null) {
-            for (int i = 0; i < n; i++) {
+            for (int i = 0; i < count; i++) {
                 rosters[i] = node(i).roster();
             }
         }
@@ -76,26 +56,30 @@ final class Replicas {
     }
 
     int nodeIndex(final int replica) {
-        // A shift uses only the lowest six bits of its distance.
-        return (char) ((replica < INDICES_PER_WORD ? firstIndices : furtherIndices) >>> (replica * Character.SIZE));
+        // After a move to a ring with fewer replicas, former sends still have the higher numbers.
+        return replica < count ? Objects.requireNonNull(topology).ring().replica(ringSlot, replica) : 0;
     }
 
     Node node(final int replica) {
-        return Objects.requireNonNull(topology).node(nodeIndex(replica));
+        return nodeAt(nodeIndex(replica));
     }
 
     /**
      * The node's roster number when the operation began or moved. A node that has another one by now has heard of a
      * new store, so that an answer from before may be that of a lost one.
      */
-    int roster(final int replica) {
-        return rostersByNode == null ? rosters[replica] : rostersByNode[nodeIndex(replica)];
+    Node nodeAt(final int nodeIndex) {
+        return Objects.requireNonNull(topology).node(nodeIndex);
+    }
+
+    int roster(final int replica, final int nodeIndex) {
+        return rostersByNode == null ? rosters[replica] : rostersByNode[nodeIndex];
     }
 
     /** Whether a replica has heard of a new store since the operation began or moved. */
     boolean hasStaleRoster() {
         for (int i = 0; i < count; i++) {
-            if (roster(i) != node(i).roster()) {
+            if (roster(i, nodeIndex(i)) != node(i).roster()) {
                 return true;
             }
         }

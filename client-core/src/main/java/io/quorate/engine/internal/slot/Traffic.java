@@ -25,6 +25,7 @@ public final class Traffic {
     private @Nullable Topology usual;
     private int[] rosters = {};
 
+    private int gets;
     private int sends;
     private int replies;
     private int lateReplies;
@@ -79,6 +80,10 @@ public final class Traffic {
         return true;
     }
 
+    public void beganGet() {
+        gets++;
+    }
+
     public void repliedLate() {
         lateReplies++;
     }
@@ -100,6 +105,10 @@ public final class Traffic {
     /** Never throws. */
     void flush() {
         usual = null;
+        if (gets != 0) {
+            metrics.add(Counter.GETS, gets);
+            gets = 0;
+        }
         if (repeats != 0) {
             endGroup();
             recordGroups();
