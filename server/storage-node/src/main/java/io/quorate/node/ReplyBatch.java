@@ -1,8 +1,10 @@
 package io.quorate.node;
 
-import io.quorate.thread.internal.LoopFaults;
+
 import java.util.ArrayDeque;
 import java.util.Queue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets the replies that one thread completes together share a wake-up. An event loop that is woken by the first reply of
@@ -11,11 +13,12 @@ import java.util.Queue;
  * <p><b>Threads.</b> Each thread has its own batch. <b>Allocation.</b> None in steady state.
  */
 public final class ReplyBatch {
-    private static final int MAX_WAKE_UPS = 64;
+    private static final Logger LOG = LoggerFactory.getLogger(ReplyBatch.class);
+private static final int MAX_WAKE_UPS = 64;
     private static final ThreadLocal<ReplyBatch> CURRENT = new ThreadLocal<>();
 
     private final Queue<Runnable> wakeUps = new ArrayDeque<>(MAX_WAKE_UPS);
-    private final LoopFaults faults = new LoopFaults(ReplyBatch.class);
+    
     private boolean isOpen;
 
     private ReplyBatch() {}
@@ -46,14 +49,14 @@ public final class ReplyBatch {
         isOpen = true;
     }
 
-    /** Runs the wake-ups that were held back. Never throws. */
+    /** Runs the wake-ups that were held back.  */
     public void end() {
         isOpen = false;
         for (Runnable wakeUp = wakeUps.poll(); wakeUp != null; wakeUp = wakeUps.poll()) {
             try {
                 wakeUp.run();
             } catch (final Throwable e) {
-                faults.report("a reply's receiver could not be woken", e, System.nanoTime());
+                LOG.error("a reply's receiver could not be woken", e);
             }
         }
     }
