@@ -1,14 +1,14 @@
 package io.quorate.load.cli;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
-import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParseResult;
 
 /**
  * Wraps help texts at spaces only, and never between an option and its value, so that examples can be copied. Picocli also breaks after
@@ -41,31 +41,31 @@ final class HelpText {
 
     /** Lays out the help of a command and all of its subcommands. */
     static void install(final CommandLine commandLine) {
-        final List<String> keys = commandLine.getHelpSectionKeys();
-        final Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>(commandLine.getHelpSectionMap());
-        sections.keySet().retainAll(keys);
-        commandLine.setHelpSectionMap(Map.of(ALL, help -> render(help, keys, sections)));
+        commandLine.setHelpSectionMap(Map.of(ALL, HelpText::render));
         commandLine.setHelpSectionKeys(List.of(ALL));
     }
 
-    private static String render(
-            final Help help, final List<String> keys, final Map<String, IHelpSectionRenderer> sections) {
+    private static String render(final Help help) {
         final UsageMessageSpec usage = help.commandSpec().usageMessage();
         final int width = usage.width();
         final boolean isAuto = usage.autoWidth();
-        final StringBuilder text = new StringBuilder();
+        final String text;
         usage.autoWidth(false).width(UNBROKEN);
         try {
-            for (final String key : keys) {
-                final IHelpSectionRenderer section = sections.get(key);
-                text.append(section == null ? "" : section.render(help));
-            }
+            final HelpPage page = new HelpPage(help);
+            text = isBrief(help.commandSpec().root().commandLine().getParseResult()) ? page.brief(width) : page.full();
         } finally {
             usage.width(width).autoWidth(isAuto);
         }
         final StringBuilder out = new StringBuilder();
-        text.toString().lines().forEach(line -> out.append(broken(line, width)).append(System.lineSeparator()));
+        text.lines().forEach(line -> out.append(broken(line, width)).append(System.lineSeparator()));
         return out.toString();
+    }
+
+    private static boolean isBrief(final @Nullable ParseResult parsed) {
+        return parsed != null
+                && parsed.originalArgs().contains("-h")
+                && !parsed.originalArgs().contains("--help");
     }
 
     /** Wraps one line. */

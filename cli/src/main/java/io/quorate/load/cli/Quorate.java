@@ -54,6 +54,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The {@code quorate} command line. */
 @Command(
         name = "quorate",
+        footer = {
+            "Examples:",
+            "  quorate run",
+            "  quorate node --listen 127.0.0.1:7001 --peers 127.0.0.1:7002,127.0.0.1:7003",
+            "  quorate put --target 127.0.0.1:7001 user/42 Ada"
+        },
         description = "Load-tests, runs and inspects replicated key-value clusters.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
@@ -193,7 +199,7 @@ public final class Quorate implements Runnable {
     @Option(
             names = {"-v", "--verbose"},
             scope = ScopeType.INHERIT,
-            description = "Log details to standard error.")
+            description = "Log details to standard error; run also prints those of generator and replicas.")
     void verbose(final boolean isVerbose) {
         Logging.configure(isVerbose);
     }

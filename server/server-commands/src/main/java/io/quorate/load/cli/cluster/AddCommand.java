@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Adds members. */
 @Command(
         name = "add",
+        footer = {"Example:", "  quorate cluster add --ring file:ring.json 10.0.0.7:7001"},
         description = {
             "Adds members, and moves their share of the keys to them while clients keep working.",
             "Start the new nodes first, with the same --ring: they wait until they are members."

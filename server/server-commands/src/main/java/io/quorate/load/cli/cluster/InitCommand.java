@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
 /** Creates the ring of a new cluster. */
 @Command(
         name = "init",
+        footer = {"Example:", "  quorate cluster init --ring file:ring.json --members a:7001,b:7001,c:7001"},
         description = {
             "Creates the ring of a new cluster. Nodes with the same --ring then start to serve.",
             "Does nothing if this very ring is there already; fails if there is another."

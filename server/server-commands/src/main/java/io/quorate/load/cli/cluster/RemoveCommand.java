@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Removes members. */
 @Command(
         name = "remove",
+        footer = {"Example:", "  quorate cluster remove --ring file:ring.json 10.0.0.4:7001"},
         description = {
             "Removes members, and moves their keys to the others while clients keep working.",
             "Stop the removed nodes afterwards. If one is dead already, add --stopped."

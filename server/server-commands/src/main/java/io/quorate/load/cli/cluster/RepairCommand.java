@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
 /** Makes nodes compare their keys with the other replicas. */
 @Command(
         name = "repair",
+        footer = {"Example:", "  quorate cluster repair --ring file:ring.json"},
         description = {
             "Makes one node after the other compare its keys with the other replicas, and pull the writes that it has missed.",
             "Every node does so once a day anyway. If you stop the command, the node that it waits for goes on."

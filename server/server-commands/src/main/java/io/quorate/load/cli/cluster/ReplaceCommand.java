@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Replaces a member. */
 @Command(
         name = "replace",
+        footer = {"Example:", "  quorate cluster replace --ring file:ring.json 10.0.0.5:7001 10.0.0.8:7001"},
         description = {
             "Replaces a member by a new one, and moves the keys while clients keep working.",
             "Start the new node first, with the same --ring. If the old one is dead, add --stopped."

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 /** Resumes the membership change that is under way. */
 @Command(
         name = "resume",
+        footer = {"Example:", "  quorate cluster resume --ring file:ring.json"},
         description = {
             "Continues the change that is under way, for example after the command that began it was killed.",
             "'add' with several members makes one change for each: run it again to add those that are left."

@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Changes the weight of a member. */
 @Command(
         name = "reweight",
+        footer = {"Example:", "  quorate cluster reweight --ring file:ring.json 10.0.0.6:7001 2"},
         description = {"Gives a member another share of the keys, and moves them while clients keep working."})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class ReweightCommand extends MemberCommand {

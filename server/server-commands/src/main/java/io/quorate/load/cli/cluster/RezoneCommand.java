@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Puts members into a zone. */
 @Command(
         name = "rezone",
+        footer = {"Example:", "  quorate cluster rezone --ring file:ring.json rack-2 10.0.0.6:7001"},
         description = {
             "Puts members into a zone, and moves keys while clients keep working.",
             "The replicas of a key are in different zones if there are enough."

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 /** Rolls back the membership change that is under way. */
 @Command(
         name = "rollback",
+        footer = {"Example:", "  quorate cluster rollback --ring file:ring.json"},
         description = {
             "Takes back the change that is under way. No key has to move for that, and no write is lost.",
             "Stop the command that made the change first, or it reports a failure."

@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
 /** Shows the current ring, any membership change under way, and which members serve the ring. */
 @Command(
         name = "status",
+        footer = {"Example:", "  quorate cluster status --ring file:ring.json"},
         description = {
             "Shows the ring that is in force, whether its members are changing, and which of them serve it.",
             "Ends with exit code 1 if one of them does not."

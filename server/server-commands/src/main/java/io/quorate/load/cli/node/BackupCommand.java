@@ -17,6 +17,7 @@ import picocli.CommandLine.Spec;
 /** Copies the data of a node. */
 @Command(
         name = "backup",
+        footer = {"Example:", "  quorate node backup --data data-1 backup-1"},
         description = {
             "Takes a consistent snapshot of a node's data, even while the node runs. On the same file system as the"
                     + " data, it takes a moment and hardly any space.",

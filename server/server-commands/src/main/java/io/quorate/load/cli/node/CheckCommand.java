@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
 /** Verifies the data of a node. */
 @Command(
         name = "check",
+        footer = {"Example:", "  quorate node check --data backup-1"},
         description = {
             "Reads and verifies everything that a stopped node, or a backup, has on disk. Changes nothing, and"
                     + " works on read-only media.",
