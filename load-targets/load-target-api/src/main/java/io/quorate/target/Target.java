@@ -29,6 +29,11 @@ public interface Target extends AutoCloseable {
     /** {@return what it promises about reads, under its options} */
     Promise promise();
 
+    /** {@return which keys its servers may delete to make room; none by default} */
+    default Eviction eviction() {
+        return Eviction.NONE;
+    }
+
     /**
      * Describes the servers, so that two runs can be compared. Nothing by default.
      *

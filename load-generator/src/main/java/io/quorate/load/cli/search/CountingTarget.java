@@ -1,6 +1,7 @@
 package io.quorate.load.cli.search;
 
 import io.quorate.target.Capabilities;
+import io.quorate.target.Eviction;
 import io.quorate.target.Outcome;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
@@ -41,6 +42,11 @@ final class CountingTarget implements Target {
     @Override
     public Promise promise() {
         return counted.promise();
+    }
+
+    @Override
+    public Eviction eviction() {
+        return counted.eviction();
     }
 
     @Override

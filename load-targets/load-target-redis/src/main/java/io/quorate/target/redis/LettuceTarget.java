@@ -14,6 +14,7 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
 import io.quorate.redis.RedisServer;
 import io.quorate.target.Capabilities;
+import io.quorate.target.Eviction;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
@@ -21,10 +22,13 @@ import io.quorate.target.TargetException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -45,6 +49,7 @@ final class LettuceTarget implements Target {
     private final int connections;
     private final List<Map<String, String>> facts = new ArrayList<>();
     private final List<Promise> promises = new ArrayList<>();
+    private final Set<Eviction> evictions = EnumSet.of(Eviction.NONE);
 
     /** By server, then by connection. */
     private final List<List<StatefulRedisConnection<byte[], byte[]>>> opened = new ArrayList<>();
@@ -79,6 +84,7 @@ final class LettuceTarget implements Target {
                 known.connect();
                 facts.add(known.facts());
                 promises.add(known.promise());
+                evictions.add(known.eviction());
             }
             final List<StatefulRedisConnection<byte[], byte[]>> own = new ArrayList<>();
             opened.add(own);
@@ -128,6 +134,11 @@ final class LettuceTarget implements Target {
     @Override
     public Promise promise() {
         return promises.size() == 1 ? promises.get(0) : Promise.EVENTUAL;
+    }
+
+    @Override
+    public Eviction eviction() {
+        return Collections.max(evictions);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.quorate.redis.RedisLimits;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
 import io.quorate.target.Capabilities;
+import io.quorate.target.Eviction;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
@@ -79,13 +80,21 @@ final class RedisTarget implements Target {
         }
     }
 
-    /** Why a key may be missing without a fault of the server; null if none may. */
-    static @Nullable String doubt(final RedisInfo told, final boolean isVouchedFor) {
-        if (told.eviction() != null) {
-            return "the server deletes keys when its memory is full (maxmemory-policy " + told.eviction() + ")";
+    static Eviction eviction(final RedisInfo told, final boolean isVouchedFor) {
+        final String policy = told.eviction();
+        if (policy != null) {
+            return policy.startsWith("volatile-") ? Eviction.WITH_TTL : Eviction.ANY;
         }
-        return told.tellsEviction() || isVouchedFor
-                ? null
+        return told.tellsEviction() || isVouchedFor ? Eviction.NONE : Eviction.ANY;
+    }
+
+    /** Why a key without a TTL may be missing without a fault of the server; null if none may. */
+    static @Nullable String doubt(final RedisInfo told, final boolean isVouchedFor) {
+        if (eviction(told, isVouchedFor) != Eviction.ANY) {
+            return null;
+        }
+        return told.eviction() != null
+                ? "the server deletes keys when its memory is full (maxmemory-policy " + told.eviction() + ")"
                 : "INFO does not tell whether the server deletes keys when its memory is full, so lost and stale values"
                         + " count as no violations: grant +info, or add assume-linearizable=true to the URL";
     }
@@ -144,12 +153,15 @@ final class RedisTarget implements Target {
         return CAPABILITIES;
     }
 
-    /** {@inheritDoc} A single server runs one command after another. One that may evict keys forgets values, which no promise allows. */
+    /** {@inheritDoc} A single server runs one command after another. One that may evict any key forgets values, which no promise allows. */
     @Override
     public Promise promise() {
-        return replicaReads || info == null || doubt(info, isVouchedFor) != null
-                ? Promise.EVENTUAL
-                : Promise.LINEARIZABLE;
+        return replicaReads || eviction() == Eviction.ANY ? Promise.EVENTUAL : Promise.LINEARIZABLE;
+    }
+
+    @Override
+    public Eviction eviction() {
+        return info == null ? Eviction.ANY : eviction(info, isVouchedFor);
     }
 
     @Override

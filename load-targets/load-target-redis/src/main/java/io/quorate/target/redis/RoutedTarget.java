@@ -4,15 +4,19 @@ import io.quorate.redis.RedisInfo;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
 import io.quorate.target.Capabilities;
+import io.quorate.target.Eviction;
 import io.quorate.target.NodeListener;
 import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -32,6 +36,7 @@ final class RoutedTarget implements Target, NodeReporter {
     private final Routes routes;
     private final AtomicInteger calls = new AtomicInteger();
     private final Map<String, String> facts = new LinkedHashMap<>();
+    private final Set<Eviction> evictions = EnumSet.of(Eviction.NONE);
     private Promise promise;
     private volatile NodeListener listener = NodeListener.NONE;
 
@@ -81,6 +86,7 @@ final class RoutedTarget implements Target, NodeReporter {
         if (facts.isEmpty()) {
             facts.putAll(RedisTarget.facts(info, replicaReads, connections));
         }
+        evictions.add(RedisTarget.eviction(info, isVouchedFor));
         final String doubt = RedisTarget.doubt(info, isVouchedFor);
         if (doubt != null) {
             promise = Promise.EVENTUAL;
@@ -97,6 +103,11 @@ final class RoutedTarget implements Target, NodeReporter {
     @Override
     public Promise promise() {
         return promise;
+    }
+
+    @Override
+    public Eviction eviction() {
+        return Collections.max(evictions);
     }
 
     @Override

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.redis.TestProxy;
 import io.quorate.redis.TestRedis;
+import io.quorate.target.Eviction;
 import io.quorate.target.Outcome;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The target against real servers. */
@@ -180,6 +182,23 @@ class RedisTargetTest {
 
             assertEquals(Outcome.OK, new Operation(target).put(PLAIN, PLAIN).outcome());
             assertEquals(Promise.LINEARIZABLE, target.promise());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "noeviction,NONE,LINEARIZABLE",
+        "volatile-lru,WITH_TTL,LINEARIZABLE",
+        "volatile-ttl,WITH_TTL,LINEARIZABLE",
+        "allkeys-lfu,ANY,EVENTUAL"
+    })
+    void shouldTellWhichKeysMayGoWhenTheServerNamesItsPolicy(
+            final String policy, final Eviction eviction, final Promise promise) throws Exception {
+        try (TestProxy proxy = new TestProxy(command -> TestProxy.bulk("maxmemory_policy:" + policy))) {
+            final Target target = connect(proxy, Map.of());
+
+            assertEquals(eviction, target.eviction());
+            assertEquals(promise, target.promise());
         }
     }
 
