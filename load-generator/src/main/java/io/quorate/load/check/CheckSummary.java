@@ -18,6 +18,7 @@ import java.util.Map;
  * @param hiddenWrites acknowledged writes that lost against a newer version by another writer; nothing is expected of them
  * @param overtaken reads that returned a newer version by another writer than what this run had written; not judged
  * @param newestForeign timestamp of the newest such version that a read has returned, 0 if none has
+ * @param excused reads that found no value where a TTL or a delete in doubt allows that, so that a loss would look the same
  */
 public record CheckSummary(
         CheckMode mode,
@@ -30,7 +31,8 @@ public record CheckSummary(
         long overruns,
         long hiddenWrites,
         long overtaken,
-        long newestForeign) {
+        long newestForeign,
+        long excused) {
 
     /** {@return the number of violations of all kinds} */
     public long violationCount() {

@@ -55,7 +55,10 @@ final class Findings {
         if (kind == null) {
             return;
         }
-        if (kind.isAgeOnly() && register.settings().promised()) {
+        // A key that loses its first value too falls back to that of an earlier run.
+        final boolean isUndone =
+                kind.isAgeOnly() || (kind == ViolationKind.PHANTOM && register.isOfAnotherRun(reading));
+        if (isUndone && register.settings().promised()) {
             losses.add(keyIndex, against, isAbsent);
         }
         final long newer = NewestWrites.began(against);
@@ -112,6 +115,7 @@ final class Findings {
                 register.overruns(),
                 register.hiddenWrites(),
                 register.overtaken(),
-                register.versions().newestForeign());
+                register.versions().newestForeign(),
+                register.excused());
     }
 }

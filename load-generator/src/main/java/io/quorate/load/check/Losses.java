@@ -34,6 +34,6 @@ final class Losses {
     }
 
     synchronized LostWrites sum() {
-        return new LostWrites(missing, old);
+        return new LostWrites(missing, old, 0);
     }
 }

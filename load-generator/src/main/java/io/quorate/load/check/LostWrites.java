@@ -6,11 +6,12 @@ package io.quorate.load.check;
  *
  * @param missing the key had no value
  * @param old the key had an older value
+ * @param counters counters that have lost at least one change
  */
-public record LostWrites(long missing, long old) {
+public record LostWrites(long missing, long old, long counters) {
 
-    /** {@return both together} */
+    /** {@return all together} */
     public long count() {
-        return missing + old;
+        return missing + old + counters;
     }
 }

@@ -103,6 +103,10 @@ public final class ReadBack {
         final Reading reading = readings.get();
         final long against = register.newest(keyIndex);
         final boolean mayBeGone = register.mayHaveExpired(keyIndex, against, now.getAsLong());
+        // A saved check knows a TTL only as a delete in doubt.
+        if (!mayBeGone && isWritten(keyIndex) && register.deletes().latestAcknowledgement(keyIndex) == Instants.NEVER) {
+            register.excuse(against);
+        }
         judged(
                 mayBeGone ? null : register.judgeAbsence(reading, keyIndex, against),
                 reading,

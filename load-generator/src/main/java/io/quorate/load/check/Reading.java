@@ -3,12 +3,18 @@ package io.quorate.load.check;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.ValueStamp;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a read, and what it is compared with; reused. Threads: one. */
 final class Reading {
 
+    /** The start of a {@link ValueStamp}, which names the run. */
+    private static final int RUN_BYTES = 5;
+
     private final ValueStamp stamp = new ValueStamp();
+    private final byte[] start = new byte[RUN_BYTES];
+    private final byte[] sample = new byte[ValueStamp.BYTES];
     private @Nullable PlannedOperation operation;
     private boolean stamped;
     private int length;
@@ -22,6 +28,16 @@ final class Reading {
         operation = by;
         length = newLength;
         stamped = stamp.read(source, offset, newLength);
+        if (!stamped) {
+            Arrays.fill(start, (byte) 0);
+            source.get(offset, start, 0, Math.min(start.length, newLength));
+        }
+    }
+
+    /** Whether a value without a valid stamp still begins like those of a run. */
+    boolean isDamagedValueOf(final int run) {
+        stamp.write(sample, sample.length, run, 0, 0);
+        return Arrays.equals(start, 0, start.length, sample, 0, start.length);
     }
 
     /** Whether it has been taken for the given read; once. */

@@ -28,7 +28,9 @@ final class Register {
     private final LongAdder overruns = new LongAdder();
     private final LongAdder hidden = new LongAdder();
     private final LongAdder overtaken = new LongAdder();
+    private final LongAdder excused = new LongAdder();
     private volatile @Nullable Expiries expiries;
+    private volatile long longestLifeMs;
     private volatile int preloadedRun;
     private volatile int preloadedKeys;
     private volatile long preloadedBy;
@@ -140,9 +142,10 @@ final class Register {
         preloadedKeys = keys;
     }
 
-    /** Some puts will have a TTL; before the first put. */
-    void valuesExpire() {
+    /** Some puts will have a TTL; before the first put. A value that may be evicted is like one that expires at once. */
+    void valuesExpire(final boolean mayBeEvicted) {
         if (settings.mode().knowsOrder()) {
+            longestLifeMs = mayBeEvicted ? 1 : Long.MAX_VALUE;
             expiries = new Expiries(settings.keyCount());
         }
     }
@@ -150,7 +153,27 @@ final class Register {
     /** Whether expiry explains that a read has found nothing. */
     boolean mayHaveExpired(final int key, final long against, final long ended) {
         final Expiries known = expiries;
-        return known != null && known.explains(key, NewestWrites.began(against), ended);
+        final boolean isExplained = known != null && known.explains(key, NewestWrites.began(against), ended);
+        if (isExplained) {
+            excuse(against);
+        }
+        return isExplained;
+    }
+
+    /** Counts a read that has found nothing and passes, if a loss would have looked the same. */
+    void excuse(final long against) {
+        if (against != NewestWrites.NONE && NewestWrites.how(against) != NewestWrites.DELETED) {
+            excused.increment();
+        }
+    }
+
+    long excused() {
+        return excused.sum();
+    }
+
+    /** Whether neither this run wrote a value nor the one that loaded its keys. */
+    boolean isOfAnotherRun(final Reading reading) {
+        return reading.stamp().run() != settings.run() && reading.stamp().run() != preloadedRun;
     }
 
     /** The deletes of a key, to be saved. Nobody knows when they are read, so an expiry is a delete that may come at any time. */
@@ -163,7 +186,7 @@ final class Register {
         ring.begin(number, OperationRing.PENDING, time);
         final Expiries known = expiries;
         if (known != null) {
-            known.begin(key, ttlMs, time);
+            known.begin(key, Math.min(ttlMs, longestLifeMs), time);
         }
     }
 
@@ -222,8 +245,9 @@ final class Register {
         if (!isPreloaded(key) && (run != settings.run() || isFirst)) {
             return judgeForeign(reading, isFirst, against);
         }
-        if (run != settings.run() && run != preloadedRun) {
-            return ViolationKind.PHANTOM;
+        if (isOfAnotherRun(reading)) {
+            // A replica that lags may not have the first values yet.
+            return settings.promised() ? ViolationKind.PHANTOM : judgeForeign(reading, false, against);
         }
         if (reading.stamp().keyIndex() != key) {
             return ViolationKind.MISPLACED;
@@ -250,12 +274,21 @@ final class Register {
             tooShort.increment();
             return null;
         }
-        final boolean canBeOld = against == NewestWrites.NONE || !settings.promised();
-        if (!isPreloaded(key) && canBeOld) {
+        final boolean canBeOld = settings.promised()
+                ? against == NewestWrites.NONE && !isPreloaded(key)
+                : !isPreloaded(key) || !isOwn(reading);
+        if (canBeOld) {
             foreign(reading);
             return null;
         }
         return ViolationKind.CORRUPT;
+    }
+
+    /** Whether the version or the first bytes show that a value without a valid stamp is one of this load. */
+    private boolean isOwn(final Reading reading) {
+        return (reading.writerId() != 0 && reading.writerId() == versions.writerId())
+                || reading.isDamagedValueOf(settings.run())
+                || reading.isDamagedValueOf(preloadedRun);
     }
 
     private void foreign(final Reading reading) {

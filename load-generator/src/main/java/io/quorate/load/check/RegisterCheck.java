@@ -100,9 +100,13 @@ public final class RegisterCheck implements OperationCheck {
         register.preloaded(run, keys, instants.of(nowNs));
     }
 
-    /** Some puts will have a TTL. A read may then find nothing once a value can have expired. Before the load. */
-    public void valuesExpire() {
-        register.valuesExpire();
+    /**
+     * Some puts will have a TTL. A read may then find nothing once a value can have expired. Before the load.
+     *
+     * @param mayBeEvicted whether the target may also delete such values before their time
+     */
+    public void valuesExpire(final boolean mayBeEvicted) {
+        register.valuesExpire(mayBeEvicted);
     }
 
     /**

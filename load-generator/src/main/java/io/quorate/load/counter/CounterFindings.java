@@ -3,6 +3,7 @@ package io.quorate.load.counter;
 import io.quorate.load.workload.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class CounterFindings {
     private final Consumer<CounterViolation> sink;
     private final Map<CounterViolation.Kind, Long> counts = new EnumMap<>(CounterViolation.Kind.class);
     private final List<CounterViolation> kept = new ArrayList<>();
+    private final BitSet undone = new BitSet();
     private long loadBeganNs;
 
     /**
@@ -64,6 +66,15 @@ public final class CounterFindings {
     /** {@return the number of violations of all kinds} */
     public synchronized long count() {
         return counts.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    synchronized void markUndone(final int key) {
+        undone.set(key);
+    }
+
+    /** {@return how many counters have lost a change} */
+    public synchronized int undone() {
+        return undone.cardinality();
     }
 
     /** {@return the first violations} */

@@ -126,6 +126,7 @@ public final class Counters {
     /** The load goes on from the lower number. Otherwise no compare-and-set would win again. */
     private void goBack(final int key, final long before, final long number, final long nowNs) {
         known.set(key, number);
+        findings.markUndone(key);
         findings.add(Kind.BACKWARDS, key, number, "it had reached " + before + " before the operation began", nowNs);
     }
 
@@ -154,6 +155,9 @@ public final class Counters {
             allApplied += least;
             allInDoubt += inDoubt;
             final long growth = least == 0 ? 0 : known.get(key) - lowestChange.get(key) + 1;
+            if (growth < least) {
+                findings.markUndone(key);
+            }
             if (growth < least || growth > least + inDoubt) {
                 findings.add(
                         Kind.MISCOUNTED,

@@ -157,6 +157,8 @@ final class SlotPool {
             if (message != null) {
                 recorder.example(type, outcome, message);
             }
+        } else {
+            recorder.recordWarmup(type, outcome, endNs - slot.sentNs());
         }
     }
 

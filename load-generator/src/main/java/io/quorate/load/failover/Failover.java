@@ -15,8 +15,17 @@ import org.jspecify.annotations.Nullable;
  * @param commands what came of the user's commands
  * @param outages when operations failed
  * @param loss what that has cost
+ * @param warmupNs length of the warm-up
+ * @param failedInWarming operations that failed before the start of the run, in the warming of {@code --warmup auto}
+ * @param unanswered measured operations that were never sent or did not finish, which are part of no outage
  */
-public record Failover(List<CommandEnd> commands, List<Outage> outages, Loss loss) {
+public record Failover(
+        List<CommandEnd> commands,
+        List<Outage> outages,
+        Loss loss,
+        long warmupNs,
+        long failedInWarming,
+        long unanswered) {
 
     /** Its member in {@code run.json}. */
     public static final String MEMBER = "failover";
@@ -36,9 +45,10 @@ public record Failover(List<CommandEnd> commands, List<Outage> outages, Loss los
      * @param writes what its reads have found, during the load and after it
      * @param keysReadBack keys that were read after the load
      * @param unread why not all were; null if they were
+     * @param isPartial whether the check has gaps
      */
     public record Counted(
-            LostWrites writes, int keysReadBack, @Nullable String unread) implements Loss {}
+            LostWrites writes, int keysReadBack, @Nullable String unread, boolean isPartial) implements Loss {}
 
     /**
      * The run could not tell.
@@ -59,10 +69,17 @@ public record Failover(List<CommandEnd> commands, List<Outage> outages, Loss los
             lines.add("at " + seconds(command.atNs()) + ": " + command.name() + " "
                     + (command.problem() == null ? "succeeded" : command.problem()));
         }
-        if (outages.isEmpty()) {
+        if (failedInWarming > 0) {
+            lines.add(String.format(
+                    Locale.ROOT, "outage in the warming, before the load: operations failed (%,d)", failedInWarming));
+        }
+        if (outages.isEmpty() && unanswered > 0) {
+            lines.add(String.format(
+                    Locale.ROOT, "possible outage: operations were never sent or did not finish (%,d)", unanswered));
+        } else if (outages.isEmpty() && failedInWarming == 0) {
             lines.add("no outage: no operation failed");
         }
-        outages.stream().limit(MOST_OUTAGES_SHOWN).map(Failover::line).forEach(lines::add);
+        outages.stream().limit(MOST_OUTAGES_SHOWN).map(this::line).forEach(lines::add);
         if (outages.size() > MOST_OUTAGES_SHOWN) {
             lines.add(String.format(
                     Locale.ROOT, "  and %,d more outages in run.json", outages.size() - MOST_OUTAGES_SHOWN));
@@ -75,9 +92,11 @@ public record Failover(List<CommandEnd> commands, List<Outage> outages, Loss los
         return lines;
     }
 
-    private static String line(final Outage outage) {
+    private String line(final Outage outage) {
         return "outage at " + seconds(outage.beganNs()) + ": " + text("writes", outage.writes()) + ", "
-                + text("reads", outage.reads()) + (outage.isOver() ? "" : "; the load did not see it end");
+                + text("reads", outage.reads())
+                + (outage.beganNs() < warmupNs ? "; it began in the warm-up, which the table leaves out" : "")
+                + (outage.isOver() ? "" : "; the load did not see it end");
     }
 
     private static String text(final String what, final Outage.Failures failures) {
@@ -88,30 +107,37 @@ public record Failover(List<CommandEnd> commands, List<Outage> outages, Loss los
     }
 
     private static String line(final Counted counted) {
-        return String.format(
-                Locale.ROOT,
-                "%s; %,d keys read back after the load%s",
-                line(counted.writes()),
-                counted.keysReadBack(),
-                counted.unread() == null ? "" : ", but not all: " + counted.unread());
+        final String count = line(counted.writes(), counted.isPartial());
+        return counted.keysReadBack() == 0
+                ? count
+                : String.format(
+                        Locale.ROOT,
+                        "%s; %,d keys read back after the load%s",
+                        count,
+                        counted.keysReadBack(),
+                        counted.unread() == null ? "" : ", but not all");
     }
 
     /**
      * Formats a count.
      *
      * @param lost of one run, or of all its shards
+     * @param isPartial whether the check has gaps
      * @return one line
      */
-    public static String line(final LostWrites lost) {
+    public static String line(final LostWrites lost, final boolean isPartial) {
         return "acknowledged writes lost: "
                 + (lost.count() == 0
-                        ? "none found"
+                        ? "none found" + (isPartial ? " in what was checked" : "")
                         : String.format(
                                 Locale.ROOT,
-                                "at least %,d (%,d missing, %,d came back old)",
+                                "at least %,d (%,d missing, %,d came back old%s)",
                                 lost.count(),
                                 lost.missing(),
-                                lost.old()));
+                                lost.old(),
+                                lost.counters() == 0
+                                        ? ""
+                                        : String.format(Locale.ROOT, ", %,d counters went back", lost.counters())));
     }
 
     private static String seconds(final long ns) {
@@ -122,12 +148,15 @@ public record Failover(List<CommandEnd> commands, List<Outage> outages, Loss los
     public Map<String, Object> members() {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put("commands", commands.stream().map(Failover::members).toList());
-        members.put("outages", outages.stream().map(Failover::members).toList());
+        members.put("outages", outages.stream().map(outage -> members(outage)).toList());
+        members.put("failedInWarming", failedInWarming);
+        members.put("unanswered", unanswered);
         if (loss instanceof Counted counted) {
             final Map<String, Object> lost = new LinkedHashMap<>();
             lost.put("count", counted.writes().count());
             lost.put("missing", counted.writes().missing());
             lost.put("old", counted.writes().old());
+            lost.put("counters", counted.writes().counters());
             lost.put("keysReadBack", counted.keysReadBack());
             members.put(LOST_WRITES, lost);
             if (counted.unread() != null) {
@@ -149,9 +178,10 @@ public record Failover(List<CommandEnd> commands, List<Outage> outages, Loss los
         return members;
     }
 
-    private static Map<String, Object> members(final Outage outage) {
+    private Map<String, Object> members(final Outage outage) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put("beganNs", outage.beganNs());
+        members.put("inWarmup", outage.beganNs() < warmupNs);
         members.put("over", outage.isOver());
         members.put("writes", members(outage.writes()));
         members.put("reads", members(outage.reads()));

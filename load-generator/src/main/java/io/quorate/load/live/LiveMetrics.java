@@ -63,7 +63,7 @@ public final class LiveMetrics {
         families = List.of(
                 counter("due", "Operations that were due, warm-up included.", now.due()),
                 counter("sent", "Operations that were sent, warm-up included.", now.sent()),
-                counter("violations", "Reads that broke the promise of the target.", violations),
+                counter("violations", "Reads and counters that broke the promise of the target.", violations),
                 gauge("in_flight", "Operations that were sent and have not ended.", now.inFlight()),
                 gauge("queued", "Operations that are due and have not been sent.", now.queued()),
                 new Numbers("quorate_load_operations_total", "Measured operations that have ended.", outcomes()),

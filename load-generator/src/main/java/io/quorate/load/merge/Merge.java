@@ -257,6 +257,7 @@ public final class Merge {
         reasons().forEach(reason -> lines.add("  " + reason));
         lines.addAll(Warmth.lines(MergedJson.signsOfWarmingUp(shards)));
         lines.addAll(MergedFailover.lines(shards));
+        lines.addAll(MergedCheck.lines(shards));
         lines.addAll(ObjectiveText.lines(judged));
         lines.add("run folder: " + folder + ", exit code " + exitCode());
         return lines;

@@ -18,8 +18,12 @@ final class MergedFailover {
         final JsonObject lost = Members.object(of(shards), Failover.LOST_WRITES);
         return lost.isEmpty()
                 ? List.of()
-                : List.of(Failover.line(new LostWrites(
-                        (long) Members.number(lost, "missing", 0), (long) Members.number(lost, "old", 0))));
+                : List.of(Failover.line(
+                        new LostWrites(
+                                MergedCheck.count(lost, "missing"),
+                                MergedCheck.count(lost, "old"),
+                                MergedCheck.count(lost, "counters")),
+                        !MergedCheck.gaps(shards).isEmpty()));
     }
 
     /** Empty if no shard tells of any. */
@@ -31,6 +35,7 @@ final class MergedFailover {
             if (own.isEmpty()) {
                 continue;
             }
+            Members.addNumbers(merged, own);
             Members.addNumbers(lost, Members.object(own, Failover.LOST_WRITES));
             for (final String list : List.of("commands", "outages")) {
                 final JsonArray all = Members.array(merged, list);

@@ -5,8 +5,10 @@ import static java.util.Comparator.naturalOrder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.quorate.load.check.Gap;
 import io.quorate.load.failover.Failover;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.report.CheckText;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.JsonText;
 import io.quorate.load.report.ObjectiveText;
@@ -87,6 +89,11 @@ final class MergedJson {
         if (!objectives.isEmpty()) {
             run.put(OBJECTIVES, ObjectiveText.members(objectives));
         }
+        final JsonObject check = MergedCheck.of(shards);
+        if (!check.isEmpty()) {
+            run.put(CheckText.MEMBER, check);
+        }
+        run.put(Gap.MEMBER, MergedCheck.gaps(shards).stream().map(Gap::members).toList());
         final JsonObject counters = counters(shards);
         if (!counters.isEmpty()) {
             run.put(CounterText.MEMBER, counters);

@@ -1,6 +1,7 @@
 package io.quorate.load.plugin;
 
 import io.quorate.target.Capabilities;
+import io.quorate.target.Eviction;
 import io.quorate.target.NodeListener;
 import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
@@ -66,6 +67,11 @@ final class PluginTarget implements Target, NodeReporter {
     @Override
     public Promise promise() {
         return target.promise();
+    }
+
+    @Override
+    public Eviction eviction() {
+        return target.eviction();
     }
 
     @Override

@@ -33,6 +33,7 @@ public final class RunRecorder implements Recorded {
     private final AtomicReferenceArray<@Nullable String> examples =
             new AtomicReferenceArray<>(OperationType.COUNT * Outcome.COUNT);
     private final LongAdder failedConditions = new LongAdder();
+    private final LongAdder warmupSuccesses = new LongAdder();
     private final Outages outages = new Outages();
     private Pace pace = new Pace(0, 0);
     private long busiestCount;
@@ -72,6 +73,31 @@ public final class RunRecorder implements Recorded {
         response.of(type, tagged).record(responseNs);
         service.of(type, tagged).record(serviceNs);
         waits[type.ordinal()].record(responseNs - serviceNs);
+        noteFailure(type, outcome, serviceNs);
+    }
+
+    /**
+     * Takes an operation of the warm-up, which counts only for outages.
+     *
+     * @param type what it did
+     * @param outcome how it ended
+     * @param serviceNs from its send to its end
+     */
+    public void recordWarmup(final OperationType type, final Outcome outcome, final long serviceNs) {
+        if (outcome.isSuccess()) {
+            warmupSuccesses.increment();
+        }
+        noteFailure(type, outcome, serviceNs);
+    }
+
+    /** {@return how many operations were sent and have failed, warm-up included} */
+    public long failures() {
+        return outages(0, 0).stream()
+                .mapToLong(outage -> outage.reads().count() + outage.writes().count())
+                .sum();
+    }
+
+    private void noteFailure(final OperationType type, final Outcome outcome, final long serviceNs) {
         if (!outcome.isSuccess() && !outcome.isCensored()) {
             final long nowNs = System.nanoTime();
             final boolean isRead = type == OperationType.GET || type == OperationType.MGET;
@@ -80,7 +106,7 @@ public final class RunRecorder implements Recorded {
     }
 
     private long successes() {
-        long sum = 0;
+        long sum = warmupSuccesses.sum();
         for (final LongAdder count : inWindow) {
             sum += count.sum();
         }
@@ -88,7 +114,7 @@ public final class RunRecorder implements Recorded {
     }
 
     /**
-     * Tells when operations failed.
+     * Tells when operations failed, warm-up included.
      *
      * @param startNs the start of the run, on the clock of {@link System#nanoTime}
      * @param endNs the end of its load

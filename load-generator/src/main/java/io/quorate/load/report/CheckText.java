@@ -1,5 +1,6 @@
 package io.quorate.load.report;
 
+import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
 import io.quorate.load.check.Staleness;
 import io.quorate.load.check.Violation;
@@ -20,6 +21,9 @@ import java.util.Map;
  */
 public final class CheckText {
 
+    /** The member of {@code run.json}. */
+    public static final String MEMBER = "check";
+
     private static final double P50 = 50;
     private static final double P99 = 99;
     private static final double PERCENT = 100;
@@ -37,14 +41,8 @@ public final class CheckText {
      */
     public static List<String> lines(final CheckSummary summary, final List<Violation> violations) {
         final List<String> lines = new ArrayList<>();
-        lines.add(String.format(
-                Locale.ROOT,
-                "check %s: %,d reads judged, %s",
-                summary.mode().label(),
-                summary.reads(),
-                summary.violationCount() == 0
-                        ? "no violations"
-                        : String.format(Locale.ROOT, "%,d VIOLATIONS: %s", summary.violationCount(), kinds(summary))));
+        lines.add(line(summary.mode().label(), summary.reads(), summary.violationCount())
+                + (summary.violationCount() == 0 ? "" : ": " + kinds(summary)));
         for (final Violation violation : violations.subList(0, Math.min(EXAMPLES, violations.size()))) {
             lines.add("  " + text(violation));
         }
@@ -52,7 +50,7 @@ public final class CheckText {
             lines.add("  more in " + ViolationLog.FILE);
         }
         final Staleness staleness = summary.staleness();
-        if (!summary.promised()) {
+        if (!summary.promised() && summary.mode() != CheckMode.INTEGRITY && summary.reads() > 0) {
             lines.add(String.format(
                     Locale.ROOT,
                     "stale reads, which these quorums allow: %,d (%.3f%%)%s",
@@ -76,15 +74,22 @@ public final class CheckText {
                     summary.overtaken(),
                     dated(summary.newestForeign())));
         }
-        if (summary.tooShort() + summary.foreign() + summary.overruns() > 0) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "  not judged: %,d values too short to identify their writer, %,d from before the load; judged by a bound only: %,d",
-                    summary.tooShort(),
-                    summary.foreign(),
-                    summary.overruns()));
-        }
         return lines;
+    }
+
+    /**
+     * {@return the first line, of one run or of all its shards}
+     *
+     * @param mode its label
+     * @param reads how many were judged
+     * @param violations how many of them were wrong
+     */
+    public static String line(final String mode, final long reads, final long violations) {
+        final String judged = String.format(Locale.ROOT, "check %s: %,d reads judged", mode, reads);
+        if (violations > 0) {
+            return String.format(Locale.ROOT, "%s, %,d VIOLATIONS", judged, violations);
+        }
+        return reads == 0 ? judged : judged + ", no violations";
     }
 
     private static String dated(final long timestamp) {

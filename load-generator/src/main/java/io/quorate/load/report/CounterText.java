@@ -79,32 +79,36 @@ public final class CounterText {
      *
      * @param changes what the load did
      * @param findings what was wrong
-     * @param unread why not all counters were read after the load, or null
      * @return lines
      */
-    public static List<String> checkLines(
-            final Counters.Changes changes, final CounterFindings findings, final @Nullable String unread) {
+    public static List<String> checkLines(final Counters.Changes changes, final CounterFindings findings) {
         final String kinds = findings.counts().entrySet().stream()
                 .map(kind -> String.format(
                         Locale.ROOT, "%,d %s", kind.getValue(), kind.getKey().label()))
                 .collect(Collectors.joining(", "));
         final List<String> lines = new ArrayList<>();
-        lines.add(String.format(
-                Locale.ROOT,
-                "check counters: %,d changes applied, %,d in doubt, %s",
-                changes.applied(),
-                changes.inDoubt(),
-                findings.count() == 0
-                        ? "no violations"
-                        : String.format(Locale.ROOT, "%,d VIOLATIONS: %s", findings.count(), kinds)));
+        lines.add(line(changes.applied(), changes.inDoubt(), findings.count()) + (kinds.isEmpty() ? "" : ": " + kinds));
         findings.first().stream().limit(EXAMPLES).map(CounterText::line).forEach(lines::add);
         if (findings.count() > EXAMPLES) {
             lines.add("  more in " + ViolationLog.FILE);
         }
-        if (unread != null) {
-            lines.add("  not all counters were read after the load, so a late loss may be missed: " + unread);
-        }
         return lines;
+    }
+
+    /**
+     * {@return the first line of the check, of one run or of all its shards}
+     *
+     * @param applied changes that were reported as applied
+     * @param inDoubt changes that may have been applied
+     * @param violations of all kinds
+     */
+    public static String line(final long applied, final long inDoubt, final long violations) {
+        return String.format(
+                Locale.ROOT,
+                "check counters: %,d changes applied, %,d in doubt, %s",
+                applied,
+                inDoubt,
+                violations == 0 ? "no violations" : String.format(Locale.ROOT, "%,d VIOLATIONS", violations));
     }
 
     private static String line(final CounterViolation violation) {

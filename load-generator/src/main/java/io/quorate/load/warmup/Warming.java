@@ -131,7 +131,12 @@ public final class Warming {
                 engine.stop();
             }
         });
-        return new Warmed(SystemNanoClock.INSTANCE.nanoTime() - engine.startNs(), sent, engine.nextIndex(), isSteady);
+        return new Warmed(
+                SystemNanoClock.INSTANCE.nanoTime() - engine.startNs(),
+                sent,
+                engine.nextIndex(),
+                isSteady,
+                recorder.failures());
     }
 
     /** Does the costly part of what a run's report does each second, about as often as a run with replicas. */

@@ -17,6 +17,6 @@ class LossesTest {
         losses.add(1, first, false);
         losses.add(2, NewestWrites.pack(10, NewestWrites.READ), false);
 
-        assertEquals(new LostWrites(1, 2), losses.sum());
+        assertEquals(new LostWrites(1, 2, 0), losses.sum());
     }
 }

@@ -467,19 +467,52 @@ class RegisterCheckTest {
         assertEquals(60, script.check.violations().get(1).newerNs());
     }
 
+    private static Script eventual() {
+        return new Script(new CheckSettings(
+                        CheckMode.REGULAR,
+                        false,
+                        Script.RUN,
+                        Script.KEYS,
+                        Values.BYTES,
+                        CheckSettings.LEAST_RING_ENTRIES))
+                .preloaded();
+    }
+
+    @Test
+    void shouldAllowWhatWasThereBeforeButNoDamageWhenAReplicaLags() {
+        final Script script = eventual()
+                .begin(1, OperationType.GET, 1, 10)
+                .found(1, 20, Script.RUN + 1, 5, 1)
+                .begin(2, OperationType.GET, 1, 30)
+                .found(2, 40, ByteBuffer.allocate(3), 3)
+                .begin(3, OperationType.GET, 1, 50)
+                .found(3, 60, new Values().of(Script.RUN, -2, 1), Values.BYTES - 1);
+
+        assertEquals(3, script.only().operation());
+        assertEquals(1, script.check.summary().staleness().stale());
+        assertEquals(1, script.check.summary().foreign());
+    }
+
+    @Test
+    void shouldCountALossWhenAKeyFallsBackToTheValueOfAnEarlierRun() {
+        final Script script = new Script(CheckMode.ATOMIC)
+                .preloaded()
+                .begin(1, OperationType.GET, 1, 10)
+                .found(1, 20, Script.RUN + 1, 5, 1);
+
+        assertEquals(new LostWrites(0, 1, 0), script.check.lostWrites());
+    }
+
     @Test
     void shouldTellAgesInsteadWhenTheNewestIsNotPromised() {
-        final Script script = new Script(
-                        CheckSettings.of(CheckMode.REGULAR, false, Script.RUN, Script.KEYS, Values.BYTES)
-                                .withRingEntries(CheckSettings.LEAST_RING_ENTRIES))
-                .preloaded()
+        final Script script = eventual()
                 .put(1, 1, 10, 20)
                 .put(2, 1, 30, 40)
                 .get(3, 1, 50, 60, 1)
                 .get(4, 1, 70, 80, 2)
                 .absent(5, 1, 130, 140)
                 .begin(6, OperationType.GET, 1, 150)
-                .found(6, 160, Script.RUN + 1, 1, 1);
+                .found(6, 160, Script.RUN, 99, 1);
 
         assertEquals(List.of(ViolationKind.PHANTOM), script.kinds(), "what no order excuses stays a violation");
         final Staleness staleness = script.check.summary().staleness();

@@ -41,6 +41,9 @@ public final class MemoryProvider implements TargetProvider {
 
     @Override
     public Target create(final TargetConfig config) {
+        if (config.text(FLAW).startsWith("failover")) {
+            return new FailoverTarget(config);
+        }
         if (!List.of("none", "forgets", "stale", "nodeletes").contains(config.text(FLAW))) {
             throw new IllegalArgumentException(
                     "flaw=" + config.text(FLAW) + " must be none, forgets, stale or nodeletes");

@@ -31,7 +31,7 @@ final class MemoryTarget implements Target {
 
     /** Each command loads the plugin anew: what they share has to be a class of the JDK, in a place of the JDK. */
     @SuppressWarnings("unchecked")
-    private static Map<ByteBuffer, byte[]> values(final String name) {
+    static Map<ByteBuffer, byte[]> values(final String name) {
         return (Map<ByteBuffer, byte[]>)
                 System.getProperties().computeIfAbsent(name, key -> new ConcurrentHashMap<ByteBuffer, byte[]>());
     }

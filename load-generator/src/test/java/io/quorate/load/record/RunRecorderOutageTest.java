@@ -1,12 +1,26 @@
 package io.quorate.load.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.workload.OperationType;
 import io.quorate.target.Outcome;
 import org.junit.jupiter.api.Test;
 
 class RunRecorderOutageTest {
+    @Test
+    void shouldSeeAnOutageEndWhenAllOfItIsInTheWarmup() {
+        final RunRecorder recorder = new RunRecorder();
+
+        recorder.recordWarmup(OperationType.PUT, Outcome.TIMEOUT, 1);
+        for (int i = 0; i < 20; i++) {
+            recorder.recordWarmup(OperationType.PUT, Outcome.OK, 1);
+        }
+
+        assertEquals(1, recorder.failures());
+        assertTrue(recorder.outages(0, System.nanoTime() + 1_000_000_000).get(0).isOver());
+    }
+
     @Test
     void shouldCountAFailedReadWhenAMultiGetFails() {
         final RunRecorder recorder = new RunRecorder();

@@ -195,7 +195,7 @@ class VerifyCommandTest {
         final Cli.Result result = verify();
 
         assertEquals(ExitCode.OK, result.exitCode(), result.toString());
-        assertTrue(result.out().contains("2 keys have newer versions by other writers"), result.out());
+        assertTrue(result.out().contains("not checked: values (2: newer versions by other writers)"), result.out());
     }
 
     @Test

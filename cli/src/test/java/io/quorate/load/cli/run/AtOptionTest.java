@@ -51,7 +51,7 @@ class AtOptionTest {
         assertNotEquals(ExitCode.OK, first.exitCode());
         assertTrue(first.out().contains("at 0.00 s: command 1 (echo) succeeded"), first::toString);
         assertTrue(first.out().contains("command 2 (exit) ended with exit code 7"), first::toString);
-        assertTrue(first.out().contains("lost: none found; 20 keys read back"), first::toString);
+        assertTrue(first.out().contains("lost: none found in what was checked; 20 keys read back"), first::toString);
         assertTrue(Files.readString(temp.resolve("first/events.jsonl")).contains("command 1 (echo)"));
         assertFalse(second.out().contains("command 1"), second::toString);
         for (final String file : new String[] {"run.json", "env.json", "events.jsonl", "report.html"}) {

@@ -2,6 +2,7 @@ package io.quorate.load.cli.report;
 
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
+import io.quorate.load.check.Gap;
 import io.quorate.load.check.ReadBack;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.check.Violation;
@@ -24,6 +25,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -123,7 +125,7 @@ public final class VerifyCommand implements Callable<Integer> {
                         "a read did not complete within " + TimeUnit.NANOSECONDS.toSeconds(LONGEST_READ_MARGIN_NS)
                                 + " s of its deadline: check that the servers still answer");
             }
-            return report(judge, reader, System.nanoTime() - startNs);
+            return report(judge, reader, saved.option("mix"), System.nanoTime() - startNs);
         }
     }
 
@@ -197,7 +199,7 @@ public final class VerifyCommand implements Callable<Integer> {
         return TargetName.ofServers(spec, of, options);
     }
 
-    private int report(final ReadBack judge, final KeyReader reader, final long tookNs) {
+    private int report(final ReadBack judge, final KeyReader reader, final @Nullable String mix, final long tookNs) {
         final CheckSummary summary = judge.summary();
         final PrintWriter out = spec.commandLine().getOut();
         out.println(String.format(
@@ -223,16 +225,11 @@ public final class VerifyCommand implements Callable<Integer> {
                     summary.staleness().stale(),
                     PERCENT * summary.staleness().rate()));
         }
-        if (summary.overtaken() > 0) {
-            out.println(String.format(
-                    Locale.ROOT,
-                    "%,d keys have newer versions by other writers, and were not judged",
-                    summary.overtaken()));
+        final List<Gap> gaps = new ArrayList<>(Gap.of(summary));
+        if (mix != null && (mix.contains("cas=") || mix.contains("increment="))) {
+            gaps.add(new Gap("counters", "verify reads only plain keys"));
         }
-        if (summary.tooShort() > 0) {
-            out.println(String.format(
-                    Locale.ROOT, "%,d values are too short to identify their writer", summary.tooShort()));
-        }
+        Gap.lines(gaps).forEach(out::println);
         final List<Violation> violations = judge.violations();
         violations.stream().limit(MOST_SHOWN).map(ViolationText::of).forEach(out::println);
         if (summary.violationCount() > MOST_SHOWN) {

@@ -73,8 +73,7 @@ final class CheckOptions {
             }
             return CheckMode.OFF;
         }
-        final boolean tooShort =
-                workload.mix().hasPlainKeys() && workload.valueSizes().max() < ValueStamp.BYTES;
+        final boolean tooShort = areTooShort(workload);
         if (mode == null) {
             return tooShort ? CheckMode.OFF : promised(promise);
         }
@@ -87,6 +86,11 @@ final class CheckOptions {
                             + ": make them longer, or use --check=off");
         }
         return mode;
+    }
+
+    /** Whether no value has room for a stamp. */
+    static boolean areTooShort(final Workload workload) {
+        return workload.mix().hasPlainKeys() && workload.valueSizes().max() < ValueStamp.BYTES;
     }
 
     private static CheckMode promised(final Promise promise) {

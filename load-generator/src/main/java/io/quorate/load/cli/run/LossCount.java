@@ -1,49 +1,133 @@
 package io.quorate.load.cli.run;
 
 import io.quorate.load.check.CheckMode;
+import io.quorate.load.check.Gap;
+import io.quorate.load.check.LostWrites;
 import io.quorate.load.check.ReadBack;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.failover.Failover;
+import io.quorate.load.workload.Mix;
+import io.quorate.load.workload.OperationType;
+import io.quorate.load.workload.Replay;
+import io.quorate.load.workload.ValueStamp;
 import io.quorate.load.workload.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the writes that a run has lost. Its own reads see only some, so this reads the keys back. */
+/** Counts the writes that a run has lost, and names what it could not check. Its own reads see only some losses, so this reads the keys back. */
 final class LossCount {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private LossCount() {}
+    private final LoadSession session;
+    private final LoadPlan plan;
+    private final CheckMode mode;
+    private final @Nullable RegisterCheck check;
+    private final @Nullable RunCounters counters;
+    private int keysReadBack;
 
-    /** What the read-back finds wrong is among the violations of the check. */
-    static Failover.Loss of(
+    /** Why not all keys have been read back; null if they have, or if that would show nothing. */
+    private @Nullable String unread;
+
+    LossCount(
             final LoadSession session,
             final LoadPlan plan,
+            final CheckMode mode,
             final @Nullable RegisterCheck check,
-            final Supplier<byte[]> lastKey)
-            throws InterruptedException {
-        if (check == null || check.summary().mode() == CheckMode.INTEGRITY) {
-            return new Failover.NotCounted("that needs plain keys and --check regular or atomic");
+            final @Nullable RunCounters counters) {
+        this.session = session;
+        this.plan = plan;
+        this.mode = mode;
+        this.check = check;
+        this.counters = counters;
+        if (seesLostValues()) {
+            unread = plan.workload().replay() == null
+                    ? "keys are read back only after a sign of a failover"
+                    : "a trace's keys are not read back";
         }
-        if (!check.summary().promised()) {
-            return new Failover.NotCounted("the target may return old values anyway");
+    }
+
+    private boolean seesLostValues() {
+        return check != null && Gap.whyBlindToLoss(check.summary()).isEmpty();
+    }
+
+    /** What reads have found so far. */
+    LostWrites found() {
+        final LostWrites plain = check == null ? new LostWrites(0, 0, 0) : check.lostWrites();
+        return new LostWrites(plain.missing(), plain.old(), counters == null ? 0 : counters.undone());
+    }
+
+    /** What the read-back finds wrong is among the violations of the check. */
+    Failover.Loss count(final Supplier<byte[]> lastKey) throws InterruptedException {
+        if (check != null && seesLostValues() && plan.workload().replay() == null) {
+            readBack(check.readBack(lastKey.get(), SystemNanoClock.INSTANCE));
         }
-        if (plan.workload().replay() != null) {
-            return new Failover.Counted(check.lostWrites(), 0, "a trace's keys are not read back");
+        final List<Gap> gaps = gaps();
+        if ((check != null && seesLostValues() && check.summary().reads() > 0)
+                || (counters != null && counters.isChecked())) {
+            return new Failover.Counted(found(), keysReadBack, unread, !gaps.isEmpty());
         }
-        final ReadBack judge = check.readBack(lastKey.get(), SystemNanoClock.INSTANCE);
+        return new Failover.NotCounted(
+                seesLostValues() ? "no read was judged" : gaps.get(0).why());
+    }
+
+    /** What the run has not checked, so far. */
+    List<Gap> gaps() {
+        if (mode == CheckMode.OFF) {
+            return List.of(new Gap("reads and writes", whyOff()));
+        }
+        final List<Gap> gaps = new ArrayList<>();
+        if (unread != null) {
+            gaps.add(new Gap("writes that no read followed", unread));
+        } else if (seesLostValues() && overwrites(plan.workload().mix())) {
+            gaps.add(new Gap(
+                    "writes overwritten before a read", "they leave no trace; insert in --mix overwrites none"));
+        }
+        if (check != null) {
+            gaps.addAll(Gap.of(check.summary()));
+        }
+        if (counters != null) {
+            gaps.addAll(counters.gaps());
+        }
+        final Replay replay = plan.workload().replay();
+        if (replay != null && replay.trace().keys().oneIn() > 1) {
+            gaps.add(new Gap("keys outside the sample", "the trace has too many for the heap"));
+        }
+        if (replay != null && plan.shards() > 1 && plan.workload().mix().includes(OperationType.MGET)) {
+            gaps.add(new Gap("other shards' keys in multi-gets", "a shard knows only its own writes"));
+        }
+        return gaps;
+    }
+
+    /** Only the text of a mix tells puts from inserts. An rmw reads what it overwrites. */
+    private static boolean overwrites(final Mix mix) {
+        return mix.includes(OperationType.DELETE) || mix.toString().contains(OperationType.PUT.label());
+    }
+
+    private String whyOff() {
+        if (!session.keepsValues()) {
+            return "the target stores no values";
+        }
+        return CheckOptions.areTooShort(plan.workload())
+                ? "values are shorter than " + ValueStamp.BYTES + " bytes"
+                : "--check is off";
+    }
+
+    private void readBack(final ReadBack judge) throws InterruptedException {
         final KeyReader reader = session.keyReader(plan.workload(), KeyReader.judgedBy(judge));
         final long endNs = System.nanoTime() + LIMIT.toNanos();
         final boolean isAnswered = reader.run(
                 judge.settings().keyCount(),
                 key -> judge.isWritten(key) && Workload.owner(key, plan.shards()) == plan.shard(),
                 () -> session.interruption().isRequested() || System.nanoTime() - endNs > 0);
-        final String unread;
+        keysReadBack = reader.read();
         if (session.interruption().isRequested()) {
             unread = "the run was interrupted";
         } else if (reader.firstProblem() != null) {
@@ -52,9 +136,8 @@ final class LossCount {
             unread = "a read did not end";
         } else {
             unread = System.nanoTime() - endNs > 0
-                    ? "it ends after " + LIMIT.toSeconds() + " s; quorate verify reads all"
+                    ? "the read-back ends after " + LIMIT.toSeconds() + " s; quorate verify reads all"
                     : null;
         }
-        return new Failover.Counted(check.lostWrites(), reader.read(), unread);
     }
 }

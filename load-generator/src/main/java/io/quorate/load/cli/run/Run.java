@@ -2,6 +2,7 @@ package io.quorate.load.cli.run;
 
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
+import io.quorate.load.check.Gap;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.load.cli.option.load.ConfigOptions;
@@ -57,6 +58,7 @@ import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.node.internal.metrics.LoadEndpoint;
+import io.quorate.target.Eviction;
 import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
 import java.io.IOException;
@@ -80,6 +82,9 @@ final class Run {
     /** How long the user's commands may outlast the load. */
     private static final Duration COMMAND_PATIENCE = Duration.ofSeconds(10);
 
+    /** The lines that the checks of a healthy run may take. */
+    private static final int CHECK_LINES = 3;
+
     private final CommandSpec spec;
     private final LoadTestOptions options;
     private final LoadPlan plan;
@@ -99,6 +104,7 @@ final class Run {
     private final RunEvents events = new RunEvents(nodes);
     private @Nullable LiveMetrics metrics;
     private boolean isMeasuring;
+    private CheckMode checkMode = CheckMode.OFF;
     private int judgement = ExitCode.OK;
     private @Nullable Preload preload;
     private @Nullable RunCounters counters;
@@ -193,7 +199,7 @@ final class Run {
 
     private int load(final RunFolder folder, final LoadSession session) throws IOException, InterruptedException {
         final Promise promise = session.target().promise();
-        final CheckMode checkMode = checkOptions.mode(plan.workload(), promise, options.target());
+        checkMode = checkOptions.mode(plan.workload(), promise, options.target());
         if (session.keepsValues()) {
             config.put("check", checkMode.label());
         } else {
@@ -211,7 +217,7 @@ final class Run {
         try (ViolationLog violations = new ViolationLog(folder)) {
             final RegisterCheck check = check(checkMode, promise, violations);
             if (check != null && plan.workload().hasTtls() && session.target().hasTtls()) {
-                check.valuesExpire();
+                check.valuesExpire(session.target().eviction() != Eviction.NONE);
             }
             if (plan.workload().mix().hasCounters()) {
                 counters = new RunCounters(session, plan.workload(), checkMode, violations);
@@ -325,7 +331,10 @@ final class Run {
             final LoadResult result = engine.run(now -> {
                 second(report, replicas, health, warmth, now);
                 if (metrics != null) {
-                    metrics.update(now, check == null ? 0 : check.summary().violationCount());
+                    metrics.update(
+                            now,
+                            (check == null ? 0 : check.summary().violationCount())
+                                    + (counters == null ? 0 : counters.violations()));
                 }
             });
             final Ending ending = new Ending(
@@ -438,7 +447,8 @@ final class Run {
         more.addAll(describeNodes(report, replicas));
         // Before the keys are read back, which is no part of the load.
         final Map<String, Object> client = replicas == null ? Map.of() : replicas.counters();
-        final Failover failover = failover(session, check, timed, ending.outages());
+        final LossCount losses = new LossCount(session, plan, checkMode, check, counters);
+        final Failover failover = failover(session, losses, timed, ending.outages(), summary);
         if (failover != null) {
             report.section(Failover.MEMBER, failover.members());
             more.addAll(failover.lines());
@@ -450,11 +460,12 @@ final class Run {
             report.section(TraceReport.MEMBER, traced.members());
             more.addAll(traced.lines());
         }
+        final int linesBeforeChecks = more.size();
         long violations = 0;
         if (check != null) {
             final CheckSummary found = check.summary();
             violations = found.violationCount();
-            report.section("check", CheckText.members(found));
+            report.section(CheckText.MEMBER, CheckText.members(found));
             more.addAll(CheckText.lines(found, check.violations()));
             // verify makes keys from their indices, which a trace does not allow.
             if (replay == null) {
@@ -464,6 +475,9 @@ final class Run {
         if (counters != null) {
             violations += counters.finish(report, summary, recorder.failedConditions(), more);
         }
+        final List<Gap> gaps = losses.gaps();
+        report.section(Gap.MEMBER, gaps.stream().map(Gap::members).toList());
+        more.addAll(Gap.lines(gaps, failover == null ? CHECK_LINES - (more.size() - linesBeforeChecks) : gaps.size()));
         if (!judged.isEmpty()) {
             report.section("objectives", ObjectiveText.members(judged));
             more.addAll(ObjectiveText.lines(judged));
@@ -500,16 +514,23 @@ final class Run {
     /** Returns null if there is no sign of a failover, and no command that may have caused one. */
     private @Nullable Failover failover(
             final LoadSession session,
-            final @Nullable RegisterCheck check,
+            final LossCount losses,
             final TimedCommands timed,
-            final List<Outage> outages)
+            final List<Outage> outages,
+            final RunSummary summary)
             throws InterruptedException {
         final List<CommandEnd> ends =
                 timed.end(session.interruption().isRequested() ? Duration.ZERO : COMMAND_PATIENCE);
-        final boolean hasLoss = check != null && check.lostWrites().count() > 0;
-        return ends.isEmpty() && outages.isEmpty() && !hasLoss && !events.hasNewPrimary()
+        if (counters != null) {
+            counters.readBack();
+        }
+        final boolean hasLoss = losses.found().count() > 0;
+        final long failedInWarming = warmed == null ? 0 : warmed.failed();
+        final long unanswered = summary.result().offered() - summary.result().sent() + summary.unfinished();
+        return ends.isEmpty() && outages.isEmpty() && failedInWarming == 0 && !hasLoss && !events.hasNewPrimary()
                 ? null
-                : new Failover(ends, outages, LossCount.of(session, plan, check, this::lastKey));
+                : new Failover(
+                        ends, outages, losses.count(this::lastKey), plan.warmupNs(), failedInWarming, unanswered);
     }
 
     private byte[] lastKey() {

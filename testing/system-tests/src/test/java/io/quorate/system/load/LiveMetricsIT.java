@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.plugin.MemoryPlugin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -53,6 +54,20 @@ class LiveMetricsIT {
             final Cli.Result second = Program.run(temp, "run", "--target=noop", "--metrics-listen=" + address);
             assertEquals(ExitCode.CANNOT_CONNECT, second.exitCode(), second::toString);
             assertTrue(second.err().contains("choose another one with --metrics-listen"), second::toString);
+        }
+    }
+
+    @Test
+    void shouldCountViolationsWhenOnlyCountersGoBack() throws Exception {
+        final String options =
+                "run --target=memory://open:1?flaw=forgets --mix=increment=1 --keys=1 --rate=50 --warmup=0s"
+                        + " --duration=3m --progress=plain --metrics-listen=127.0.0.1:0 --plugin-path="
+                        + MemoryPlugin.jar(temp) + " --out=" + temp.resolve("run");
+        try (Program run = Program.start(temp, options.split(" ", -1))) {
+            final String address =
+                    run.awaitErr("metrics at http://(\\S+)/metrics").group(1);
+
+            assertTrue(Program.eventually(60, () -> value(scrape(address), "quorate_load_violations_total") > 0));
         }
     }
 

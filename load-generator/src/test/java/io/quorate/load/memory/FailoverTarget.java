@@ -1,0 +1,185 @@
+package io.quorate.load.memory;
+
+import io.quorate.target.Capabilities;
+import io.quorate.target.Eviction;
+import io.quorate.target.Outcome;
+import io.quorate.target.Promise;
+import io.quorate.target.Target;
+import io.quorate.target.TargetConfig;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A map that fails over at the 21st request of a load, and refuses that request. No clock is involved. Its flaw has words:
+ *
+ * <ul>
+ *   <li>{@code loses}: the failover undoes the last five writes
+ *   <li>{@code silent}: it refuses nothing
+ *   <li>{@code lags}: gets see only what was there before the command
+ *   <li>{@code expires}: values with a TTL go at once. So they do with {@code volatile}, which admits to evicting them
+ *   <li>{@code allkeys}: it admits to evicting any key
+ * </ul>
+ */
+final class FailoverTarget implements Target {
+
+    private final List<String> words;
+    private final Map<ByteBuffer, byte[]> primary;
+    private final Map<ByteBuffer, byte[]> readable;
+    private final Deque<Runnable> undo = new ArrayDeque<>();
+    private int requests;
+
+    FailoverTarget(final TargetConfig config) {
+        words = List.of(config.text(MemoryProvider.FLAW).split("-", -1));
+        primary = MemoryTarget.values("quorate-test-failover-" + config.servers());
+        readable = words.contains("lags") ? new HashMap<>(primary) : primary;
+    }
+
+    @Override
+    public Capabilities capabilities() {
+        return new Capabilities(true, true, 1_000, 1_000);
+    }
+
+    @Override
+    public Promise promise() {
+        return words.contains("lags") || words.contains("allkeys") ? Promise.EVENTUAL : Promise.LINEARIZABLE;
+    }
+
+    @Override
+    public Eviction eviction() {
+        if (words.contains("allkeys")) {
+            return Eviction.ANY;
+        }
+        return words.contains("volatile") ? Eviction.WITH_TTL : Eviction.NONE;
+    }
+
+    @Override
+    public boolean hasCounters() {
+        return true;
+    }
+
+    @Override
+    public boolean hasTtls() {
+        return true;
+    }
+
+    @Override
+    public boolean hasMultiGets() {
+        return true;
+    }
+
+    @Override
+    public Call newCall(final Completion completion) {
+        return new MapCall(completion);
+    }
+
+    private synchronized Outcome serve(final Supplier<Outcome> request) {
+        // What a run writes and reads around its load comes from other threads.
+        if (Thread.currentThread().getName().startsWith("quorate-pacer") && ++requests == 21) {
+            undo.stream().limit(words.contains("loses") ? 5 : 0).forEach(Runnable::run);
+            if (!words.contains("silent")) {
+                return Outcome.REFUSED;
+            }
+        }
+        return request.get();
+    }
+
+    private Outcome write(final byte[] key, final byte @Nullable [] value) {
+        final ByteBuffer owned = ByteBuffer.wrap(key.clone());
+        final byte[] before = primary.get(owned);
+        undo.push(() -> primary.compute(owned, (same, now) -> before));
+        primary.compute(owned, (same, now) -> value);
+        return Outcome.OK;
+    }
+
+    private final class MapCall implements Call {
+
+        private final Completion completion;
+
+        MapCall(final Completion completion) {
+            this.completion = completion;
+        }
+
+        private void answer(final Supplier<Outcome> request) {
+            final Outcome outcome = serve(request);
+            completion.onDone(outcome, outcome.isSuccess() ? null : "failing over");
+        }
+
+        @Override
+        public void get(final byte[] key) {
+            answer(() -> {
+                final byte[] value = readable.get(ByteBuffer.wrap(key));
+                if (value != null) {
+                    completion.onValue(ByteBuffer.wrap(value), 0, value.length);
+                }
+                return value == null ? Outcome.ABSENT : Outcome.OK;
+            });
+        }
+
+        @Override
+        public void multiGet(final byte[][] keys, final int count) {
+            answer(() -> {
+                for (int i = 0; i < count; i++) {
+                    final byte[] value = readable.get(ByteBuffer.wrap(keys[i]));
+                    if (value != null) {
+                        completion.onValueAt(i, ByteBuffer.wrap(value), 0, value.length);
+                    }
+                }
+                return Outcome.OK;
+            });
+        }
+
+        @Override
+        public void put(final byte[] key, final byte[] value, final int length) {
+            answer(() -> write(key, Arrays.copyOf(value, length)));
+        }
+
+        @Override
+        public void putExpiring(final byte[] key, final byte[] value, final int length, final long ttlMs) {
+            if (words.contains("expires") || words.contains("volatile")) {
+                delete(key);
+            } else {
+                put(key, value, length);
+            }
+        }
+
+        @Override
+        public void delete(final byte[] key) {
+            answer(() -> write(key, null));
+        }
+
+        @Override
+        public void getCounter(final byte[] key) {
+            compareAndSet(key, -1);
+        }
+
+        @Override
+        public void compareAndSet(final byte[] key, final long expected) {
+            answer(() -> count(key, number(key) == expected));
+        }
+
+        @Override
+        public void increment(final byte[] key) {
+            answer(() -> count(key, true));
+        }
+
+        /** A counter is as long as its number. */
+        private int number(final byte[] key) {
+            return primary.getOrDefault(ByteBuffer.wrap(key), new byte[0]).length;
+        }
+
+        private Outcome count(final byte[] key, final boolean adds) {
+            if (adds) {
+                write(key, new byte[number(key) + 1]);
+            }
+            completion.onCounter(number(key), adds);
+            return Outcome.OK;
+        }
+    }
+}
