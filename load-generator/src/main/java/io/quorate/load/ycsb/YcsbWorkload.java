@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -26,12 +27,13 @@ public final class YcsbWorkload {
 
     private static final String SCANS = "scanproportion";
     private static final String INSERTS = "insertproportion";
+    private static final String DELETES = "deleteproportion";
     private static final String DISTRIBUTION = "requestdistribution";
     private static final String FIELD_LENGTHS = "fieldlengthdistribution";
 
     /** The properties that each option comes from. */
     private static final Map<String, List<String>> SOURCES = Map.of(
-            "mix", List.of("readproportion", "updateproportion", INSERTS, "readmodifywriteproportion", SCANS),
+            "mix", List.of("readproportion", "updateproportion", INSERTS, "readmodifywriteproportion", DELETES, SCANS),
             "key-dist",
                     List.of(
                             DISTRIBUTION,
@@ -84,8 +86,10 @@ public final class YcsbWorkload {
      */
     public static YcsbWorkload read(final String file) throws IOException {
         final YcsbProperties properties = YcsbProperties.read(FileNames.path(file));
-        if (!properties.text("workload", ".CoreWorkload").endsWith(".CoreWorkload")) {
-            throw properties.wrong("workload", "is not supported: only site.ycsb.workloads.CoreWorkload is");
+        final String kind = properties.text("workload", "core");
+        if (!kind.equals("core") && !kind.endsWith(".CoreWorkload")) {
+            throw properties.wrong(
+                    "workload", "is not supported: only site.ycsb.workloads.CoreWorkload and go-ycsb's core are");
         }
         if (!properties.has("workload")
                 && SOURCES.values().stream().flatMap(List::stream).noneMatch(properties::has)) {
@@ -158,11 +162,20 @@ public final class YcsbWorkload {
         if (properties.number(SCANS, "0").signum() > 0) {
             throw properties.wrong(SCANS, "needs range scans, which no target has: set it to 0, or give --mix");
         }
+        // Forks add operations. Without them, the others would get their share.
+        for (final String name : properties.names()) {
+            if (name.toLowerCase(Locale.ROOT).endsWith("proportion")
+                    && !SOURCES.getOrDefault("mix", List.of()).contains(name)
+                    && properties.number(name, "0").signum() > 0) {
+                throw properties.wrong(name, "is an unknown operation: set it to 0, or give --mix");
+            }
+        }
         final Map<String, BigDecimal> shares = new LinkedHashMap<>();
         shares.put("get", properties.number("readproportion", "0.95"));
         shares.put("put", properties.number("updateproportion", "0.05"));
         shares.put("rmw", properties.number("readmodifywriteproportion", "0"));
         shares.put("insert", properties.number(INSERTS, "0"));
+        shares.put("delete", properties.number(DELETES, "0"));
         shares.values().removeIf(share -> share.signum() == 0);
         if (shares.isEmpty()) {
             throw properties.wrong("readproportion", "leaves no operation: raise one of the proportions");

@@ -46,4 +46,12 @@ class YcsbWorkloadTest {
                 .getMessage();
         assertTrue(message.startsWith("line 2: scanproportion=0.95 needs range scans"), message);
     }
+
+    @Test
+    void shouldTakeOrRefuseEveryOperationWhenTheFileIsOfAFork() throws IOException {
+        final String text = "workload=core\nreadproportion=0.4\nupdateproportion=0.4\ndeleteproportion=0.2\n";
+        assertEquals("get=40,put=40,delete=20", read(text + "seekproportion=0").option("mix"));
+        final YcsbWorkload other = read(text + "seekproportion=0.1");
+        assertThrows(IllegalArgumentException.class, () -> other.option("mix"));
+    }
 }
