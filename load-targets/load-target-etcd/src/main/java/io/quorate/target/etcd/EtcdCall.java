@@ -53,7 +53,12 @@ final class EtcdCall implements Target.Call {
     private final EtcdReply<RangeResponse> whenCounterRead = new Reply<>() {
         @Override
         public void onReply(final RangeResponse response) {
-            endWithCounter(response, false);
+            if (response.getKvsCount() > 0 && !response.getKvs(0).getValue().isEmpty()) {
+                // Counting would erase the value.
+                completion.onDone(Outcome.REFUSED, "the key holds something else than a counter: use another prefix");
+            } else {
+                endWithCounter(response, false);
+            }
         }
     };
     private final EtcdReply<TxnResponse> whenCounted = new Reply<>() {

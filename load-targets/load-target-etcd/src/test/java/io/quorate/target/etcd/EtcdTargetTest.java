@@ -22,9 +22,12 @@ import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.TargetConfigs;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +113,27 @@ class EtcdTargetTest extends TargetContract {
             assertTrue(target.facts().get("members").startsWith("unknown"), target.facts()::toString);
         } finally {
             keysOnly.shutdownNow();
+        }
+    }
+
+    @Test
+    void shouldRefuseACounterWhenItsKeyHasAValue() throws Exception {
+        try (Target target = create(Map.of())) {
+            target.connect();
+            final byte[] key = {'m', 'y'};
+            new TargetCaller(target, TargetConfigs.TIMEOUT).put(key, key).assertOutcome(Outcome.OK);
+            final CompletableFuture<Outcome> end = new CompletableFuture<>();
+            target.newCall(new Target.Completion() {
+                        @Override
+                        public void onValue(final ByteBuffer source, final int offset, final int length) {}
+
+                        @Override
+                        public void onDone(final Outcome outcome, final String message) {
+                            end.complete(outcome);
+                        }
+                    })
+                    .getCounter(key);
+            assertEquals(Outcome.REFUSED, end.get(1, TimeUnit.MINUTES));
         }
     }
 

@@ -6,6 +6,7 @@ import com.hazelcast.client.impl.protocol.codec.MapDeleteCodec;
 import com.hazelcast.client.impl.protocol.codec.MapGetCodec;
 import com.hazelcast.client.impl.protocol.codec.MapSetCodec;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.serialization.impl.SerializationConstants;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
 import java.nio.ByteBuffer;
@@ -140,7 +141,12 @@ final class MapCall implements Target.Call {
     }
 
     private void onRead(final ClientMessage response) {
-        final byte[] value = client.getSerializationService().toObject(MapGetCodec.decodeResponse(response));
+        final Data found = MapGetCodec.decodeResponse(response);
+        if (found != null && found.getType() != SerializationConstants.CONSTANT_TYPE_BYTE_ARRAY) {
+            completion.onDone(Outcome.REFUSED, "the key holds something else than bytes: use another map");
+            return;
+        }
+        final byte[] value = client.getSerializationService().toObject(found);
         if (value == null) {
             completion.onDone(Outcome.ABSENT, null);
             return;

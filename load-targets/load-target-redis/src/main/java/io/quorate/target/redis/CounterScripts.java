@@ -8,8 +8,9 @@ import io.quorate.target.Target;
  */
 final class CounterScripts {
 
-    /** Not {@code GET}, so that the server refuses a value that is no number, as {@code INCR} does. */
-    static final String GET = "return 0 - (redis.call('GET', KEYS[1]) or 0)";
+    /** Not {@code GET}, so that the server refuses a value that no load can have counted up to. */
+    static final String GET = "local n = redis.call('GET', KEYS[1]) or '0' if n:match('^%d+$') then return 0 - n end "
+            + "return redis.error_reply('ERR ' .. KEYS[1] .. ' holds something else than a counter: use another database')";
 
     static final String COMPARE_AND_SET = "local n = redis.call('GET', KEYS[1]) or '0' "
             + "if n == ARGV[1] then return redis.call('INCR', KEYS[1]) end return 0 - n";
