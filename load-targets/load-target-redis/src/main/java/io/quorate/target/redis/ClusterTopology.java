@@ -1,14 +1,8 @@
 package io.quorate.target.redis;
 
+import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
-import io.lettuce.core.RedisURI;
-import io.lettuce.core.SocketOptions;
-import io.lettuce.core.cluster.ClusterClientOptions;
-import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
-import io.lettuce.core.cluster.RedisClusterClient;
-import io.lettuce.core.cluster.models.partitions.Partitions;
-import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
-import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
+import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.resource.ClientResources;
 import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisThreads;
@@ -17,57 +11,39 @@ import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The shards of a Redis Cluster. Lettuce asks the nodes, and decides between their views. */
+/** The shards of a Redis Cluster. It asks all nodes, and follows the newest view. */
 final class ClusterTopology implements Topology {
     private static final Duration PERIOD = Duration.ofSeconds(10);
 
     /** It warns of a dead node at every read, which the run's events say once. Held here, or its level would be forgotten. */
-    private static final Logger LETTUCE_LOG = Logger.getLogger("io.lettuce.core.cluster.topology");
+    private static final Logger LETTUCE_LOG = Logger.getLogger(RedisClient.class.getName());
 
     private final TargetConfig config;
     private final List<RedisServer> seeds;
     private final ClientResources resources = LettuceSetup.resources(1);
-    private final RedisClusterClient client;
+    private final RedisClient client = RedisClient.create(resources);
     private List<RedisServer> known;
-    private volatile List<RedisURI> asked;
+    private ClusterView.Endpoint endpoint = ClusterView.Endpoint.IP;
 
     ClusterTopology(final TargetConfig config, final List<RedisServer> seeds) {
         LETTUCE_LOG.setLevel(Level.SEVERE);
         this.config = config;
         this.seeds = seeds;
         this.known = seeds;
-        this.asked = uris(seeds, config.connectTimeout());
-        this.client = new RedisClusterClient(resources, asked) {
-            @Override
-            protected Iterable<RedisURI> getTopologyRefreshSource() {
-                return asked;
-            }
-        };
         waitAtMost(config.connectTimeout());
     }
 
     private void waitAtMost(final Duration patience) {
-        client.setOptions(ClusterClientOptions.builder()
-                .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
-                        .dynamicRefreshSources(false)
-                        .build())
-                .socketOptions(SocketOptions.builder().connectTimeout(patience).build())
-                .sslOptions(LettuceSetup.sslOptions(seeds.get(0).tls()))
-                .build());
-    }
-
-    private static List<RedisURI> uris(final List<RedisServer> servers, final Duration patience) {
-        return servers.stream()
-                .map(server -> LettuceSetup.uri(server, patience))
-                .toList();
+        client.setOptions(LettuceSetup.forQuestions(seeds.get(0).tls(), patience));
     }
 
     @Override
@@ -75,11 +51,20 @@ final class ClusterTopology implements Topology {
         final RedisServer seed = usableSeed();
         final List<Shard> shards;
         try {
-            shards = ask(List.of(seed), config.connectTimeout());
-        } catch (final RedisException e) {
+            final String nodes = LettuceSetup.ask(
+                            client, seed, config.connectTimeout(), RedisAsyncCommands::clusterNodes)
+                    .get();
+            // A user without the right to ask gets IP addresses.
+            final List<Object> slots = LettuceSetup.ask(
+                            client, seed, config.connectTimeout(), RedisAsyncCommands::clusterSlots)
+                    .exceptionally(thrown -> List.of())
+                    .get();
+            endpoint = ClusterView.Endpoint.of(slots, nodes);
+            shards = follow(new ClusterView(nodes, seed, endpoint));
+        } catch (final ExecutionException e) {
             throw new TargetException(
                     seed.address() + " does not name the nodes of its cluster (" + LettuceCall.text(e)
-                            + "): the user needs +cluster|nodes and +info",
+                            + "): the user needs +cluster|nodes",
                     e);
         }
         final int served =
@@ -131,44 +116,36 @@ final class ClusterTopology implements Topology {
                 .filter(server -> !silent.contains(server.address()))
                 .toList();
         try {
-            return ask(answering.isEmpty() ? known : answering, PATIENCE);
+            return ask(answering.isEmpty() ? known : answering);
         } catch (final RedisException e) {
             // The names of the URL may lead to nodes at new addresses.
             known = Stream.concat(known.stream(), seeds.stream()).distinct().toList();
-            return ask(known, PATIENCE);
+            return ask(known);
         }
     }
 
-    private List<Shard> ask(final List<RedisServer> servers, final Duration patience) {
-        asked = uris(servers, patience);
-        final Partitions nodes = client.getPartitions();
-        client.refreshPartitions();
-        final List<RedisServer> up = up(nodes, null);
-        known = up.isEmpty() ? seeds : up;
-        final List<Shard> shards = new ArrayList<>();
-        for (final RedisClusterNode node : nodes) {
-            if (node.is(NodeFlag.UPSTREAM) && !node.hasNoSlots() && node.getUri() != null) {
-                final BitSet slots = new BitSet();
-                node.forEachSlot(slots::set);
-                shards.add(new Shard(server(node), up(nodes, node), slots));
+    private List<Shard> ask(final List<RedisServer> servers) {
+        final List<CompletableFuture<ClusterView>> answers = servers.stream()
+                .map(server -> LettuceSetup.ask(client, server, PATIENCE, RedisAsyncCommands::clusterNodes)
+                        .thenApply(nodes -> new ClusterView(nodes, server, endpoint)))
+                .toList();
+        final List<ClusterView> views = new ArrayList<>();
+        final List<String> problems = new ArrayList<>();
+        for (int i = 0; i < servers.size(); i++) {
+            try {
+                views.add(answers.get(i).join());
+            } catch (final CompletionException e) {
+                problems.add(servers.get(i).address() + ": " + LettuceCall.text(e));
             }
         }
-        return shards;
+        return follow(views.stream()
+                .max(ClusterView.BY_TRUST)
+                .orElseThrow(() -> new RedisException(String.join("; ", problems))));
     }
 
-    /** The nodes that have not failed: all, or the replicas of one. */
-    private List<RedisServer> up(final Partitions nodes, final @Nullable RedisClusterNode primary) {
-        return nodes.stream()
-                .filter(node -> primary == null || primary.getNodeId().equals(node.getSlaveOf()))
-                .filter(node -> Stream.of(NodeFlag.FAIL, NodeFlag.EVENTUAL_FAIL, NodeFlag.NOADDR, NodeFlag.HANDSHAKE)
-                        .noneMatch(node::is))
-                .filter(node -> node.getUri() != null)
-                .map(this::server)
-                .toList();
-    }
-
-    private RedisServer server(final RedisClusterNode node) {
-        return RedisTarget.at(node.getUri().getHost(), node.getUri().getPort(), seeds.get(0));
+    private List<Shard> follow(final ClusterView view) {
+        known = view.notFailed().isEmpty() ? seeds : view.notFailed();
+        return view.shards();
     }
 
     @Override

@@ -11,9 +11,11 @@ import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +104,15 @@ final class LettuceCall implements Target.Call {
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        return String.valueOf(cause.getMessage());
+        if (cause.getMessage() != null) {
+            return cause.getMessage();
+        }
+        if (cause instanceof ClosedChannelException) {
+            return "the connection was closed";
+        }
+        return cause instanceof TimeoutException
+                ? "no answer in time"
+                : cause.getClass().getSimpleName();
     }
 
     private static Outcome outcome(final Throwable thrown) {

@@ -3,11 +3,18 @@ package io.quorate.target.redis;
 import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
 
 import io.lettuce.core.AbstractRedisClient;
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.RedisException;
+import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.SocketOptions;
 import io.lettuce.core.SslOptions;
+import io.lettuce.core.api.StatefulConnection;
+import io.lettuce.core.api.async.RedisAsyncCommands;
+import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultEventLoopGroupProvider;
 import io.lettuce.core.resource.Delay;
@@ -18,7 +25,9 @@ import io.quorate.redis.RedisServer;
 import io.quorate.redis.RedisTls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What all uses of Lettuce share: its threads, TLS and logins. */
@@ -43,6 +52,36 @@ final class LettuceSetup {
                     }
                 })
                 .build();
+    }
+
+    /** For connections that ask about the topology. */
+    static ClientOptions forQuestions(final @Nullable RedisTls tls, final Duration patience) {
+        return ClientOptions.builder()
+                .autoReconnect(false)
+                .socketOptions(SocketOptions.builder().connectTimeout(patience).build())
+                .sslOptions(sslOptions(tls))
+                .build();
+    }
+
+    /** Asks one question on a connection of its own. Handshake and answer may each take so long. */
+    static <T> CompletableFuture<T> ask(
+            final RedisClient client,
+            final RedisServer server,
+            final Duration patience,
+            final Function<RedisAsyncCommands<String, String>, RedisFuture<T>> question) {
+        return client.connectAsync(StringCodec.UTF8, uri(server, patience))
+                .toCompletableFuture()
+                .thenCompose(connection -> question.apply(connection.async())
+                        .toCompletableFuture()
+                        .copy()
+                        .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS)
+                        .whenComplete((answer, thrown) -> close(connection)))
+                .orTimeout(2 * patience.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // an event loop must not wait
+    private static void close(final StatefulConnection<?, ?> connection) {
+        connection.closeAsync();
     }
 
     static SslOptions sslOptions(final @Nullable RedisTls tls) {

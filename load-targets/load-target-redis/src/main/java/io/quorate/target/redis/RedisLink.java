@@ -52,7 +52,7 @@ final class RedisLink implements RedisListener {
     private final TargetEvents events;
     private final CompletableFuture<RedisInfo> first = new CompletableFuture<>();
     private volatile @Nullable RedisConnection connection;
-    private volatile String cause = "not connected yet";
+    private volatile String cause = "it has not answered the handshake";
     private volatile boolean closed;
     private final long firstDeadlineNs;
 
@@ -141,6 +141,8 @@ final class RedisLink implements RedisListener {
         if (role == Role.READABLE_MEMBER) {
             made.send(new Preamble(Preamble.READONLY), 1, System.nanoTime() + limits.dialNs());
         }
+        // A send can fail before onClosed tells why.
+        cause = "the connection was lost";
         connection = made;
         final boolean restarted = before != null && !before.equals(process);
         events.event("connected", server.address(), restarted ? "the server was restarted" : null);

@@ -1,29 +1,32 @@
 package io.quorate.target.redis;
 
-import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
-import io.lettuce.core.SocketOptions;
-import io.lettuce.core.cluster.SlotHash;
 import io.lettuce.core.resource.ClientResources;
-import io.lettuce.core.sentinel.api.StatefulRedisSentinelConnection;
-import io.lettuce.core.sentinel.api.sync.RedisSentinelCommands;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.redis.RedisServer;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
-import java.net.InetSocketAddress;
-import java.nio.file.Path;
+import io.quorate.target.redis.SentinelLink.View;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** The one shard that Sentinels watch. Lettuce asks one Sentinel for as long as it answers, then the next. */
+/** The one shard that Sentinels watch. It asks all, since one that is cut off with the old primary goes on naming that. */
 final class SentinelTopology implements Topology {
     /** Short, because after a planned failover the old primary goes on taking writes: no operation fails. */
     private static final Duration PERIOD = Duration.ofMillis(100);
@@ -31,106 +34,100 @@ final class SentinelTopology implements Topology {
     /** It warns of a dead Sentinel at every dial. Held here, or its level would be forgotten. */
     private static final Logger LETTUCE_LOG = Logger.getLogger(RedisClient.class.getName());
 
-    private final List<RedisServer> sentinels;
-    private final String name;
+    private final Duration connectTimeout;
+    private final RedisServer like;
     private final ClientResources resources = LettuceSetup.resources(1);
     private final RedisClient client = RedisClient.create(resources);
-    private @Nullable StatefulRedisSentinelConnection<String, String> connection;
-    private int current;
+    private final ExecutorService askers =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("redis-sentinel", true));
+    private final List<SentinelLink> links;
 
-    /** The Sentinels carry the login and the database of the servers that they watch. */
-    SentinelTopology(final TargetConfig config, final List<RedisServer> sentinels, final String name) {
+    /** A question stays open over several reads, so that a silent Sentinel does not delay the others. */
+    private final Map<SentinelLink, CompletableFuture<View>> questions = new LinkedHashMap<>();
+
+    private final Map<SentinelLink, String> problems = new LinkedHashMap<>();
+    private @Nullable View followed;
+
+    /** {@code like} has the login and the database of the servers. */
+    SentinelTopology(final TargetConfig config, final List<RedisServer> sentinels, final RedisServer like) {
         LETTUCE_LOG.setLevel(Level.SEVERE);
-        this.sentinels = sentinels;
-        this.name = name;
-        waitAtMost(config.connectTimeout().dividedBy(sentinels.size()));
-    }
-
-    private void waitAtMost(final Duration patience) {
-        client.setOptions(ClientOptions.builder()
-                .autoReconnect(false)
-                .socketOptions(SocketOptions.builder().connectTimeout(patience).build())
-                .sslOptions(LettuceSetup.sslOptions(sentinels.get(0).tls()))
-                .build());
+        this.connectTimeout = config.connectTimeout();
+        this.like = like;
+        this.links = sentinels.stream()
+                .map(sentinel -> new SentinelLink(client, sentinel, like, config.path()))
+                .toList();
+        client.setOptions(LettuceSetup.forQuestions(like.tls(), connectTimeout));
     }
 
     @Override
-    public List<Shard> connect() throws TargetException {
-        final List<String> problems = new ArrayList<>();
-        for (final RedisServer sentinel : sentinels) {
-            try {
-                final List<Shard> shards = read(Set.of());
-                waitAtMost(PATIENCE);
-                return shards;
-            } catch (final RedisException e) {
-                final String cause = LettuceCall.text(e);
-                problems.add("cannot use the Sentinel " + sentinel.address() + ": "
-                        + (cause.startsWith("ERR unknown command") ? "it is no Sentinel: use redis://" : cause));
-            }
+    public List<Shard> connect() throws TargetException, InterruptedException {
+        final long deadlineNs =
+                System.nanoTime() + connectTimeout.plus(PATIENCE).toNanos();
+        askAll();
+        while (followed == null && !questions.isEmpty() && deadlineNs - System.nanoTime() > 0) {
+            follow(answers(PATIENCE));
         }
-        throw new TargetException(String.join("; ", problems), null);
+        if (followed == null) {
+            throw new TargetException(
+                    problems.isEmpty()
+                            ? "no Sentinel has answered in time: check the addresses"
+                            : String.join("; ", problems.values()),
+                    null);
+        }
+        client.setOptions(LettuceSetup.forQuestions(like.tls(), PATIENCE));
+        return List.of(followed.shard());
     }
 
     @Override
     public List<Shard> read(final Set<String> silent) {
+        askAll();
         try {
-            if (connection == null) {
-                connection = dial(sentinels.get(current));
-                connection.setTimeout(PATIENCE);
+            follow(answers(PERIOD));
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (problems.size() == links.size()) {
+            throw new RedisException(String.join("; ", problems.values()));
+        }
+        return List.of(Objects.requireNonNull(followed).shard());
+    }
+
+    private void askAll() {
+        for (final SentinelLink link : links) {
+            if (!questions.containsKey(link)) {
+                questions.put(link, CompletableFuture.supplyAsync(link::read, askers));
             }
-            return List.of(shard(connection.sync()));
-        } catch (final RedisException e) {
-            if (connection != null) {
-                connection.close();
-                connection = null;
-            }
-            current = (current + 1) % sentinels.size();
-            throw e;
         }
     }
 
-    /** Many Sentinels want no login although their servers do, and refuse one. */
-    private StatefulRedisSentinelConnection<String, String> dial(final RedisServer sentinel) {
-        try {
-            return dial(sentinel, null, null, null);
-        } catch (final RedisException e) {
-            if (!LettuceCall.text(e).startsWith("NOAUTH")) {
-                throw e;
+    /** Returns the views that come in time. */
+    private List<View> answers(final Duration patience) throws InterruptedException {
+        final long deadlineNs = System.nanoTime() + patience.toNanos();
+        final List<View> views = new ArrayList<>();
+        for (final Map.Entry<SentinelLink, CompletableFuture<View>> question :
+                new LinkedHashMap<>(questions).entrySet()) {
+            final SentinelLink link = question.getKey();
+            try {
+                views.add(question.getValue().get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS));
+                problems.remove(link);
+            } catch (final ExecutionException e) {
+                problems.put(link, LettuceCall.text(e));
+            } catch (final TimeoutException e) {
+                continue;
             }
-            return dial(sentinel, sentinel.user(), sentinel.password(), sentinel.passwordFile());
+            questions.remove(link);
         }
+        return views;
     }
 
-    private StatefulRedisSentinelConnection<String, String> dial(
-            final RedisServer sentinel,
-            final @Nullable String user,
-            final @Nullable String password,
-            final @Nullable Path passwordFile) {
-        return client.connectSentinel(LettuceSetup.uri(
-                new RedisServer(sentinel.host(), sentinel.port(), user, password, sentinel.tls(), 0, passwordFile),
-                client.getOptions().getSocketOptions().getConnectTimeout()));
-    }
-
-    private Shard shard(final RedisSentinelCommands<String, String> sentinel) {
-        if (!(sentinel.getMasterAddrByName(name) instanceof InetSocketAddress primary)) {
-            throw new RedisException("it watches no primary named " + name + ": end the URL with one of "
-                    + sentinel.masters().stream().map(each -> each.get("name")).toList());
+    /** Goes back to an older epoch only if all have answered: Sentinels that lose their files begin again at 0. */
+    private void follow(final List<View> views) {
+        final View newest =
+                views.stream().max(Comparator.comparingLong(View::epoch)).orElse(null);
+        if (newest != null
+                && (followed == null || newest.epoch() >= followed.epoch() || views.size() == links.size())) {
+            followed = newest;
         }
-        final List<RedisServer> replicas = new ArrayList<>();
-        for (final Map<String, String> replica : sentinel.replicas(name)) {
-            // Further flags say that it is down, or is being promoted.
-            if ("slave".equals(replica.get("flags"))) {
-                replicas.add(
-                        server(replica.getOrDefault("ip", ""), Integer.parseInt(replica.getOrDefault("port", ""))));
-            }
-        }
-        final BitSet slots = new BitSet();
-        slots.set(0, SlotHash.SLOT_COUNT);
-        return new Shard(server(primary.getHostString(), primary.getPort()), replicas, slots);
-    }
-
-    private RedisServer server(final String host, final int port) {
-        return RedisTarget.at(host, port, sentinels.get(0));
     }
 
     @Override
@@ -145,6 +142,7 @@ final class SentinelTopology implements Topology {
 
     @Override
     public void close() {
+        askers.shutdownNow();
         LettuceSetup.shutDown(client, resources);
     }
 }

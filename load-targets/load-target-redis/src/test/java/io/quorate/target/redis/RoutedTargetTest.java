@@ -22,6 +22,7 @@ import io.quorate.testkit.contract.target.TargetCaller;
 import io.quorate.testkit.server.RedisCluster;
 import io.quorate.testkit.server.RedisServers;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -281,6 +282,65 @@ class RoutedTargetTest {
             assertRefused("leave out replica-reads", SENTINEL, "main", Map.of("replica-reads", "true"), watcher);
             assertThrows(IllegalArgumentException.class, () -> connect(SENTINEL, "", Map.of(), watcher));
             assertThrows(IllegalArgumentException.class, () -> connect(CLUSTER, "2", Map.of(), watcher));
+        }
+    }
+
+    @Test
+    void shouldDialThePreferredEndpointWhenAClusterHasOne() throws Exception {
+        try (RedisCluster cluster = RedisCluster.start(temp, 2, 0, "--cluster-announce-hostname", "localhost")) {
+            final String ip = cluster.address(0);
+            final String name = ip.replace("127.0.0.1", "localhost");
+            for (final List<String> row : List.of(
+                    List.of("ip", name, ip), List.of("hostname", ip, name), List.of("unknown-endpoint", name, name))) {
+                RedisServers.call(cluster.node(0), "CONFIG SET cluster-preferred-endpoint-type " + row.get(0));
+                new TargetCaller(connect(CLUSTER, "", Map.of(), row.get(1)), TIMEOUT)
+                        .get(KEY)
+                        .assertOutcome(Outcome.ABSENT);
+                assertHeard("GET " + row.get(2));
+            }
+        }
+    }
+
+    /** The two Sentinels never meet, as on the two sides of a partition. */
+    @Test
+    void shouldFollowTheNewestEpochWhenASentinelStillNamesTheOldPrimary() throws Exception {
+        try (TestRedis old = TestRedis.start();
+                TestRedis next = TestRedis.start();
+                ServerProcess isolated = TestSentinel.start(temp, old.address());
+                ServerProcess majority = TestSentinel.start(temp, next.address(), "sentinel config-epoch main 1")) {
+            majority.pause();
+            final Target target = connect(
+                    SENTINEL,
+                    "main",
+                    Map.of(),
+                    isolated.addresses().get(0),
+                    majority.addresses().get(0));
+            majority.resume();
+
+            assertEquals(next.address(), newPrimaries.poll(2, TimeUnit.MINUTES));
+            new TargetCaller(target, TIMEOUT).put(KEY, VALUE).assertOutcome(Outcome.OK);
+            assertHeard("PUT " + next.address());
+        }
+    }
+
+    @Test
+    void shouldLogInAndCheckTheRoleWhenASentinelHasItsOwnUser() throws Exception {
+        try (ServerProcess server = RedisServers.start(temp);
+                ServerProcess sentinel = TestSentinel.start(
+                        temp, server.addresses().get(0), "user default off", "user ann on >watch +@all")) {
+            final String watcher = sentinel.addresses().get(0);
+            final Map<String, String> login = Map.of(
+                    "sentinel-user",
+                    "ann",
+                    "sentinel-password-file",
+                    Files.writeString(temp.resolve("word"), "watch\n").toString());
+            assertRefused("sentinel-password-file", SENTINEL, "main", Map.of(), watcher);
+            new TargetCaller(connect(SENTINEL, "main", login, watcher), TIMEOUT)
+                    .put(KEY, VALUE)
+                    .assertOutcome(Outcome.OK);
+
+            RedisServers.call(server, "REPLICAOF " + watcher.replace(':', ' '));
+            assertRefused("which is a replica", SENTINEL, "main", login, watcher);
         }
     }
 }
