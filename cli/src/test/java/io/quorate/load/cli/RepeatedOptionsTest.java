@@ -48,6 +48,7 @@ class RepeatedOptionsTest {
             "out",
             "progress",
             "at",
+            "overwrite",
             "metrics-listen",
             "start-at",
             "meet",
@@ -277,7 +278,8 @@ class RepeatedOptionsTest {
         }
         final Path yaml = Files.writeString(temp.resolve("x.yaml"), first.out());
         final Path json = Files.writeString(temp.resolve("x.json"), json(yaml, options(command)));
-        isJson ^= true;
+        // A run folder alone may not set these.
+        isJson = !isJson && !first.out().matches("(?sm).*^(plugin-path|data|trace|token-file|redis-password-file):.*");
         final Called again = callBare(command, List.of("--config=" + (isJson ? json : yaml), "--print-config"));
         assertEquals(ExitCode.OK, again.exitCode(), () -> again.err() + first.out());
         assertEquals(first.out(), again.out());

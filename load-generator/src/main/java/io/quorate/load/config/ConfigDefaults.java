@@ -131,6 +131,22 @@ public final class ConfigDefaults implements IDefaultValueProvider {
         return ycsb == null ? null : ycsb.remarks();
     }
 
+    /**
+     * {@return whether a run folder chooses both the target and a trace that its run has not replayed} It could then
+     * have the keys in any file of this machine sent to its author.
+     *
+     * @param command after its arguments were parsed
+     * @param digest of the trace that was read
+     */
+    public static boolean namesUnknownTrace(final CommandSpec command, final String digest) {
+        return command.defaultValueProvider() instanceof ConfigDefaults defaults
+                && defaults.config != null
+                && defaults.config.recorded("trace") != null
+                && !defaults.config.traceDigest().equals(digest)
+                && !defaults.isTyped("trace")
+                && !defaults.isTyped("target");
+    }
+
     /** A workload file on the command line comes before the configuration file, and one that this names comes after it. */
     private @Nullable WorkloadDefaults workload() {
         if (workload != null) {
@@ -144,7 +160,7 @@ public final class ConfigDefaults implements IDefaultValueProvider {
         final String name =
                 typed != null ? typed : String.join(",", Objects.requireNonNullElse(configValues(option), List.of()));
         if (YcsbWorkload.isFile(name)) {
-            final Predicate<String> isTyped = other -> known.get(other) != null && isGiven(known.get(other));
+            final Predicate<String> isTyped = this::isTyped;
             final Predicate<String> isChosen =
                     isTyped.or(other -> known.get(other) != null && configValues(known.get(other)) != null);
             workload = new WorkloadDefaults(command, name, typed == null ? isChosen : isTyped, isChosen);
@@ -174,6 +190,10 @@ public final class ConfigDefaults implements IDefaultValueProvider {
             } catch (final ConfigException e) {
                 throw new ParameterException(command, ConfigNames.CONFIG + "=" + file + ": " + e.getMessage(), e);
             }
+            final String problem = RecordedOptions.problem(read::recorded, this::isTyped);
+            if (problem != null) {
+                throw new ParameterException(command, ConfigNames.CONFIG + "=" + file + ": " + problem);
+            }
             config = read;
         }
         return read;
@@ -194,6 +214,11 @@ public final class ConfigDefaults implements IDefaultValueProvider {
     /** So that nothing in it stands for a variable. */
     private static String literal(final String text) {
         return text.replace("$", "$$");
+    }
+
+    private boolean isTyped(final String name) {
+        final OptionSpec option = known.get(name);
+        return option != null && isGiven(option);
     }
 
     private boolean isGiven(final OptionSpec option) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +30,15 @@ public final class ConfigFile {
     private static final Set<String> GROUPS_OF_ANY = Set.of("load", "client");
     private static final String MIX = "mix";
 
+    /** The name counts too, since the author of a run folder can leave out the schema. */
+    private static final Pattern RESULTS = Pattern.compile("(?i)(^|[/\\\\])(run|search|sweep)\\.json$");
+
     private final ConfigSource source;
     private final Set<String> known;
     private final Set<String> skipped;
     private final Map<String, Value> values = new LinkedHashMap<>();
+    private boolean isRecorded;
+    private String traceDigest = "";
 
     /** A value with its line, for messages. */
     private record Value(List<String> texts, int line) {}
@@ -41,6 +47,7 @@ public final class ConfigFile {
         this.source = source;
         this.known = known;
         this.skipped = skipped;
+        this.isRecorded = RESULTS.matcher(source.name()).find();
     }
 
     /**
@@ -58,7 +65,8 @@ public final class ConfigFile {
 
     static ConfigFile of(final ConfigSource source, final Set<String> known, final Set<String> skipped) {
         final ConfigFile config = new ConfigFile(source, known, skipped);
-        final ConfigTree root = source.isJson() ? JsonTree.read(source) : YamlTree.read(source);
+        final ConfigTree root =
+                source.isJson() ? JsonTree.read(source, () -> config.isRecorded = true) : YamlTree.read(source);
         if (root instanceof ConfigTree.Members top) {
             top.members().forEach((key, value) -> config.entry("", key, value));
         } else if (!(root instanceof ConfigTree.Nothing)) {
@@ -72,6 +80,18 @@ public final class ConfigFile {
         final Map<String, List<String>> all = new LinkedHashMap<>();
         values.forEach((name, value) -> all.put(name, value.texts()));
         return Collections.unmodifiableMap(all);
+    }
+
+    /** The value of an option if the file is a run's; otherwise null. */
+    @Nullable
+    String recorded(final String option) {
+        final Value value = values.get(option);
+        return value == null || !isRecorded ? null : String.join(",", value.texts());
+    }
+
+    /** Empty if the file has none. */
+    String traceDigest() {
+        return traceDigest;
     }
 
     /** For example {@code x.yaml:3}; null if the file does not set it. */
@@ -114,6 +134,18 @@ public final class ConfigFile {
             throw source.bad(
                     tree.line(),
                     "a file may not run commands: remove \"" + key + "\", and pass --at on the command line");
+        }
+        if (option.equals(ConfigNames.OVERWRITE)) {
+            throw source.bad(
+                    tree.line(),
+                    "a file may not allow a load to destroy data: remove \"" + key
+                            + "\", and pass --overwrite on the command line");
+        }
+        if (isRecorded && RecordedOptions.IGNORED.contains(option)) {
+            return;
+        }
+        if (option.equals(LaterOptions.TRACE_DIGEST) && tree instanceof ConfigTree.Text digest) {
+            traceDigest = digest.text();
         }
         if (!known.contains(option)) {
             if (skipped.contains(option)) {

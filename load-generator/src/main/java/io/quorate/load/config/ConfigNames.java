@@ -14,6 +14,9 @@ final class ConfigNames {
     /** It runs a shell command, so opening somebody's file or run folder must never set it. */
     static final String AT = "at";
 
+    /** It allows a load to destroy data, on whatever target the file is used with later. */
+    static final String OVERWRITE = "overwrite";
+
     private static final String PREFIX = "--";
 
     /** They say what to do with a configuration, or how to show what happens. */
@@ -33,6 +36,7 @@ final class ConfigNames {
                     && !option.usageHelp()
                     && !option.versionHelp()
                     && !name.equals(AT)
+                    && !name.equals(OVERWRITE)
                     && !NEVER.contains(name)) {
                 all.put(name, option);
             }

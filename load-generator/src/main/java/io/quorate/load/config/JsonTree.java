@@ -27,7 +27,8 @@ final class JsonTree {
 
     private JsonTree() {}
 
-    static ConfigTree read(final ConfigSource source) {
+    /** Tells {@code onResults} if the file is a run's. */
+    static ConfigTree read(final ConfigSource source, final Runnable onResults) {
         final JsonElement root;
         try {
             root = JsonParser.parseString(source.text());
@@ -38,6 +39,7 @@ final class JsonTree {
                 && object.get("schema") instanceof JsonPrimitive schema
                 && schema.getAsString().startsWith(RESULTS)) {
             if (object.get("config") instanceof JsonObject config) {
+                onResults.run();
                 addUnrecorded(config);
                 return tree(source, config, 0);
             }

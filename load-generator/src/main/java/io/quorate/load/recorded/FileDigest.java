@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FileDigest(long bytes, String sha256) {
 
+    private static final Pattern OWN_FILE = Pattern.compile("\\w[^/\\\\:\\x00]*(/\\w[^/\\\\:\\x00]*){0,3}");
     private static final String FILES = "files";
     private static final String SHA256 = "sha256";
     private static final int BUFFER_BYTES = 1 << 16;
@@ -64,6 +66,10 @@ public record FileDigest(long bytes, String sha256) {
             return;
         }
         for (final Map.Entry<String, JsonElement> told : files.getAsJsonObject().entrySet()) {
+            if (!OWN_FILE.matcher(told.getKey()).matches()) {
+                // A run folder may not have other files of this machine read.
+                continue;
+            }
             final Path file = folder.resolve(told.getKey());
             if (Files.isRegularFile(file) && told.getValue().isJsonObject()) {
                 requireUnchanged(file, told.getValue().getAsJsonObject().get(SHA256));

@@ -147,10 +147,10 @@ class PluginTargetTest {
         assertGood(load("", "--seed=7", "--loaded"));
 
         final String run = temp.resolve("run").toString();
-        final Cli.Result wrong = Cli.run("verify", run);
+        final Cli.Result wrong = Cli.run("verify", "--plugin-path=" + jar, run);
         assertEquals(ExitCode.CANNOT_CONNECT, wrong.exitCode(), wrong.toString());
         assertTrue(wrong.err().contains("refuses this password"), wrong.err());
-        final Cli.Result verified = Cli.run("verify", "--target=" + LOGIN + server, run);
+        final Cli.Result verified = Cli.run("verify", "--plugin-path=" + jar, "--target=" + LOGIN + server, run);
         assertEquals(ExitCode.OK, verified.exitCode(), verified.toString());
         assertTrue(verified.out().contains("100 keys read back"), verified.out());
         assertNoPassword(verified);

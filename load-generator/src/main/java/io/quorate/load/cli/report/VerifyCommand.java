@@ -16,6 +16,7 @@ import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.TargetOpener;
+import io.quorate.load.config.RecordedOptions;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Workload;
@@ -80,13 +81,11 @@ public final class VerifyCommand implements Callable<Integer> {
             paramLabel = "HOST:PORT,...",
             description =
                     "Servers to connect to, separated by commas, or a URL: see 'quorate targets' (default: those of"
-                            + " the run). Required if the URL of the run had a password, which the run folder does not"
-                            + " keep.")
+                            + " the run). Required if the run had a password or a token.")
     private @Nullable String target;
 
-    /** As with the client. */
+    /** Never those of the run: its folder is data. */
     @Mixin
-    @SuppressWarnings("UnusedVariable")
     private PluginOptions plugins;
 
     @Parameters(paramLabel = "RUN", description = "Run folder.")
@@ -97,9 +96,6 @@ public final class VerifyCommand implements Callable<Integer> {
     private static final class Options {
         @Mixin
         private ClientOptions client;
-
-        @Mixin
-        private PluginOptions plugins;
     }
 
     @Override
@@ -108,9 +104,14 @@ public final class VerifyCommand implements Callable<Integer> {
         final ReadBack judge = judge(saved);
         final Workload workload = workload(judge);
         final IntPredicate isChosen = own(saved.option("shard"));
+        final String problem =
+                RecordedOptions.secretProblem(saved::option, spec.commandLine().getParseResult()::hasMatchedOption);
+        if (problem != null) {
+            throw new UsageError(spec, run + ": " + problem);
+        }
         final Options options = new Options();
         saved.fill(spec, options, () -> options.client.check());
-        final TargetName servers = servers(saved, options.plugins);
+        final TargetName servers = servers(saved);
         final long startNs = System.nanoTime();
         final TargetOpener opener = new TargetOpener(spec, options.client, KeyReader.CONCURRENCY, line -> {});
         try (Target connected = opener.open(servers, workload)) {
@@ -187,16 +188,16 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private TargetName servers(final SavedRun saved, final PluginOptions options) {
+    private TargetName servers(final SavedRun saved) {
         if (target != null) {
-            return TargetName.ofServers(spec, target, options);
+            return TargetName.ofServers(spec, target, plugins);
         }
         final String of = saved.option("target");
         if (of == null || GONE.contains(of)) {
             throw new UsageError(
                     spec, "the nodes of the run stopped with it: pass the servers that hold its keys with --target");
         }
-        return TargetName.ofServers(spec, of, options);
+        return TargetName.ofServers(spec, of, plugins);
     }
 
     private int report(final ReadBack judge, final KeyReader reader, final @Nullable String mix, final long tookNs) {

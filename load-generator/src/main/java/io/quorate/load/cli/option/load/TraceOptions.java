@@ -2,6 +2,7 @@ package io.quorate.load.cli.option.load;
 
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.ConfigDefaults;
 import io.quorate.load.config.ResolvedConfig;
 import io.quorate.load.file.FileNames;
 import io.quorate.load.trace.Trace;
@@ -36,8 +37,8 @@ public final class TraceOptions {
             paramLabel = "FILE",
             description = "Replay recorded traffic, with its own keys: Twitter's or CacheLib's CSV, the output of"
                     + " redis-cli MONITOR, or a CSV file of time,op,key,size; plain, gzip or zstd. It runs at the"
-                    + " recorded times, or in order at --rate; by default to its end and without a warm-up. It"
-                    + " overwrites and deletes the keys that the trace names.")
+                    + " recorded times, or in order at --rate; by default to its end and without a warm-up. If it"
+                    + " would change values that no load has written, its keys get a prefix.")
     private @Nullable String file;
 
     @Option(
@@ -116,6 +117,12 @@ public final class TraceOptions {
                     Runtime.getRuntime().maxMemory());
         } catch (final TraceException | IllegalArgumentException e) {
             throw new UsageError(spec, "--trace=" + file + ": " + e.getMessage(), e);
+        }
+        if (options.target().isLasting() && ConfigDefaults.namesUnknownTrace(command(), trace.digest())) {
+            throw new UsageError(
+                    spec,
+                    "the run folder names the trace " + file + ", but its run had other operations: to send them to "
+                            + options.target().text() + ", name the file by --trace");
         }
         if (isTimed() && !trace.hasTimes()) {
             throw new UsageError(spec, "--trace=" + file + " has no column with times: replay it with --rate");
