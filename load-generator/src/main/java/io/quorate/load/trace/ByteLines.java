@@ -13,6 +13,10 @@ final class ByteLines {
     /** MONITOR shows whole values, with up to four characters for a byte. */
     private static final int LONGEST_MEBIBYTES = 16;
 
+    /** A replay has several cursors, each with a line of its own. */
+    private static final int MEBIBYTES_IN_HEAP =
+            (int) Math.max(1, Math.min(LONGEST_MEBIBYTES, (Runtime.getRuntime().maxMemory() >> 20) / 32));
+
     private static final int FIRST_BYTES = 1 << 15;
     private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
@@ -76,11 +80,12 @@ final class ByteLines {
             next = 0;
         }
         if (filled == bytes.length) {
-            if (filled >= LONGEST_MEBIBYTES << 20) {
-                throw new TraceException(
-                        "line " + (number + 1) + " is longer than " + LONGEST_MEBIBYTES + " MiB: remove it");
+            if (filled >= MEBIBYTES_IN_HEAP << 20) {
+                throw new TraceException("line " + (number + 1) + " is longer than " + MEBIBYTES_IN_HEAP
+                        + " MiB: remove it"
+                        + (MEBIBYTES_IN_HEAP < LONGEST_MEBIBYTES ? ", or raise -Xmx in QUORATE_JAVA_OPTS" : ""));
             }
-            bytes = Arrays.copyOf(bytes, 2 * filled);
+            bytes = Arrays.copyOf(bytes, Math.min(2 * filled, MEBIBYTES_IN_HEAP << 20));
         }
         final int count = in.read(bytes, filled, bytes.length - filled);
         filled += Math.max(0, count);

@@ -14,7 +14,11 @@ import java.util.Arrays;
 final class Cells {
 
     private static final int FIRST_CELLS = 16;
+    /** As many as a spreadsheet has. */
+    private static final int MOST_CELLS = 16_384;
+
     private static final int LONGEST_SHOWN = 40;
+    private static final int LONGEST_TEXT = 256;
     private static final int DECIMAL = 10;
     /** What DOS programs end a file with. */
     private static final byte END_MARK = 0x1a;
@@ -35,6 +39,9 @@ final class Cells {
         count = 0;
         int at = from;
         for (int cell = 0; at < to; cell++, at++) {
+            if (cell == MOST_CELLS) {
+                throw new TraceException("it has more than " + MOST_CELLS + " columns");
+            }
             if (cell == starts.length) {
                 starts = Arrays.copyOf(starts, 2 * cell);
                 ends = Arrays.copyOf(ends, 2 * cell);
@@ -148,8 +155,12 @@ final class Cells {
         return (int) number;
     }
 
+    /** Its start, which is enough for a name or a message. */
     String text(final int cell) {
-        return isEmpty(cell) ? "" : new String(bytes, starts[cell], ends[cell] - starts[cell], StandardCharsets.UTF_8);
+        return isEmpty(cell)
+                ? ""
+                : new String(
+                        bytes, starts[cell], Math.min(LONGEST_TEXT, ends[cell] - starts[cell]), StandardCharsets.UTF_8);
     }
 
     /** For a message. */

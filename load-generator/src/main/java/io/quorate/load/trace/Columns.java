@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,8 @@ record Columns(
     static final String PLAIN = "csv";
     static final String TWITTER = "twitter";
     static final String CACHELIB = "cachelib";
+    static final String WANTED = "it needs the columns op (or operation, command, cmd) and key, and may have time,"
+            + " size, ttl, key_size and op_count; rename its columns";
 
     private static final Set<String> TIMES = Set.of("time", "timestamp", "ts", "optime", "datetime");
     private static final Map<String, Long> UNITS = Map.of(
@@ -51,6 +54,18 @@ record Columns(
 
     /** Reads a header; null if the line is none. */
     static @Nullable Columns ofHeader(final Cells cells) {
+        final Columns columns = named(names(cells));
+        return columns.operation == NONE || columns.key == NONE ? null : columns;
+    }
+
+    /** How many cells of a line are the name of a column. */
+    static long knownNames(final Cells cells) {
+        return IntStream.range(0, cells.count())
+                .filter(named(names(cells))::uses)
+                .count();
+    }
+
+    private static List<String> names(final Cells cells) {
         final List<String> names = new ArrayList<>();
         for (int i = 0; i < cells.count(); i++) {
             names.add(cells.text(i)
@@ -58,8 +73,7 @@ record Columns(
                     .replaceAll("[µμ]", "u")
                     .replaceAll("[^a-z0-9]", ""));
         }
-        final Columns columns = named(names);
-        return columns.operation == NONE || columns.key == NONE ? null : columns;
+        return names;
     }
 
     /** Tells the format by where a line has words and numbers; null if it fits none. */

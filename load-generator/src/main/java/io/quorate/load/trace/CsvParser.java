@@ -8,7 +8,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 final class CsvParser implements LineParser {
 
     private static final int MOST_VALUE_BYTES = 512 << 20;
-    private static final int MOST_REPEATS = 100_000_000;
+    private static final int MOST_REPEATS = 1_000_000;
     private static final Long2ObjectHashMap<Action> ACTIONS = new Long2ObjectHashMap<>();
 
     static {

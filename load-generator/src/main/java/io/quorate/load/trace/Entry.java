@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Entry {
 
     static final int LONGEST_KEY = 65_535;
+    static final String DATABASE = "quorate-db";
 
     private static final int LONGEST_NAME = 32;
     private static final int FIRST_KEY_BYTES = 256;
@@ -31,6 +32,8 @@ final class Entry {
     long ttlMs;
 
     private final byte[] name = new byte[LONGEST_NAME];
+    private final byte[] database = Arrays.copyOf(DATABASE.getBytes(StandardCharsets.US_ASCII), LONGEST_NAME);
+    private int databaseLength;
     private int nameLength;
     private long nameCode;
     private byte[] keyBytes = new byte[FIRST_KEY_BYTES];
@@ -61,11 +64,19 @@ final class Entry {
         repeats = 1;
         ttlMs = 0;
         keys = 0;
+        databaseLength = 0;
+    }
+
+    /** Gives the keys of this line the prefix of a database, whose number has these digits. */
+    void inDatabase(final byte[] bytes, final int from, final int to) {
+        System.arraycopy(bytes, from, database, DATABASE.length(), to - from);
+        databaseLength = DATABASE.length() + to - from + 1;
+        database[databaseLength - 1] = ':';
     }
 
     /** Adds a key, with dots at its end if it is shorter than {@code leastLength}. */
     void addKey(final byte[] bytes, final int from, final int to, final int leastLength, final int size) {
-        final int length = Math.max(to - from, leastLength);
+        final int length = databaseLength + Math.max(to - from, leastLength);
         if (to == from) {
             throw new TraceException("the key is empty");
         }
@@ -80,8 +91,9 @@ final class Entry {
         if (start + length > keyBytes.length) {
             keyBytes = Arrays.copyOf(keyBytes, 2 * (start + length));
         }
-        System.arraycopy(bytes, from, keyBytes, start, to - from);
-        Arrays.fill(keyBytes, start + to - from, start + length, PADDING);
+        System.arraycopy(database, 0, keyBytes, start, databaseLength);
+        System.arraycopy(bytes, from, keyBytes, start + databaseLength, to - from);
+        Arrays.fill(keyBytes, start + databaseLength + to - from, start + length, PADDING);
         keyEnds[keys] = start + length;
         sizes[keys++] = size;
     }

@@ -13,6 +13,7 @@ final class Formats {
     static final String FIX = "a trace is Twitter's or CacheLib's CSV, the output of redis-cli MONITOR, or a CSV file"
             + " with the columns time,op,key,size";
 
+    private static final int MOST_SHOWN = 20;
     private static final String SEPARATORS = ",;\t| ";
 
     /**
@@ -28,9 +29,9 @@ final class Formats {
     /** Returns null if the line is neither a header nor an operation. */
     static @Nullable Found of(final ByteLines line, final Consumer<String> notes) {
         if (MonitorParser.fits(line)) {
-            return new Found(new MonitorParser(), false);
+            return new Found(new MonitorParser(notes), false);
         }
-        final boolean isComment = line.start() < line.end() && line.bytes()[line.start()] == '#';
+        final boolean isComment = isComment(line);
         for (final byte separator : SEPARATORS.getBytes(StandardCharsets.US_ASCII)) {
             final Cells cells = split(line, separator);
             // Too many sentences have the words "key" and "operation".
@@ -50,6 +51,29 @@ final class Formats {
         return null;
     }
 
+    /** Whether a line that {@link #of} does not know names columns, so that their order must not be guessed. */
+    static boolean looksLikeHeader(final ByteLines line) {
+        for (final byte separator : SEPARATORS.getBytes(StandardCharsets.US_ASCII)) {
+            final Cells cells = split(line, separator);
+            if (cells == null || (isComment(line) && separator == ' ')) {
+                continue;
+            }
+            final long names = IntStream.range(0, cells.count())
+                    .filter(cell -> !cells.isEmpty(cell) && !cells.isNumeric(cell))
+                    .count();
+            final boolean isAllNames =
+                    names >= 3 && IntStream.range(0, cells.count()).noneMatch(cells::isNumeric);
+            if (Columns.knownNames(cells) >= 2 || (isAllNames && separator != ' ' && !isComment(line))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isComment(final ByteLines line) {
+        return line.start() < line.end() && line.bytes()[line.start()] == '#';
+    }
+
     private static @Nullable Cells split(final ByteLines line, final byte separator) {
         final byte[] copy = Arrays.copyOfRange(line.bytes(), line.start(), line.end());
         final Cells cells = new Cells(separator);
@@ -66,6 +90,7 @@ final class Formats {
     private static void noteUnused(final Columns columns, final Cells header, final Consumer<String> notes) {
         final List<String> unused = IntStream.range(0, header.count())
                 .filter(column -> !columns.uses(column) && !header.isEmpty(column))
+                .limit(MOST_SHOWN)
                 .mapToObj(header::shown)
                 .toList();
         if (columns.format().equals(Columns.PLAIN) && !unused.isEmpty()) {

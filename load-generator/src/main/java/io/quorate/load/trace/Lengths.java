@@ -3,6 +3,10 @@ package io.quorate.load.trace;
 /** The lengths of keys or values in a trace. <b>Threads.</b> Any, once the trace has been scanned. <b>Units.</b> Bytes. */
 public final class Lengths {
 
+    /** By the number of leading zeros, so the greatest come first. */
+    private final long[] counts = new long[Integer.SIZE + 1];
+
+    private final int[] maxima = new int[Integer.SIZE + 1];
     private long count;
     private long unknown;
     private long sum;
@@ -19,6 +23,9 @@ public final class Lengths {
         }
         count++;
         sum += length;
+        final int bucket = Integer.numberOfLeadingZeros(length);
+        counts[bucket]++;
+        maxima[bucket] = Math.max(maxima[bucket], length);
         min = Math.min(min, length);
         if (length > max) {
             max = length;
@@ -39,6 +46,22 @@ public final class Lengths {
     /** {@return the sum of all that it tells} */
     public long sum() {
         return sum;
+    }
+
+    /**
+     * {@return the sum of the greatest lengths, or up to twice as much}
+     *
+     * @param most how many to add up
+     */
+    public long sumOfGreatest(final int most) {
+        long total = 0;
+        long left = most;
+        for (int bucket = 0; bucket < counts.length; bucket++) {
+            final long taken = Math.min(left, counts[bucket]);
+            total += taken * maxima[bucket];
+            left -= taken;
+        }
+        return total;
     }
 
     /** {@return the least; {@link Integer#MAX_VALUE} if there is none} */

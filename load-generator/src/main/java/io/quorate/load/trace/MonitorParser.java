@@ -3,6 +3,7 @@ package io.quorate.load.trace;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -16,6 +17,7 @@ final class MonitorParser implements LineParser {
     private static final Pattern START = Pattern.compile("\\+?[0-9]+\\.[0-9]+ \\[[0-9]+ .*", Pattern.DOTALL);
     private static final int LONGEST_START = 64;
     private static final int FIRST_ARGUMENTS = 8;
+    private static final int MOST_ARGUMENTS = 100_000;
     private static final int DECIMAL = 10;
     private static final int HEX = 16;
     private static final int MOST_DIGITS = 15;
@@ -60,6 +62,14 @@ final class MonitorParser implements LineParser {
     /** With the command's name. */
     private int count;
 
+    private final Consumer<String> notes;
+    private long firstDatabase = -1;
+    private boolean hasOtherDatabases;
+
+    MonitorParser(final Consumer<String> notes) {
+        this.notes = notes;
+    }
+
     /** Whether the line is of this format. */
     static boolean fits(final ByteLines line) {
         final int length = Math.min(LONGEST_START, line.end() - line.start());
@@ -101,12 +111,36 @@ final class MonitorParser implements LineParser {
         into.timeNs = timeNs;
         final Command command = COMMANDS.get(into.nameCode());
         if (command != null && count > command.leastArguments) {
+            if (count > MOST_ARGUMENTS + 1) {
+                throw new TraceException(
+                        command + " has " + (count - 1) + " arguments, and can have " + MOST_ARGUMENTS);
+            }
+            readDatabase(find('[', from, to) + 1, to, into);
             read(command, into);
         } else if (command != null) {
             throw new TraceException(
                     command + " has " + (count - 1) + " arguments, and needs " + command.leastArguments);
         }
         return true;
+    }
+
+    /** A target has one key space, in which equal keys of two databases must not meet. */
+    private void readDatabase(final int from, final int lineEnd, final Entry into) {
+        final int to = find(' ', from, lineEnd);
+        final long database = from < to ? digits(from, to) : -1;
+        if (database < 0) {
+            throw new TraceException("the brackets do not begin with the number of a database");
+        }
+        if (firstDatabase < 0) {
+            firstDatabase = database;
+        } else if (database != firstDatabase) {
+            into.inDatabase(bytes, from, to);
+            if (!hasOtherDatabases) {
+                hasOtherDatabases = true;
+                notes.accept("the keys of other databases than " + firstDatabase + " have a prefix, such as "
+                        + Entry.DATABASE + database + ":");
+            }
+        }
     }
 
     private boolean isBlank(final int at) {
@@ -157,14 +191,19 @@ final class MonitorParser implements LineParser {
 
     /** A positive number, or -1. */
     private long number(final int argument) {
+        final long number = digits(starts[argument], ends[argument]);
+        return number == 0 ? -1 : number;
+    }
+
+    private long digits(final int from, final int to) {
         long number = 0;
-        for (int at = starts[argument]; at < ends[argument]; at++) {
-            if (!Character.isDigit(bytes[at]) || at - starts[argument] == MOST_DIGITS) {
+        for (int at = from; at < to; at++) {
+            if (!Character.isDigit(bytes[at]) || at - from == MOST_DIGITS) {
                 return -1;
             }
             number = number * DECIMAL + (bytes[at] - '0');
         }
-        return number == 0 ? -1 : number;
+        return number;
     }
 
     /** Finds the arguments, and undoes their escapes in place. */
@@ -196,6 +235,11 @@ final class MonitorParser implements LineParser {
         }
         if (at == to) {
             throw new TraceException("a quote is not closed");
+        }
+        if (count > MOST_ARGUMENTS) {
+            // Only counted: a command that is not replayed may have any number.
+            count++;
+            return at;
         }
         if (count == starts.length) {
             starts = Arrays.copyOf(starts, 2 * count);

@@ -40,10 +40,12 @@ public final class Trace {
     private final Lengths keyLengths = new Lengths();
     private final Lengths writtenLengths = new Lengths();
     private final Lengths firstLengths = new Lengths();
+    private final Lengths multiGetKeys = new Lengths();
     private final List<String> notes = new ArrayList<>();
     private final MessageDigest digest = sha256();
     private final ByteBuffer digestBlock = ByteBuffer.allocate(DIGEST_BLOCK_BYTES);
     private @Nullable Entry current;
+    private volatile String keyPrefix = "";
     private String format = "";
     private String sha256 = "";
     private boolean hasTimes;
@@ -52,7 +54,6 @@ public final class Trace {
     private long lastNs;
     private long expiringPuts;
     private long lineOfBinaryKey;
-    private int mostKeysAtOnce;
 
     private Trace(final Path file, final long heapBytes) {
         this.file = file;
@@ -124,10 +125,12 @@ public final class Trace {
         counts.add(Objects.requireNonNull(current), 1);
         lastNs = reader.timeNs();
         seconds.add(lastNs);
-        mostKeysAtOnce = Math.max(mostKeysAtOnce, reader.keys());
+
         if (action == Action.PUT) {
             writtenLengths.add(reader.size(), reader.line());
             expiringPuts += reader.ttlMs() > 0 ? 1 : 0;
+        } else if (action == Action.MGET) {
+            multiGetKeys.add(reader.keys(), reader.line());
         }
         for (int key = 0; key < reader.keys(); key++) {
             final long hash = reader.keyHash(key);
@@ -157,7 +160,26 @@ public final class Trace {
 
     /** {@return a new cursor over its operations, which the caller closes; only the first {@link #operations} count} */
     public TraceReader read() {
-        return new TraceReader(file, entry -> {}, note -> {});
+        return new TraceReader(file, entry -> {}, note -> {}).under(keyPrefix);
+    }
+
+    /**
+     * Renames the keys for all later cursors. Call it before the first write.
+     *
+     * @param prefix ASCII, put before each key
+     */
+    public void moveUnder(final String prefix) {
+        keyPrefix = prefix;
+    }
+
+    /** {@return what stands before each key; empty if they have their recorded names} */
+    public String keyPrefix() {
+        return keyPrefix;
+    }
+
+    /** {@return the number of keys of each multi-get} */
+    public Lengths multiGetKeys() {
+        return multiGetKeys;
     }
 
     /** {@return the file} */
@@ -227,7 +249,7 @@ public final class Trace {
 
     /** {@return the most keys of one operation} */
     public int mostKeysAtOnce() {
-        return mostKeysAtOnce;
+        return Math.max(1, multiGetKeys.max());
     }
 
     /** {@return the time from its first operation to just after its last} */

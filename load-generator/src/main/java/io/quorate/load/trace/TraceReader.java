@@ -37,6 +37,7 @@ public final class TraceReader implements AutoCloseable {
     /** Whether the current line has yet to be parsed. */
     private boolean isLinePending;
 
+    private byte[] prefix = {};
     private long left;
     private int firstKey;
     private long originNs = -1;
@@ -63,11 +64,22 @@ public final class TraceReader implements AutoCloseable {
     }
 
     private static TraceException unreadable(final long line, final IOException e) {
+        if (String.valueOf(e.getMessage()).contains("Frame requires too much memory")) {
+            return new TraceException(
+                    "the file is compressed with a zstd window of more than 128 MiB: unpack it with zstd -d --long=31",
+                    e);
+        }
         return new TraceException(
                 "the file is cut off or damaged after line " + line + " ("
                         + Objects.requireNonNullElse(e.getMessage(), "unexpected end")
                         + "): fetch it again, or unpack what there is",
                 e);
+    }
+
+    /** Puts a prefix before each key. Hashes stay, and with them indices and shards. */
+    TraceReader under(final String keyPrefix) {
+        prefix = keyPrefix.getBytes(StandardCharsets.US_ASCII);
+        return this;
     }
 
     /** {@return whether there is another operation} It becomes the current one. */
@@ -143,6 +155,7 @@ public final class TraceReader implements AutoCloseable {
 
     private LineParser recognise() {
         long firstOdd = 0;
+        long unknownHeader = 0;
         while (lines.number() < MOST_TITLE_LINES && nextLine()) {
             final Formats.Found found;
             try {
@@ -151,6 +164,9 @@ public final class TraceReader implements AutoCloseable {
                 throw atLine(e, "put the right names into a first line");
             }
             if (found != null) {
+                if (unknownHeader > 0 && !found.isHeader() && found.parser() instanceof CsvParser) {
+                    break;
+                }
                 if (firstOdd > 0) {
                     notes.accept("line " + firstOdd + " is neither a header nor an operation: the trace is taken to"
                             + " begin at line " + lines.number());
@@ -158,7 +174,12 @@ public final class TraceReader implements AutoCloseable {
                 isLinePending = !found.isHeader();
                 return found.parser();
             }
+            unknownHeader = unknownHeader == 0 && Formats.looksLikeHeader(lines) ? lines.number() : unknownHeader;
             firstOdd = firstOdd == 0 && !saysNothing() ? lines.number() : firstOdd;
+        }
+        if (unknownHeader > 0) {
+            throw new TraceException(
+                    "line " + unknownHeader + " is a header that is not understood: " + Columns.WANTED);
         }
         throw new TraceException(
                 (firstOdd == 0 ? "the file has no operations" : "line " + firstOdd + " is of no known format") + "; "
@@ -192,7 +213,7 @@ public final class TraceReader implements AutoCloseable {
      * @param key 0 to {@link #keys}, exclusive
      */
     public int keyLength(final int key) {
-        return entry.keyLength(firstKey + key);
+        return prefix.length + entry.keyLength(firstKey + key);
     }
 
     /**
@@ -202,7 +223,9 @@ public final class TraceReader implements AutoCloseable {
      * @param into as long as the key
      */
     public void copyKey(final int key, final byte[] into) {
-        System.arraycopy(entry.keyBytes(), entry.keyStart(firstKey + key), into, 0, into.length);
+        System.arraycopy(prefix, 0, into, 0, prefix.length);
+        System.arraycopy(
+                entry.keyBytes(), entry.keyStart(firstKey + key), into, prefix.length, into.length - prefix.length);
     }
 
     /**
@@ -211,13 +234,14 @@ public final class TraceReader implements AutoCloseable {
      * @param key 0 to {@link #keys}, exclusive
      */
     public long keyHash(final int key) {
-        return HASHER.hashBytesToLong(entry.keyBytes(), entry.keyStart(firstKey + key), keyLength(key));
+        return HASHER.hashBytesToLong(
+                entry.keyBytes(), entry.keyStart(firstKey + key), entry.keyLength(firstKey + key));
     }
 
     /** Whether a key is printable ASCII. */
     boolean isText(final int key) {
         final int start = entry.keyStart(firstKey + key);
-        final int end = start + keyLength(key);
+        final int end = start + entry.keyLength(firstKey + key);
         for (int at = start; at < end; at++) {
             if (entry.keyBytes()[at] < ' ' || entry.keyBytes()[at] > '~') {
                 return false;

@@ -20,6 +20,7 @@ public final class PlannedOperation {
     private static final int LONGEST_KEPT_KEY = 512;
 
     private final List<PlannedOperation> parts = new ArrayList<>();
+    private final int keyBytes;
     private byte[] key;
     private byte[][] keysByLength = new byte[0][];
     private byte[] value;
@@ -34,6 +35,7 @@ public final class PlannedOperation {
     private int partCount;
 
     PlannedOperation(final int keyBytes, final int valueBytes) {
+        this.keyBytes = keyBytes;
         this.key = new byte[keyBytes];
         this.value = new byte[valueBytes];
     }
@@ -61,7 +63,7 @@ public final class PlannedOperation {
     /** Adds the get of a key to a multi-get, and returns it for its key to be written. */
     PlannedOperation addPart(final int partKeyIndex) {
         if (partCount == parts.size()) {
-            parts.add(new PlannedOperation(key.length, 0));
+            parts.add(new PlannedOperation(keyBytes, 0));
         }
         final PlannedOperation part = parts.get(partCount++);
         part.set(index, draw, OperationType.GET, partKeyIndex, 0);

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TraceReaderTest {
 
@@ -113,5 +115,36 @@ class TraceReaderTest {
                 Trace.scan(file(text.toString()), Trace.Limit.NONE, 1 << 20).keys();
         assertEquals(16, keys.oneIn());
         assertEquals(50_000, (double) keys.all(), 2_500);
+    }
+
+    private static void assertRefused(final Path file, final String start) {
+        final String message = assertThrows(TraceException.class, () -> Trace.scan(file, Trace.Limit.NONE, 1 << 20))
+                .getMessage();
+        assertTrue(message.startsWith(start), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"time,op,size,object_id", "# time,op,size,id", "Zeit;Befehl;Größe;Objekt", "ts op size id"})
+    void shouldGuessNoColumnsWhenAHeaderIsNotUnderstood(final String header) throws IOException {
+        assertRefused(
+                file("My trace\n" + header + "\n0.1,set,4096,1\n"),
+                "line 2 is a header that is not understood: it needs the columns op");
+    }
+
+    @Test
+    void shouldNameLineAndLimitWhenALineHasTooMuch() throws IOException {
+        assertRefused(file("0,set,a,1\n0,set,a" + ",".repeat(20_000) + "\n"), "line 2: it has more than 16384 columns");
+        assertRefused(file("key,op,size,op_count\na,get,1,1000001\n"), "line 2: the op_count");
+        final String arguments = " \"k\"".repeat(100_001) + "\n";
+        assertRefused(
+                file("1.0 [0 a:1] \"SADD\"" + arguments + "1.0 [0 a:1] \"MGET\"" + arguments),
+                "line 2: MGET has 100001 arguments, and can have 100000");
+    }
+
+    @Test
+    void shouldNameTheWindowWhenZstdNeedsALongOne() throws IOException {
+        // A frame with a window of 2 GiB, and one raw block of a line end.
+        final byte[] frame = HexFormat.of().parseHex("28b52ffd00a80900000a");
+        assertRefused(Files.write(temp.resolve("long"), frame), "the file is compressed with a zstd window");
     }
 }

@@ -15,6 +15,7 @@ import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
+import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
@@ -97,7 +98,7 @@ public final class TargetOpener {
     /** Every operation in flight has room for the longest value, and a plugin's client copies what it sends. */
     private void requireHeap(final TargetName name, final Workload workload) {
         if (workload.replay() != null) {
-            // Its operations share one array for their values.
+            // TraceFit knows its sizes.
             return;
         }
         final long copyBytes =
@@ -140,7 +141,14 @@ public final class TargetOpener {
         if (replay == null) {
             return;
         }
-        final String problem = TraceFit.problem(replay, target, name.text(), target instanceof QuorateTarget);
+        final String lack = TraceFit.problem(replay, target, name.text(), target instanceof QuorateTarget);
+        final String problem = lack != null
+                ? lack
+                : TraceFit.heapProblem(
+                        replay,
+                        target.promise() != Promise.NONE,
+                        maxInFlight,
+                        Runtime.getRuntime().maxMemory());
         if (problem != null) {
             throw new UsageError(spec, "--trace=" + replay.trace().file() + ": " + problem);
         }

@@ -6,13 +6,57 @@ import io.quorate.load.trace.Trace;
 import io.quorate.load.workload.Replay;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Target;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what a trace needs and a target lacks. TTLs are not among that: without them, values stay. */
 final class TraceFit {
 
+    /** The objects that generator and client keep for each key of a multi-get. */
+    private static final int BYTES_PER_PART = 1_024;
+
+    /** A client copies what it sends, into a buffer that grows by doubling. */
+    private static final int COPIES = 2;
+
+    /** The line, the value, and the buffers of a connection grow to the longest value. */
+    private static final long SHARED_COPIES = 8;
+
     private TraceFit() {}
+
+    /** Returns why the heap is too small if the largest operations are in flight together, or null. */
+    static @Nullable String heapProblem(
+            final Replay replay, final boolean keepsValues, final int inFlight, final long heapBytes) {
+        final Trace trace = replay.trace();
+        final Lengths parts = trace.multiGetKeys();
+        final long keyBytes =
+                trace.keyLengths().sumOfGreatest((int) Math.min(Integer.MAX_VALUE, parts.sumOfGreatest(inFlight)));
+        long neededBytes = parts.sumOfGreatest(inFlight) * BYTES_PER_PART + (1 + COPIES) * keyBytes;
+        long mostBytes = neededBytes;
+        String cause = "line " + parts.lineOfMax() + " has a multi-get of " + parts.max() + " keys";
+        for (final Lengths values : keepsValues ? replay.valueLengths() : List.of(trace.writtenLengths())) {
+            final long bytes =
+                    keepsValues ? COPIES * values.sumOfGreatest(inFlight) + SHARED_COPIES * values.max() : values.max();
+            neededBytes += bytes;
+            if (bytes > mostBytes) {
+                mostBytes = bytes;
+                cause = "line " + values.lineOfMax() + " has a value of " + values.max() + " bytes";
+            }
+        }
+        // The rest is for the check, and for the collector.
+        neededBytes += neededBytes / 2;
+        return neededBytes <= heapBytes
+                ? null
+                : String.format(
+                        Locale.ROOT,
+                        "%s; with %,d operations in flight, the replay needs %,d MiB, and the Java heap has %,d:"
+                                + " raise -Xmx in QUORATE_JAVA_OPTS, or remove such lines",
+                        cause,
+                        inFlight,
+                        (neededBytes >> 20) + 1,
+                        heapBytes >> 20);
+    }
 
     /**
      * Returns the first problem with its fix, or null.
