@@ -135,6 +135,7 @@ class ExitCodesTest {
             final Cli.Result result = load(
                     "run",
                     "--target=" + nodes.target()
+                            + " --overwrite"
                             + " --dial-timeout=60s --timeout=30s --mix=get=50,put=50 --rate=200 --duration=1s --warmup=0s --out="
                             + out);
 
@@ -149,8 +150,9 @@ class ExitCodesTest {
             assertTrue(Json.number(Json.object(Files.readString(out.resolve("run.json"))), "check/hiddenWrites") > 0);
             assertEquals(ExitCode.OK, Cli.run("verify", out.toString()).exitCode());
 
-            final Cli.Result loaded =
-                    load("load", "--target=" + nodes.target() + " --dial-timeout=60s --out=" + temp.resolve("load"));
+            final Cli.Result loaded = load(
+                    "load",
+                    "--target=" + nodes.target() + " --overwrite --dial-timeout=60s --out=" + temp.resolve("load"));
             assertEquals(ExitCode.FAILED, loaded.exitCode(), loaded.toString());
             assertTrue(loaded.err().contains("20 of them already had a newer version"), loaded.err());
         }

@@ -91,6 +91,11 @@ public final class ValueStamp {
      * @return false if it has no stamp or does not match it: somebody else wrote it, or it was damaged
      */
     public boolean read(final ByteBuffer source, final int offset, final int length) {
+        return read(source, offset, length, Integer.MAX_VALUE);
+    }
+
+    /** A key that no check follows has an index with all bits set. */
+    boolean read(final ByteBuffer source, final int offset, final int length, final long highestKey) {
         if (length < BYTES) {
             return false;
         }
@@ -98,7 +103,7 @@ public final class ValueStamp {
         final long storedRun = number(RUN_AT, WRITE_AT);
         final long storedKey = number(KEY_AT, CRC_AT);
         final long storedCrc = number(CRC_AT, BYTES);
-        if (head[0] != 'v' || !isAllDigits() || storedKey > Integer.MAX_VALUE) {
+        if (head[0] != 'v' || !isAllDigits() || storedKey > highestKey) {
             return false;
         }
         crc.reset();

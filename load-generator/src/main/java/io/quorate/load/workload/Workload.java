@@ -262,6 +262,18 @@ public final class Workload {
         return bytes;
     }
 
+    /**
+     * Returns a plain key.
+     *
+     * @param key index of the key
+     * @return a new array
+     */
+    public byte[] plainKey(final int key) {
+        final byte[] bytes = new byte[keySize];
+        writeKey(KEY_PREFIX, key, bytes);
+        return bytes;
+    }
+
     private static void writeKey(final byte[] prefix, final int key, final byte[] into) {
         System.arraycopy(prefix, 0, into, 0, prefix.length);
         int rest = key;

@@ -218,7 +218,8 @@ class LoadCommandTest {
     void shouldSayThatKeysCannotBeWrittenAndHowToGoOn() {
         nodes.stop(1);
         nodes.stop(2);
-        final Cli.Result failed = load("--timeout=200ms", "--attempt-timeout=100ms", "--max-in-flight=2");
+        final Cli.Result failed =
+                load("--timeout=200ms", "--attempt-timeout=100ms", "--max-in-flight=2", "--overwrite");
         assertEquals(ExitCode.CANNOT_CONNECT, failed.exitCode(), failed.toString());
         assertTrue(failed.out().contains("0 keys written in "), failed.out());
         assertTrue(failed.out().contains(" writes failed; 2 more keys may or may not be written\n"), failed.out());

@@ -21,6 +21,7 @@ import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.cli.session.PreloadProgress;
 import io.quorate.load.cli.session.TargetOpener;
+import io.quorate.load.cli.session.WriteGuard;
 import io.quorate.load.config.LaterOptions;
 import io.quorate.load.engine.Preload;
 import io.quorate.load.workload.Workload;
@@ -183,6 +184,10 @@ public final class LoadCommand implements Callable<Integer> {
                 new TargetOpener(spec, client, Math.max(maxInFlight, KeyReader.CONCURRENCY), progress::say);
         try (Target connected = interruption.whileOpening(
                 () -> opener.open(name, workload), "interrupted before the first key was written")) {
+            if (!keySpace.mayOverwrite()) {
+                new WriteGuard(connected, longestNs(), interruption::isRequested, shard.number(), shard.of())
+                        .checkSample(workload, state.writtenBelow());
+            }
             write(connected, workload, keys, state, interruption);
             final int exitCode = readBack(connected, workload, keys, state, interruption);
             println("seed: " + keySpace.seed());

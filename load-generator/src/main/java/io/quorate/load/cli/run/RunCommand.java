@@ -42,8 +42,8 @@ import picocli.CommandLine.Spec;
             "The load is open-loop: operations have fixed start times and never wait for earlier ones to"
                     + " complete. Response times count from the intended start, service times from the actual send."
                     + " They differ if operations had to wait.",
-            "The run first writes the keys load-0000000000, load-0000000001, ..., so do not run it on a"
-                    + " cluster that already has keys with such names."
+            "The run first writes the keys load-0000000000, load-0000000001, ..., unless a sample of them"
+                    + " has values that no load has written."
         },
         footer = {
             "",

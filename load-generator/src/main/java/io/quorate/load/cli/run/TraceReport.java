@@ -67,6 +67,10 @@ record TraceReport(Trace trace, boolean hasTtls, boolean isChecked) {
 
     private List<String> notes() {
         final List<String> notes = new ArrayList<>();
+        if (!trace.keyPrefix().isEmpty()) {
+            notes.add(
+                    "all keys have the prefix " + trace.keyPrefix() + " to keep them apart from the target's own data");
+        }
         if (trace.expiringPuts() > 0 && !hasTtls) {
             notes.add(String.format(
                     Locale.ROOT,
@@ -99,6 +103,7 @@ record TraceReport(Trace trace, boolean hasTtls, boolean isChecked) {
                 "byName",
                 trace.counts().byName().stream().map(TraceReport::members).toList());
         members.put("keys", trace.keys().all());
+        members.put("keyPrefix", trace.keyPrefix());
         members.put("keysReadFirst", trace.keys().allReadFirst());
         members.put("sampleOneIn", trace.keys().oneIn());
         members.put("keyBytes", members(trace.keyLengths()));

@@ -133,6 +133,7 @@ abstract class ProbeCommand implements Callable<Integer> {
                         options.load().maxInFlight(),
                         folder.path().resolve("nodes"),
                         TargetEvents.NONE)) {
+            session.guard(planned, options.workload().isPreloaded(), 0, 1);
             if (options.workload().isPreloaded()
                     && session.keepsValues()
                     && planned.mix().hasPlainKeys()) {

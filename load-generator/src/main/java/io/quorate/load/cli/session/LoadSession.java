@@ -24,19 +24,19 @@ import io.quorate.target.Target;
 import io.quorate.target.TargetEvents;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** An open target for loads, until it is closed or interrupted by Ctrl-C. */
 public final class LoadSession implements AutoCloseable {
 
-    private static final int PRELOAD_CONCURRENCY = 32;
+    static final int PRELOAD_CONCURRENCY = 32;
     /** Message of a command that was interrupted before its load. */
     public static final String INTERRUPTED_EARLY = "interrupted before the load started";
 
@@ -49,6 +49,7 @@ public final class LoadSession implements AutoCloseable {
     private final String name;
     private final TargetName.Kind kind;
     private final boolean isWarmupAuto;
+    private final boolean isGuarded;
     private final Target target;
     private final Compilers compilers;
 
@@ -65,6 +66,8 @@ public final class LoadSession implements AutoCloseable {
         this.name = options.target().text();
         this.kind = options.target().kind();
         this.isWarmupAuto = options.load().isWarmupAuto();
+        this.isGuarded =
+                options.target().isLasting() && !options.workload().keySpace().mayOverwrite();
         this.client = options.client();
         this.output = options.output();
         this.interruption = Interruption.listen(output::say);
@@ -113,6 +116,22 @@ public final class LoadSession implements AutoCloseable {
         }
     }
 
+    /** Comes before the first write: see {@link WriteGuard}. Fails with {@link CommandFailure}. */
+    public void guard(final Workload workload, final boolean isPreloaded, final int shard, final int shards)
+            throws InterruptedException {
+        if (isGuarded) {
+            new WriteGuard(
+                            target,
+                            client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS,
+                            interruption::isRequested,
+                            shard,
+                            shards)
+                    .check(workload, isPreloaded, line -> spec.commandLine()
+                            .getErr()
+                            .println("quorate: warning: " + line));
+        }
+    }
+
     /** Writes this generator's keys of a workload. Fails with {@link CommandFailure}. */
     public Preload preload(final Workload workload, final int shard, final int shards) throws InterruptedException {
         final long startNs = System.nanoTime();
@@ -141,7 +160,7 @@ public final class LoadSession implements AutoCloseable {
 
     /**
      * Reads this generator's counters before a load, so that its first compare-and-sets expect the right numbers. Without
-     * a preload it reads only one, which shows whether the cluster serves them. Fails with {@link CommandFailure}.
+     * a preload it reads a sample. A target refuses a key that holds other data. Fails with {@link CommandFailure}.
      */
     public void learnCounters(
             final Workload workload,
@@ -151,11 +170,9 @@ public final class LoadSession implements AutoCloseable {
             final int shards)
             throws InterruptedException {
         final IntPredicate isOwn = key -> Workload.owner(key, shards) == shard;
-        final int first = IntStream.range(0, workload.keyCount())
-                .filter(isOwn)
-                .findFirst()
-                .orElse(-1);
-        final String problem = readCounters(workload, counters, isPreloaded ? isOwn : key -> key == first);
+        final BitSet sample = new BitSet();
+        WriteGuard.sample(0, workload.keyCount()).filter(isOwn).forEach(sample::set);
+        final String problem = readCounters(workload, counters, isPreloaded ? isOwn : sample::get);
         if (interruption.isRequested()) {
             throw new CommandFailure(ExitCode.INTERRUPTED, INTERRUPTED_EARLY);
         }

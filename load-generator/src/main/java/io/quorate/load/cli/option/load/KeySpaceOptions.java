@@ -80,6 +80,17 @@ public final class KeySpaceOptions {
             description = "Seed for arrivals, operations, keys and values (default: random; the run prints it).")
     private @Nullable Long seed;
 
+    @Option(
+            names = "--overwrite",
+            description = "Overwrite and delete keys even if they have values that no load has written. Only the"
+                    + " command line can allow this.")
+    private boolean overwrite;
+
+    /** {@return whether values that no load has written may be changed} */
+    public boolean mayOverwrite() {
+        return overwrite;
+    }
+
     /** {@return a random run number} */
     static int newRunNumber() {
         return RANDOM.nextInt(ValueStamp.RUNS);
