@@ -30,6 +30,8 @@ public final class HtmlReport {
         final RecordedRun run = RecordedRun.read(runFolder);
         final String page = ReportPage.of(ReportData.of(run, runFolder));
         final Path next = runFolder.resolve(FILE + ".next");
+        // In somebody else's folder, it may be a link to any file.
+        Files.deleteIfExists(next);
         Files.writeString(next, page);
         Files.move(next, runFolder.resolve(FILE), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }

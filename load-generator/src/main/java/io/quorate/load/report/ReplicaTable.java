@@ -136,7 +136,7 @@ public final class ReplicaTable {
 
     private static String operation(
             final OperationType type, final Histogram quorum, final Map<OperationType, Histogram> stragglers) {
-        final String text = String.format(Locale.ROOT, "%-6sdecided after %s", type.label(), times(quorum));
+        final String text = String.format(Locale.ROOT, "%-5s decided after %s", type.label(), times(quorum));
         final Histogram gaps = stragglers.get(type);
         return gaps == null ? text : text + GAP + "last reply later by " + times(gaps);
     }

@@ -177,6 +177,7 @@ final class Run {
             if (session.target() instanceof NodeReporter reporter) {
                 reporter.reportTo(nodes);
             }
+            session.guard(plan.workload(), firstValues == InitialValues.WRITTEN, plan.shard(), plan.shards());
             if (firstValues == InitialValues.WRITTEN
                     && session.keepsValues()
                     && plan.workload().mix().hasPlainKeys()) {
