@@ -30,7 +30,6 @@ final class Database implements AutoCloseable {
 
     private static final int OPEN_FILES = 512;
     private static final int BLOOM_BITS = 10;
-    private static final double MEMTABLE_BLOOM_SHARE = 0.01;
     private static final int LOG_FILES = 3;
     private static final long LOG_FILE_BYTES = 1 << 20;
     private static final long LARGEST_WRITE_BUFFER_BYTES = 64L << 20;
@@ -109,9 +108,6 @@ final class Database implements AutoCloseable {
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setWriteBufferManager(own(new WriteBufferManager(memoryBytes / 4, cache)))
                 .setWriteBufferSize(writeBuffer)
-                // Every store reads the old version first. Most keys of a large store are not in the memtable.
-                .setMemtableWholeKeyFiltering(true)
-                .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_SHARE)
                 .setTableFormatConfig(table)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setMaxOpenFiles(OPEN_FILES)
