@@ -2,6 +2,7 @@ package io.quorate.metrics;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +22,13 @@ final class OwnedCounts {
     private static final int ADDITIONS_PER_CLAIM = 256;
 
     @SuppressWarnings("ArrayRecordComponent") // shared on purpose, and never compared
-    private record Stripe(Thread owner, long[] counts) {}
+    private record Stripe(@Nullable Thread owner, long[] counts) {}
+
+    /** Not null, so that a new thread takes a branch that the first one took too, and compiled code stays valid. */
+    private static final Stripe UNUSED = new Stripe(null, new long[0]);
 
     private final int length;
-    private final @Nullable Stripe[] stripes;
+    private final Stripe[] stripes;
     /** Additions that found their stripe free. Races may lose some, which only delays a claim. */
     private int unclaimed;
 
@@ -32,6 +36,7 @@ final class OwnedCounts {
     OwnedCounts(final int length, final int threads) {
         this.length = length;
         this.stripes = new Stripe[threads];
+        Arrays.fill(stripes, UNUSED);
     }
 
     /** Adds to a count if this thread owns a stripe; otherwise returns false. Never throws. */
@@ -55,7 +60,7 @@ final class OwnedCounts {
     private boolean tryAddAt(final int place, final Thread current, final int index, final long amount) {
         // A plain read is enough: only this thread can have stored a stripe that it owns.
         final Stripe stripe = stripes[place];
-        if (stripe == null || stripe.owner != current) {
+        if (stripe.owner != current) {
             return false;
         }
         COUNT.setRelease(stripe.counts, index, stripe.counts[index] + amount);
@@ -67,10 +72,10 @@ final class OwnedCounts {
         final Stripe before = (Stripe) STRIPE.getAcquire(stripes, place);
         // The state is cheap to read. Whoever learns from isAlive that a thread has ended also sees all that it wrote.
         final boolean isFree =
-                before == null || (before.owner.getState() == Thread.State.TERMINATED && !before.owner.isAlive());
+                before.owner == null || (before.owner.getState() == Thread.State.TERMINATED && !before.owner.isAlive());
         if (isFree && ++unclaimed % ADDITIONS_PER_CLAIM == 0) {
             try {
-                final long[] counts = before == null ? new long[length] : before.counts;
+                final long[] counts = before.owner == null ? new long[length] : before.counts;
                 STRIPE.compareAndSet(stripes, place, before, new Stripe(Thread.currentThread(), counts));
             } catch (final OutOfMemoryError e) {
                 // It tries again later.
@@ -83,7 +88,7 @@ final class OwnedCounts {
         long sum = 0;
         for (int place = 0; place < stripes.length; place++) {
             final Stripe stripe = (Stripe) STRIPE.getAcquire(stripes, place);
-            sum += stripe == null ? 0 : (long) COUNT.getAcquire(stripe.counts, index);
+            sum += stripe.owner == null ? 0 : (long) COUNT.getAcquire(stripe.counts, index);
         }
         return sum;
     }

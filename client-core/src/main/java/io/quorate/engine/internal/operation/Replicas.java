@@ -64,14 +64,14 @@ final class Replicas {
         return nodeAt(nodeIndex(replica));
     }
 
-    /**
-     * The node's roster number when the operation began or moved. A node that has another one by now has heard of a
-     * new store, so that an answer from before may be that of a lost one.
-     */
     Node nodeAt(final int nodeIndex) {
         return Objects.requireNonNull(topology).node(nodeIndex);
     }
 
+    /**
+     * The node's roster number when the operation began or moved. A node that has another one by now has heard of a
+     * new store, so that an answer from before may be that of a lost one.
+     */
     int roster(final int replica, final int nodeIndex) {
         return rostersByNode == null ? rosters[replica] : rostersByNode[nodeIndex];
     }
