@@ -323,6 +323,12 @@ final class Nemesis {
         };
     }
 
+    /** The members whose stores it has destroyed, and that do not vote again yet. */
+    List<SimulatedNode> lostStores() {
+        noteRegainedVotes();
+        return List.copyOf(lackingData);
+    }
+
     /** Notes which nodes have regained their vote. */
     private void noteRegainedVotes() {
         if (!isSlipping) {

@@ -209,8 +209,9 @@ final class SimulatedCluster {
         faults.heal();
         nemesis.heal();
         nodes.forEach(SimulatedNode::comeUp);
-        final boolean hasRecovered =
-                awaitRecovery() || (options.writeQuorum() == 1 && operator.acceptLossOfNewMembers() && awaitRecovery());
+        final boolean hasRecovered = awaitRecovery()
+                || (options.writeQuorum() == 1 && operator.acceptLossOfNewMembers() && awaitRecovery())
+                || (operator.acceptLossAfterLateFence(nemesis.lostStores()) && awaitRecovery());
         if (!hasRecovered) {
             final List<String> states = nodes.stream()
                     .filter(node -> ring.isMember(node.name()))

@@ -53,6 +53,7 @@ final class SimulatedOperator {
     private final List<ClientProcess> clients;
     private final Map<String, SimulatedStorage.Folder> backups = new TreeMap<>();
     private final List<String> restartedWhileAdded = new ArrayList<>();
+    private final List<String> putBackWhileJoining = new ArrayList<>();
     private @Nullable Snapshot snapshot;
 
     SimulatedOperator(
@@ -147,6 +148,29 @@ final class SimulatedOperator {
                 .toList();
         waiting.forEach(SimulatedNode::acceptLoss);
         return !waiting.isEmpty();
+    }
+
+    /**
+     * Follows the advice of waiting members after a late fence. A wrong folder may have sent its fence just before the
+     * slip was undone. When that arrives, it replaces the member's own store. If other stores were lost meanwhile, more
+     * lack data than the cluster can rebuild. Here too, following the advice must lose nothing.
+     *
+     * @param lost the members that still wait after the loss of their stores
+     * @return whether that has happened
+     */
+    boolean acceptLossAfterLateFence(final List<SimulatedNode> lost) {
+        final List<SimulatedNode> waiting =
+                members().stream().filter(node -> !node.votes()).toList();
+        final boolean hasHappened = !lost.isEmpty()
+                && waiting.stream()
+                        .anyMatch(node -> !lost.contains(node)
+                                && putBackWhileJoining.contains(node.name())
+                                && StoreOrigin.of(node.storage().folder().facts())
+                                        .lacksData());
+        if (hasHappened) {
+            waiting.forEach(SimulatedNode::acceptLoss);
+        }
+        return hasHappened;
     }
 
     /** Picks one member, all members, or each member with probability one half. */
@@ -249,7 +273,7 @@ final class SimulatedOperator {
     }
 
     /** The nodes that one slip has restarted, with their original folders. */
-    private static final class Restarts {
+    private final class Restarts {
         private final SeededRandom random;
         private final BooleanSupplier mayLoseAStore;
         private final Map<SimulatedNode, SimulatedStorage.Folder> own = new LinkedHashMap<>();
@@ -282,6 +306,9 @@ final class SimulatedOperator {
                                 origin.history(), StoreOrigin.of(folder.facts()).history());
                 final boolean goesBack =
                         !isRebuilt || (own.size() == 1 && mayLoseAStore.getAsBoolean() && random.below(2) == 0);
+                if (origin.lacksData()) {
+                    putBackWhileJoining.add(node.name());
+                }
                 node.restart(goesBack ? folder : used, SimulatedNode.Options.RIGHT, downNs());
             });
         }
