@@ -390,7 +390,7 @@ class LauncherTest {
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
         executable(Files.createDirectories(home.resolve("bin")).resolve("java"), """
                 #!/bin/sh
-                case $3 in *SharedClasses) echo classes >>"$4"; : >"$JAVA_HOME/made" ;; *) echo "$@" ;; esac
+                case $3 in *SharedClasses) echo classes >"$4.$$"; mv "$4.$$" "$4"; : >"$JAVA_HOME/made" ;; *) echo "$@" ;; esac
                 """);
         return home;
     }
