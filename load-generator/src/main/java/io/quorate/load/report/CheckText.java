@@ -49,6 +49,10 @@ public final class CheckText {
         if (violations.size() > EXAMPLES) {
             lines.add("  more in " + ViolationLog.FILE);
         }
+        if (summary.violations().getOrDefault(ViolationKind.PHANTOM, 0L) > 0) {
+            lines.add(
+                    "  another run's value counts as a lost write: that is wrong if another load was writing these keys");
+        }
         final Staleness staleness = summary.staleness();
         if (!summary.promised() && summary.mode() != CheckMode.INTEGRITY && summary.reads() > 0) {
             lines.add(String.format(

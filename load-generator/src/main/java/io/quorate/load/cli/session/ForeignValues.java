@@ -20,6 +20,9 @@ final class ForeignValues {
     /** As patient as a preload, since client and servers may have just started. */
     private static final int MOST_TRIES = 10;
 
+    /** For all batches together, so that a server that stays down costs little time. */
+    private static final int RETRIES_OF_A_SAMPLE = 3;
+
     private static final long PAUSE_MS = 100;
     private static final int LONGEST_SHOWN = 60;
 
@@ -50,6 +53,7 @@ final class ForeignValues {
     private final Runnable throwIfInterrupted;
     private final Semaphore ended = new Semaphore(0);
     private boolean hasAnswer;
+    private int retries;
 
     /**
      * Prepares the reads.
@@ -107,14 +111,15 @@ final class ForeignValues {
                 }
             }
             // A server refuses the get of a list or a hash, which a put would replace.
-            open.removeIf(
-                    read -> read.outcome.isSuccess() || (isSample && hasAnswer && read.outcome != Outcome.REFUSED));
+            open.removeIf(read -> read.outcome.isSuccess()
+                    || (isSample && hasAnswer && retries >= RETRIES_OF_A_SAMPLE && read.outcome != Outcome.REFUSED));
             if (open.isEmpty()) {
                 return null;
             }
             if (tries == MOST_TRIES) {
                 return new Obstacle(open.get(0).name(), open.get(0).error, open.get(0).outcome == Outcome.REFUSED);
             }
+            retries++;
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
     }
