@@ -116,6 +116,8 @@ public final class LocalNodes implements AutoCloseable {
             command.addAll(List.of("node", "--listen", addresses.get(i), "--peers", peers, "--stop-with-input"));
             // The load warms them, with the code that it needs.
             command.add("--warmup=0s");
+            // The first ping between them would come after 20 s, and make each compile its network code anew.
+            command.add("--ping-early");
             command.addAll(nodeOptions);
             if (data != null) {
                 command.add("--data");

@@ -19,7 +19,7 @@ public final class HistogramLog implements AutoCloseable {
     private final FaultKeeper file;
     private final HistogramLogWriter writer;
 
-    private HistogramLog(final FaultKeeper file) {
+    HistogramLog(final FaultKeeper file) {
         this.file = file;
         this.writer = new HistogramLogWriter(file);
     }

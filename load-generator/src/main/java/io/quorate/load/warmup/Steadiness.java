@@ -16,7 +16,7 @@ final class Steadiness {
     static final long OPERATIONS = 10_000;
 
     private static final int SECONDS = 2;
-    private static final double MOST_COMPILING = 0.15;
+
     private static final double MOST_GAIN = 1.1;
 
     private record Reading(long elapsedNs, long compilingNs) {}
@@ -40,7 +40,7 @@ final class Steadiness {
         }
         final Reading from = readings.remove();
         return operations >= neededOperations
-                && compilingNs - from.compilingNs() <= MOST_COMPILING * (elapsedNs - from.elapsedNs())
+                && compilingNs - from.compilingNs() <= WarmthWatch.MOST_COMPILING * (elapsedNs - from.elapsedNs())
                 && speeds.recentGain(SECONDS) <= MOST_GAIN;
     }
 }

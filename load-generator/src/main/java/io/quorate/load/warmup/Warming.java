@@ -2,21 +2,18 @@ package io.quorate.load.warmup;
 
 import io.quorate.load.engine.LoadEngine;
 import io.quorate.load.engine.LoadPlan;
-import io.quorate.load.engine.LoadProgress;
+import io.quorate.load.engine.LoadResult;
 import io.quorate.load.engine.OperationCheck;
 import io.quorate.load.engine.Overload;
-import io.quorate.load.record.Histograms;
-import io.quorate.load.record.IntervalSink;
 import io.quorate.load.record.RunRecorder;
+import io.quorate.load.report.ReportRehearsal;
 import io.quorate.load.workload.Schedule;
 import io.quorate.target.Target;
-import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramLogWriter;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +37,12 @@ public final class Warming {
     /** Keeps the raised rate from causing timeouts, for example with large values. */
     private static final int OWN_IN_FLIGHT = 16;
 
-    /** Code that only a warm-up runs must be seen too, or the JVM discards its optimised code when it gets there. */
-    private static final long UNRECORDED_NS = TimeUnit.SECONDS.toNanos(1);
+    /**
+     * A short load comes first, with a warm-up of its own. The JVM must have seen a load end, and the next one begin on
+     * new threads. Otherwise it discards its optimised code when the real load does that.
+     */
+    private static final long FIRST_PART_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final int REPORTS_PER_TAG = 3;
     private static final Duration SHORTEST = Duration.ofSeconds(2);
 
     /** Whose target it is. */
@@ -55,12 +54,16 @@ public final class Warming {
     }
 
     private final LoadPlan plan;
+    private final List<LoadPlan> parts;
     private final long neededOperations;
     private boolean isSteady;
     private long sent;
 
-    private Warming(final LoadPlan plan) {
-        this.plan = plan;
+    private Warming(final LoadPlan.Builder load, final long limitNs) {
+        this.plan = load.warmupNs(0).durationNs(limitNs).build();
+        this.parts = List.of(
+                load.warmupNs(FIRST_PART_NS / 2).durationNs(FIRST_PART_NS / 2).build(),
+                load.warmupNs(0).durationNs(limitNs - FIRST_PART_NS).build());
         final double reachable =
                 plan.schedule().ratePerSecond() * plan.totalNs() / TimeUnit.SECONDS.toNanos(1) / plan.shards();
         // Where they would take more than half of the limit, waiting for them only costs time.
@@ -84,17 +87,16 @@ public final class Warming {
         final Schedule schedule = load.schedule().atRate(isRaised ? OWN_RATE : askedRate);
         final int inFlight =
                 isRaised ? Math.max(load.pacers(), Math.min(OWN_IN_FLIGHT, load.maxInFlight())) : load.maxInFlight();
-        return new Warming(LoadPlan.builder(load.workload().forWarming(), schedule)
-                .warmupNs(UNRECORDED_NS)
-                .durationNs((limit.compareTo(LIMIT) < 0 ? limit : LIMIT).toNanos() - UNRECORDED_NS)
-                .drainNs(load.drainNs())
-                .maxInFlight(inFlight)
-                .closed(load.closed())
-                // A backlog of the cold seconds would later be sent faster than was asked for.
-                .overload(Overload.SHED)
-                .pacers(load.pacers(), load.waiting())
-                .shard(load.shard(), load.shards())
-                .build());
+        return new Warming(
+                LoadPlan.builder(load.workload().forWarming(), schedule)
+                        .drainNs(load.drainNs())
+                        .maxInFlight(inFlight)
+                        .closed(load.closed())
+                        // A backlog of the cold seconds would later be sent faster than was asked for.
+                        .overload(Overload.SHED)
+                        .pacers(load.pacers(), load.waiting())
+                        .shard(load.shard(), load.shards()),
+                (limit.compareTo(LIMIT) < 0 ? limit : LIMIT).toNanos());
     }
 
     /** {@return the load that it makes, if it takes until its limit} */
@@ -116,44 +118,35 @@ public final class Warming {
             final OperationCheck check,
             final LongSupplier compilingNs,
             final Consumer<Runnable> stopper) {
+        final long startNs = SystemNanoClock.INSTANCE.nanoTime();
         final RunRecorder recorder = new RunRecorder();
         final Steadiness steadiness = new Steadiness(plan.closed(), neededOperations, compilingNs.getAsLong());
-        final LoadEngine engine = new LoadEngine(plan, target, check, recorder, SystemNanoClock.INSTANCE);
-        final IntervalSink report = reportToNowhere();
-        stopper.accept(engine::stop);
-        engine.run(now -> {
-            recorder.endInterval(report);
-            sent = now.sent();
-            if (!isSteady
-                    && isWithinLimit(now)
-                    && steadiness.isSteadyAfter(now.elapsedNs(), sent, recorder.pace(), compilingNs.getAsLong())) {
-                isSteady = true;
-                engine.stop();
+        long writeIds = 0;
+        try (ReportRehearsal report = new ReportRehearsal(plan.workload().mix())) {
+            for (final LoadPlan part : parts) {
+                final LoadEngine engine =
+                        new LoadEngine(part.after(writeIds), target, check, recorder, SystemNanoClock.INSTANCE);
+                final long sentBefore = sent;
+                stopper.accept(engine::stop);
+                final LoadResult result = engine.run(now -> {
+                    report.second(recorder, now);
+                    sent = sentBefore + now.sent();
+                    // After the load, the compilers are idle for lack of work.
+                    if (!isSteady
+                            && part.warmupNs() == 0
+                            && now.elapsedNs() < part.totalNs()
+                            && steadiness.isSteadyAfter(
+                                    FIRST_PART_NS + now.elapsedNs(), sent, recorder.pace(), compilingNs.getAsLong())) {
+                        isSteady = true;
+                        engine.stop();
+                    }
+                });
+                writeIds += engine.nextIndex();
+                if (result.interrupted()) {
+                    break;
+                }
             }
-        });
-        return new Warmed(
-                SystemNanoClock.INSTANCE.nanoTime() - engine.startNs(),
-                sent,
-                engine.nextIndex(),
-                isSteady,
-                recorder.failures());
-    }
-
-    /** Does the costly part of what a run's report does each second, about as often as a run with replicas. */
-    private static IntervalSink reportToNowhere() {
-        final HistogramLogWriter log = new HistogramLogWriter(OutputStream.nullOutputStream());
-        final Histogram sum = Histograms.empty();
-        return interval -> {
-            for (int i = 0; i < REPORTS_PER_TAG; i++) {
-                log.outputIntervalHistogram(interval);
-                sum.reset();
-                sum.add(interval);
-            }
-        };
-    }
-
-    /** After the load, the compilers are idle for lack of work. */
-    private boolean isWithinLimit(final LoadProgress now) {
-        return now.elapsedNs() < plan.totalNs();
+        }
+        return new Warmed(SystemNanoClock.INSTANCE.nanoTime() - startNs, sent, writeIds, isSteady, recorder.failures());
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WarmthWatch {
 
-    private static final double MOST_COMPILING = 0.1;
+    static final double MOST_COMPILING = 0.1;
     private static final double MOST_GAIN = 1.3;
     private static final long SHORTEST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final double PERCENT = 100;

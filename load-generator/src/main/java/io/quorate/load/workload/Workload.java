@@ -124,7 +124,7 @@ public final class Workload {
      * @param writeIds how many write ids those have used; these begin there
      */
     public Workload after(final long writeIds) {
-        return new Workload(this, writeIds, false);
+        return new Workload(this, writeIds, isWarming);
     }
 
     /** {@return a builder with defaults for everything} */

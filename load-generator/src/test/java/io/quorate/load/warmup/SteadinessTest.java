@@ -37,6 +37,8 @@ class SteadinessTest {
         "false, 3000, 900 900 900 900 900 900, 9 9 9 9 9 9, 0 0 0 0 0 0,         4",
         "false, 0,    0 0 0 0 0 0,             0 0 0 0 0 0, 900 0 0 0 0 0,       3",
         "true,  0,    900 900 900 900 900 900, 9 9 9 9 9 9, 0 900 0 900 0 900,   0",
+        // A measurement would call that still warming up.
+        "true,  0,    900 900 900, 9 9 9, 120 120 120, 0",
     })
     void shouldBeSteadyWhenCompilersAreIdleAndNothingGetsFaster(
             final boolean isClosed,

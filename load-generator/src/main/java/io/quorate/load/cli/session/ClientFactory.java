@@ -22,6 +22,12 @@ final class ClientFactory {
     /** The most that a client takes. */
     private static final int MOST_IN_FLIGHT = 500_000;
 
+    /**
+     * A refresh takes rare branches of the hot code, here and on the nodes. After the usual 30 s, the first one would
+     * make every JVM compile that code anew, in the middle of a measurement.
+     */
+    private static final Duration RING_REFRESH = Duration.ofSeconds(2);
+
     private final CommandSpec spec;
     private final ClientOptions options;
     private final int maxInFlight;
@@ -53,7 +59,8 @@ final class ClientFactory {
             final ClientListener listener) {
         final int perNode = Math.max(GrpcTransportOptions.DEFAULT.maxInFlightPerNode(), maxInFlight);
         return Connector.connect(
-                builder -> limits(builder, listener).target(servers).dialTimeout(dialTimeout),
+                builder ->
+                        refreshEarly(limits(builder, listener)).target(servers).dialTimeout(dialTimeout),
                 options.client(),
                 options.reach().transport(perNode, dialTimeout, tls),
                 spec);
@@ -69,5 +76,9 @@ final class ClientFactory {
 
     private QuorateClientBuilder limits(final QuorateClientBuilder builder, final ClientListener listener) {
         return TargetRules.withRoomFor(options, builder, maxInFlight).listener(listener);
+    }
+
+    private QuorateClientBuilder refreshEarly(final QuorateClientBuilder builder) {
+        return options.reach().setsRingRefresh() ? builder : builder.ringRefreshInterval(RING_REFRESH);
     }
 }

@@ -316,4 +316,9 @@ public final class ConnectionOptions {
                 .policy(policy())
                 .dialTimeout(dialTimeout);
     }
+
+    /** {@return whether the client's URL says how often the ring is read} */
+    public boolean setsRingRefresh() {
+        return clientUrl != null && clientUrl.contains("ring-refresh-");
+    }
 }

@@ -148,6 +148,12 @@ public final class NodeCommand implements Callable<Integer> {
             description = "Stop when standard input ends, and only then: for a parent process.")
     private boolean stopWithInput;
 
+    @Option(
+            names = "--ping-early",
+            hidden = true,
+            description = "Ping silent peers after 2 s, and give up on them no sooner than usual.")
+    private boolean pingsEarly;
+
     @Override
     public Integer call() throws InterruptedException {
         final String address = listen;
@@ -226,7 +232,12 @@ public final class NodeCommand implements Callable<Integer> {
             builder.metricsListen(metricsListen);
         }
         tls.apply(builder);
-        builder.grpc(server -> tls.applyToServer(server.idleStrategy(idle)));
+        builder.grpc(server -> {
+            tls.applyToServer(server.idleStrategy(idle));
+            if (pingsEarly) {
+                server.keepAlive(Duration.ofSeconds(2), Duration.ofSeconds(38));
+            }
+        });
         vote.apply(builder);
         return builder;
     }
