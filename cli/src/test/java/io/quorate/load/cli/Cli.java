@@ -1,10 +1,12 @@
 package io.quorate.load.cli;
 
+import io.quorate.load.cli.program.Logging;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine;
 
@@ -47,6 +49,9 @@ public final class Cli {
             return new Result(exitCode, out + bytes.toString(StandardCharsets.UTF_8), err.toString());
         } finally {
             System.setOut(before);
+            if (List.of(args).contains("-v")) {
+                Logging.configure(false);
+            }
         }
     }
 }

@@ -27,7 +27,7 @@ class CliManualTest {
             | `service` | time from the actual send, excluding the wait for a free slot under `--max-in-flight` |
             | `~` | fewer than ten operations were slower than this percentile, so it is noisy: run longer |
             | `>=` | a lower bound, because operations did not finish |
-            | start lateness | how late the load generator sent operations that `--max-in-flight` did not hold back. The generator itself causes this delay, and response times include it |
+            | start lateness (`-v`) | how late the load generator sent operations that `--max-in-flight` did not hold back. The generator itself causes this delay, and response times include it |
             | in-flight cap full for | for how long `--max-in-flight` held back operations that were due |
             | still warming up | during the measurement, JIT compilers used more than 10% of a processor, or the last third was more than 1.3 times as fast as the first. It changes neither verdict nor exit code |
             | `queue` (progress) | due operations that are waiting for a free slot |
@@ -38,7 +38,7 @@ class CliManualTest {
             | verdict | when |
             |---|---|
             | `VALID` | none of the following applies |
-            | `SUSPECT` | the 99th percentile of start lateness is above 1 ms and above a tenth of the 99th percentile of response time, over all operations; or the load generator stalled, paused for garbage collection, used more than 90% of its CPU time, or lost more than 5% of the machine's CPU time to the hypervisor. The reason, printed with the verdict, shows the limit |
+            | `SUSPECT` | the 99th percentile of start lateness is above 1 ms and above a tenth of the 99th percentile of response time, over all operations; or the load generator stalled, paused for garbage collection, used more than 90% of its CPU time, or lost more than 5% of the machine's CPU time to the hypervisor. The reason shows the limit; `-v` always prints it |
             | `INVALID` | the 99th percentile of start lateness is above 100 ms; or more than 0.1% of the due operations had still not been sent 100 ms after the load ended, although `--max-in-flight` had room |
             | `NONE` | no operation was due in the measurement, for example because the run was interrupted during the warm-up |
 

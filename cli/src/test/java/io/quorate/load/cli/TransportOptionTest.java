@@ -104,7 +104,7 @@ class TransportOptionTest {
         final Path grpc = temp.resolve("grpc");
         final Path direct = temp.resolve("direct");
         try (TestNodes nodes = TestNodes.start(3)) {
-            final String run = "run --keys=10 --seed=1 --warmup=0s --duration=200ms --rate=50 --target="
+            final String run = "run -v --keys=10 --seed=1 --warmup=0s --duration=200ms --rate=50 --target="
                     + nodes.target() + PATIENT;
 
             final Cli.Result byDefault = call(run, "--out=" + grpc);
@@ -122,8 +122,21 @@ class TransportOptionTest {
     }
 
     @Test
+    @Tag("slow")
+    void shouldKeepTheRingRefreshOfTheUrlWhenALoadRuns() throws IOException {
+        try (TestNodes nodes = TestNodes.start(3)) {
+            final Cli.Result run = call(
+                    "run --keys=10 --warmup=0s --duration=50ms --target=quorate://" + nodes.target()
+                            + "?ring-refresh-gap=5s" + PATIENT,
+                    "--out=" + temp.resolve("run"));
+
+            assertTrue(run.out().startsWith("result: "), run::toString);
+        }
+    }
+
+    @Test
     void shouldNameNoTransportWhenTheTargetUsesNone() {
-        final Cli.Result run = call("run --target=noop --warmup=0s --duration=50ms", "--out=" + temp.resolve("run"));
+        final Cli.Result run = call("run -v --target=noop --warmup=0s --duration=50ms", "--out=" + temp.resolve("run"));
 
         assertTrue(run.out().contains("seed: "), run::toString);
         assertFalse(run.out().contains("transport: "), run::toString);

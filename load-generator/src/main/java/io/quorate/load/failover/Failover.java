@@ -65,9 +65,10 @@ public record Failover(
     /** {@return the lines of the summary} */
     public List<String> lines() {
         final List<String> lines = new ArrayList<>();
-        for (final CommandEnd command : commands) {
-            lines.add("at " + seconds(command.atNs()) + ": " + command.name() + " "
-                    + (command.problem() == null ? "succeeded" : command.problem()));
+        if (loss instanceof Counted counted) {
+            lines.add(line(counted));
+        } else if (loss instanceof NotCounted unknown) {
+            lines.add("acknowledged writes lost: not counted, because " + unknown.reason());
         }
         if (failedInWarming > 0) {
             lines.add(String.format(
@@ -84,10 +85,9 @@ public record Failover(
             lines.add(String.format(
                     Locale.ROOT, "  and %,d more outages in run.json", outages.size() - MOST_OUTAGES_SHOWN));
         }
-        if (loss instanceof Counted counted) {
-            lines.add(line(counted));
-        } else if (loss instanceof NotCounted unknown) {
-            lines.add("acknowledged writes lost: not counted, because " + unknown.reason());
+        for (final CommandEnd command : commands) {
+            lines.add("at " + seconds(command.atNs()) + ": " + command.name() + " "
+                    + (command.problem() == null ? "succeeded" : command.problem()));
         }
         return lines;
     }

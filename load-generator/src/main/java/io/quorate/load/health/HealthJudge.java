@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -73,6 +75,42 @@ public final class HealthJudge {
             processors(health, findings);
         }
         return findings;
+    }
+
+    /**
+     * Up to which percentile stalls have left the response times alone. If they met a share s of the operations, the
+     * true value of a percentile p lies between the measured ones of p - s and p. It holds if those are within a tenth.
+     *
+     * @param lateness how late operations started
+     * @param health how the generator fared
+     * @param responses the response times of each type of operation
+     * @return 50, 90 or 99; empty if not even the median holds, or if a lack of processor time has slowed everything
+     */
+    public static OptionalInt timesHoldUpTo(
+            final Histogram lateness, final HealthSummary health, final List<Histogram> responses) {
+        final List<Histogram> measured =
+                responses.stream().filter(times -> times.getTotalCount() > 0).toList();
+        if (measured.isEmpty()
+                || isAbove(health.stealShare(), MOST_STEAL)
+                || isAbove(health.ownCpuShare(), MOST_OWN_CPU)) {
+            return OptionalInt.empty();
+        }
+        // Mostly these are the same operations, so the sum errs on the safe side. Hiccups include the collector's
+        // pauses.
+        final double stalled = percentStalled(lateness) + percentStalled(health.hiccups());
+        return IntStream.of(50, 90, 99)
+                .takeWhile(percentile -> stalled < PERCENT - percentile
+                        && measured.stream().allMatch(times -> holds(times, percentile, stalled)))
+                .max();
+    }
+
+    private static double percentStalled(final Histogram delays) {
+        return PERCENT - delays.getPercentileAtOrBelowValue(UNREMARKABLE_NS);
+    }
+
+    private static boolean holds(final Histogram times, final int percentile, final double stalled) {
+        return times.getValueAtPercentile(percentile)
+                <= (1 + LATE_SHARE_OF_RESPONSE) * times.getValueAtPercentile(percentile - stalled);
     }
 
     private static void unsent(final HealthInputs in, final List<Finding> findings) {

@@ -55,6 +55,10 @@ final class Consistency {
             final JsonObject consistency = new JsonObject();
             consistency.addProperty(VIOLATIONS, violations);
             consistency.add("facts", facts);
+            final Number reads = check == null ? null : Members.number(check, "reads");
+            if (!hasCheckedCounters && reads != null && reads.longValue() == 0) {
+                consistency.addProperty("isEmpty", true);
+            }
             data.add("consistency", consistency);
         }
     }

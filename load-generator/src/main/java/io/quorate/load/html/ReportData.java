@@ -51,6 +51,8 @@ final class ReportData {
             }
         }
         data.add("loop", loop(json));
+        data.add("notChecked", Members.array(json, "notChecked"));
+        data.addProperty("timesHoldUpTo", Members.number(json, "timesHoldUpTo"));
         data.addProperty(
                 "command",
                 "quorate run --config " + quoted(folder.resolve("run.json").toString()));

@@ -37,6 +37,7 @@ public final class Progress {
     /** Starts the line of a terminal anew. */
     public static final String REDRAW = "\r\033[K";
 
+    private static final long WARMUP_LINE_GAP_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int P50 = 50;
     private static final int P99 = 99;
     private static final int MS_DIGITS = 3;
@@ -88,7 +89,13 @@ public final class Progress {
                 out.println(json(progress));
                 out.flush();
             }
-            case PLAIN, TERMINAL -> show(progress);
+            case PLAIN, TERMINAL -> {
+                if (progress.phase() == LoadProgress.Phase.WARMUP) {
+                    showWarmup(progress);
+                } else {
+                    show(progress);
+                }
+            }
         }
         for (final Histogram histogram : ok) {
             histogram.reset();
@@ -146,8 +153,23 @@ public final class Progress {
                 : BigDecimal.valueOf(times.getValueAtPercentile(percentile), NS_DIGITS_OF_MS);
     }
 
+    /** A warm-up has no times to show. In a log, it needs only a sign of life. */
+    private void showWarmup(final LoadProgress progress) {
+        if (style == Style.TERMINAL
+                || lastElapsedNs == 0
+                || progress.elapsedNs() / WARMUP_LINE_GAP_NS > lastElapsedNs / WARMUP_LINE_GAP_NS) {
+            print(String.format(
+                    Locale.ROOT,
+                    "%5.0f s  warmup  %,d sent, %,d in flight",
+                    progress.elapsedNs() / 1e9,
+                    progress.sent(),
+                    progress.inFlight()));
+        }
+    }
+
     private void show(final LoadProgress progress) {
         if (!isHeadShown) {
+            end();
             out.println(head());
             isHeadShown = true;
         }
@@ -171,6 +193,10 @@ public final class Progress {
             }
         }
         line.append(String.format(Locale.ROOT, " %7s", String.format(Locale.ROOT, "%,d", failed)));
+        print(line.toString());
+    }
+
+    private void print(final String line) {
         if (style == Style.TERMINAL) {
             out.print(REDRAW + line);
             isLineOpen = true;

@@ -195,9 +195,8 @@ public final class RunReport implements AutoCloseable {
      * @param summary what came of the run
      * @param exitCode what the program will say
      * @param client what the client counted, by name
-     * @return the summary as text, line by line
      */
-    public List<String> finish(final RunSummary summary, final int exitCode, final Map<String, Object> client) {
+    public void finish(final RunSummary summary, final int exitCode, final Map<String, Object> client) {
         progress.end();
         events.event(lastElapsedNs, PHASE, "end");
         events.flush();
@@ -208,12 +207,12 @@ public final class RunReport implements AutoCloseable {
         recorded.forEach(source -> source.forEachTotal(this::writeHgrm));
         final Map<String, Object> more = new LinkedHashMap<>(sections);
         faults.attempt("files", () -> more.put("files", folder.digests()));
+        summary.timesHoldUpTo().ifPresent(percentile -> more.put("timesHoldUpTo", percentile));
         more.put("problems", new ArrayList<>(faults.messages()));
         faults.attempt(
                 RunFolder.JSON,
                 () -> folder.writeJson(RunJson.finished(
                         facts, time.startedAt(), time.now(), summary, exitCode, recorded, client, more)));
-        return SummaryTable.lines(summary);
     }
 
     private void writeHgrm(final Histogram times) {

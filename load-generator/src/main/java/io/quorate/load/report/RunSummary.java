@@ -2,12 +2,14 @@ package io.quorate.load.report;
 
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.LoadResult;
+import io.quorate.load.health.HealthJudge;
 import io.quorate.load.health.HealthSummary;
 import io.quorate.load.record.Histograms;
 import io.quorate.load.record.RunRecorder;
 import io.quorate.load.workload.OperationType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -97,5 +99,15 @@ public record RunSummary(
      */
     public static double perSecond(final long count, final long measuredNs) {
         return measuredNs == 0 ? 0 : count * NS_PER_S / measuredNs;
+    }
+
+    /** {@return for a suspect run whose stalls spoil only the tail, the percentile up to which its times hold} */
+    public OptionalInt timesHoldUpTo() {
+        return health == null || verdict.status() != Verdict.Status.SUSPECT
+                ? OptionalInt.empty()
+                : HealthJudge.timesHoldUpTo(
+                        result.lateness(),
+                        health,
+                        operations.stream().map(OperationSummary::response).toList());
     }
 }

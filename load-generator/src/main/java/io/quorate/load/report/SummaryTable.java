@@ -8,6 +8,7 @@ import io.quorate.target.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
@@ -40,21 +41,39 @@ final class SummaryTable {
         this.summary = summary;
     }
 
+    /** With all details. */
     static List<String> lines(final RunSummary summary) {
+        final SummaryTable table = withTimes(summary);
+        table.generator();
+        table.verdict(true);
+        return table.lines;
+    }
+
+    /** Without the generator's figures, and without the verdict's reasons if one line says what they mean. */
+    static List<String> briefLines(final RunSummary summary) {
+        final SummaryTable table = withTimes(summary);
+        table.verdict(summary.timesHoldUpTo().isEmpty());
+        return table.lines;
+    }
+
+    private static SummaryTable withTimes(final RunSummary summary) {
         final SummaryTable table = new SummaryTable(summary);
         table.head();
-        for (final OperationSummary operation : summary.operations()) {
-            table.operation(operation);
-        }
+        summary.operations().forEach(table::operation);
         table.align();
-        table.lines.add(
-                "response: from the intended start; service: from the actual send; rate: successes within the load; times in ms");
-        table.lines.add("~: fewer than ten operations beyond it; >=: lower bound, because operations did not finish");
-        for (final OperationSummary operation : summary.operations()) {
-            table.notes(operation);
+        table.legend();
+        summary.operations().forEach(table::notes);
+        table.counts();
+        return table;
+    }
+
+    private void legend() {
+        final String cells = String.join("", lines);
+        lines.add("in ms; response: from the intended start; service: from the actual send"
+                + (cells.contains("~") ? "; ~: fewer than ten operations beyond it" : ""));
+        if (cells.contains(">=")) {
+            lines.add(">=: lower bound, because operations did not finish");
         }
-        table.generator();
-        return table.lines;
     }
 
     private void head() {
@@ -186,7 +205,7 @@ final class SummaryTable {
                         Locale.ROOT, "asked %,.1f/s", summary.plan().schedule().ratePerSecond());
     }
 
-    private void generator() {
+    private void counts() {
         final LoadResult result = summary.result();
         lines.add(String.format(
                 Locale.ROOT,
@@ -199,6 +218,18 @@ final class SummaryTable {
                 summary.failed(),
                 summary.unfinished(),
                 summary.unsent()));
+        if (isBlocked(result)) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "  the in-flight cap (%,d) was full for %s. Operations that were due had to wait, which counts in their response"
+                            + " times: the target is at its limit, or the cap is too low",
+                    summary.plan().maxInFlight(),
+                    Times.seconds(result.blockedNs())));
+        }
+    }
+
+    private void generator() {
+        final LoadResult result = summary.result();
         lines.add(String.format(
                 Locale.ROOT,
                 "generator: start lateness p50 %s, p99 %s, max %s ms; in-flight cap (%,d) full for %s",
@@ -211,16 +242,19 @@ final class SummaryTable {
         if (health != null) {
             lines.add(HealthText.line(health));
         }
-        if (isBlocked(result)) {
-            lines.add("  operations that were due while the cap was full had to wait, which counts in their response"
-                    + " times: the target is at its limit, or the cap is too low");
-        }
+    }
+
+    private void verdict(final boolean withReasons) {
         final Verdict verdict = summary.verdict();
-        lines.add("verdict: " + verdict.status()
-                + comment(verdict.status())
-                + (result.interrupted() ? ", interrupted" : ""));
-        for (final String reason : verdict.reasons()) {
-            lines.add("  " + reason);
+        final OptionalInt holds = summary.timesHoldUpTo();
+        lines.add("verdict: " + verdict.status() + comment(verdict.status())
+                + (holds.isPresent()
+                        ? ", the times hold up to p" + holds.getAsInt()
+                                + "; higher ones may include stalls of this machine"
+                        : "")
+                + (summary.result().interrupted() ? ", interrupted" : ""));
+        if (withReasons) {
+            verdict.reasons().forEach(reason -> lines.add("  " + reason));
         }
     }
 

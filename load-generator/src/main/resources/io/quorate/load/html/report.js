@@ -481,21 +481,45 @@
     NONE: ['', 'nothing was measured'],
   };
 
-  const verdict = () => {
-    const status = data.verdict && data.verdict.status;
-    const [kind, meaning] = VERDICTS[status] || ['', 'the run has no verdict'];
+  const counted = (count, what) => whole(count) + ' ' + what + (count === 1 ? '' : 's');
+
+  /** What went wrong with the target, the worst first. */
+  const findings = () => {
+    const told = data.failover || {};
+    const lost = told.lostWrites ? told.lostWrites.count : 0;
+    const outageCount = outages.length + (told.failedInWarming > 0 ? 1 : 0);
+    const unsuccessful = data.operations.reduce((total, operation) => total + operation.unfinished + operation.unsent
+      + operation.failures.reduce((n, failure) => n + failure.response.count, 0), 0);
+    return [
+      lost > 0 && counted(lost, 'acknowledged write') + ' lost',
+      violationCount() > 0 && counted(violationCount(), 'consistency violation'),
+      outageCount > 0 && counted(outageCount, 'outage'),
+      unsuccessful > 0 && counted(unsuccessful, 'operation') + ' did not succeed'].filter(Boolean);
+  };
+
+  const status = data.verdict && data.verdict.status;
+  const [verdictKind, verdictMeaning] = VERDICTS[status] || ['', 'the run has no verdict'];
+  const cold = (data.warmup && Array.isArray(data.warmup.stillWarmingUp)) ? data.warmup.stillWarmingUp : [];
+
+  const result = () => {
+    const found = findings();
+    const succeeded = data.operations.reduce((total, operation) => total + operation.succeeded, 0);
+    const kind = found.length > 0 || (data.verdict && data.verdict.exitCode > 0) ? 'bad' : succeeded > 0 && status ? 'good' : '';
     const section = el('section', 'card verdict ' + kind);
-    const strip = el('div', 'strip', badge(kind, status || 'NO VERDICT', true), badge(data.loop.closed ? 'warn' : '', data.loop.closed ? 'CLOSED LOOP' : 'open loop'));
+    const strip = el('div', 'strip', ...found.map((text, i) => badge('bad', text, i === 0)));
+    if (found.length === 0) {
+      strip.append(badge(kind === 'good' ? kind : '', counted(succeeded, 'operation') + ' succeeded', true));
+    }
+    if (!(violationCount() > 0)) {
+      const isChecked = violationCount() === 0 && !data.consistency.isEmpty;
+      strip.append(isChecked ? badge('good', 'no consistency violations') : badge('', 'consistency not checked'));
+    }
     for (const objective of data.objectives) {
       const word = objective.judged === false ? 'not judged' : objective.passed ? 'met' : 'missed';
       strip.append(badge(objectiveKind(objective), objective.text + ' ' + word + (objective.measured ? ' (' + objective.measured + ')' : '')));
     }
-    strip.append(consistency());
-    const lost = data.failover && data.failover.lostWrites;
-    if (lost && lost.count > 0) {
-      strip.append(badge('bad', whole(lost.count) + (lost.count === 1 ? ' acknowledged write lost' : ' acknowledged writes lost')));
-    }
-    const cold = (data.warmup && Array.isArray(data.warmup.stillWarmingUp)) ? data.warmup.stillWarmingUp : [];
+    strip.append(badge(data.loop.closed ? 'warn' : '', data.loop.closed ? 'CLOSED LOOP' : 'open loop'),
+      badge(verdictKind, data.timesHoldUpTo ? 'times hold up to p' + data.timesHoldUpTo : 'times: ' + (status || 'no verdict')));
     if (cold.length > 0) {
       strip.append(badge('warn', 'STILL WARMING UP'));
     }
@@ -504,7 +528,9 @@
       strip.append(badge(exitCode === 0 ? '' : 'bad', 'exit code ' + exitCode));
     }
     section.append(strip);
-    section.append(el('p', 'sentence', meaning.charAt(0).toUpperCase() + meaning.slice(1) + '.'));
+    for (const gap of data.notChecked.filter(Boolean)) {
+      section.append(sentence('Not checked: ' + gap.what + ' (' + (gap.count ? whole(gap.count) + ': ' : '') + gap.why + ').'));
+    }
     if (data.state === 'running') {
       section.append(sentence('The run was killed or is still running, so run.json has no summary.'
         + ' The figures come from the intervals in hist.hlog.'));
@@ -516,6 +542,16 @@
         + ' While the target is slow, fewer operations are sent, so the latencies leave out the time that'
         + ' independent callers would have waited (coordinated omission).'));
     }
+    if (data.problems.length > 0) {
+      section.append(el('p', 'sentence', 'Some results could not be written:'), el('ul', 'reasons', ...data.problems.map((each) => el('li', '', typeof each === 'string' ? each : JSON.stringify(each)))));
+    }
+    section.append(figures());
+    root.append(section);
+  };
+
+  const verdict = () => {
+    const section = card('Verdict and options', el('div', 'strip', badge(verdictKind, status || 'NO VERDICT')),
+      sentence(verdictMeaning.charAt(0).toUpperCase() + verdictMeaning.slice(1) + '.'));
     const reasons = (data.verdict && data.verdict.reasons) || [];
     if (reasons.length > 0) {
       section.append(el('ul', 'reasons', ...reasons.map((reason) => el('li', '', reason))));
@@ -523,25 +559,13 @@
     if (cold.length > 0) {
       section.append(sentence('The measurement began before everything was warm: ' + cold.join('; ') + '. Use a longer --warmup.'));
     }
-    if (data.problems.length > 0) {
-      section.append(el('p', 'sentence', 'Some results could not be written:'), el('ul', 'reasons', ...data.problems.map((each) => el('li', '', typeof each === 'string' ? each : JSON.stringify(each)))));
-    }
-    section.append(figures());
+    generator(section);
     if (data.config.length > 0) {
       section.append(el('p', 'configuration', ...data.config.map(([name, value]) => el('span', '', el('b', '', name + ' '), value))));
     }
     if (data.command) {
       section.append(command(data.command));
     }
-    root.append(section);
-  };
-
-  const consistency = () => {
-    const count = violationCount();
-    if (count === null) {
-      return badge('', 'consistency not checked');
-    }
-    return count === 0 ? badge('good', 'no consistency violations') : badge('bad', whole(count) + (count === 1 ? ' consistency violation' : ' consistency violations'));
   };
 
   /** Returns null if reads were not checked. */
@@ -639,7 +663,6 @@
       }
     }
     failures(section);
-    generator(section);
   };
 
   const failures = (section) => {
@@ -654,7 +677,7 @@
       }
     }
     section.append(el('h3', '', 'Failures by cause'));
-    section.append(rows.length === 0 ? sentence('No operation failed.') : table([
+    section.append(rows.length === 0 ? sentence('No measured operation failed.') : table([
       {name: 'operation', text: true}, {name: 'cause', text: true}, {name: 'count'}, {name: 'p50 ms'}, {name: 'p99 ms'}, {name: 'max ms'},
       {name: 'first error message', text: true, wrap: true}], rows));
   };
@@ -698,8 +721,17 @@
     const section = card('Outages and lost writes');
     const seconds = (ns) => fixed(ns / 1e9, 2) + ' s';
     lostWrites(section, data.failover);
+    const {failedInWarming, unanswered} = data.failover;
+    if (failedInWarming > 0) {
+      section.append(sentence(counted(failedInWarming, 'operation') + ' failed in the warming, before the load.'));
+    }
     if (outages.length === 0) {
-      section.append(sentence('There was no outage: no operation failed.'));
+      if (unanswered > 0) {
+        section.append(sentence('There may have been an outage: ' + counted(unanswered, 'operation') + ' never got an answer.'));
+      } else if (!failedInWarming) {
+        section.append(sentence(failedInWarming === undefined
+          ? 'No measured operation failed. The run has no record of failures in its warm-up.' : 'There was no outage: no operation failed.'));
+      }
     } else {
       const cells = (each) => [each.failed === 0 ? '-' : seconds(each.forNs), whole(each.failed)];
       section.append(el('h3', '', 'Outages'), table([
@@ -707,7 +739,7 @@
         {name: 'ended', text: true}],
       outages.slice(0, MAX_OUTAGES).map((outage) => ({
         names: 1,
-        cells: [seconds(outage.beganNs) + (outage.shard ? ', ' + outage.shard : ''), ...cells(outage.writes), ...cells(outage.reads),
+        cells: [seconds(outage.beganNs) + (outage.inWarmup ? ', in the warm-up' : '') + (outage.shard ? ', ' + outage.shard : ''), ...cells(outage.writes), ...cells(outage.reads),
           outage.over ? 'yes' : 'not within the load'],
       }))));
       section.append(el('p', 'legend', 'From the send of the first failed operation to the end of the last. The charts shade these times.'
@@ -729,7 +761,7 @@
     }
     const figure = (name, count, isBad) => el('div', isBad && count > 0 ? 'bad' : '', el('dt', '', name), el('dd', '', whole(count)));
     section.append(el('dl', 'figures', figure('acknowledged writes lost', lost.count, true), figure('missing', lost.missing),
-      figure('came back old', lost.old), figure('keys read back', lost.keysReadBack)));
+      figure('came back old', lost.old), ...(lost.counters > 0 ? [figure('counters went back', lost.counters)] : []), figure('keys read back', lost.keysReadBack)));
     section.append(el('p', 'legend', 'A lower bound: a lost write that is overwritten before anybody reads it leaves no trace.'));
     if (told.unread) {
       section.append(sentence('Not all keys were read back: ' + told.unread + '.'));
@@ -1145,7 +1177,7 @@
   const redraw = () => charts.forEach((each) => each.u.redraw(false, true));
 
   head();
-  verdict();
+  result();
   failover();
   summary();
   trace();
@@ -1153,6 +1185,7 @@
   percentiles();
   nodes();
   consistencyCard();
+  verdict();
   environment();
   root.append(el('footer', '', 'Generated by quorate from the run folder, at full resolution.'
     + ' This page needs no network. Charts: uPlot, MIT licence.'));

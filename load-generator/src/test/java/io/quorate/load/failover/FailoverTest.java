@@ -19,7 +19,7 @@ class FailoverTest {
         final List<String> lines = new Failover(List.of(), List.of(), LOSS, 0, failedInWarming, unanswered).lines();
 
         assertEquals(2, lines.size(), lines::toString);
-        assertTrue(lines.get(0).startsWith(start), lines::toString);
+        assertTrue(lines.get(1).startsWith(start), lines::toString);
     }
 
     @ParameterizedTest
@@ -29,6 +29,6 @@ class FailoverTest {
         final Failover failover =
                 new Failover(List.of(), List.of(new Outage(failures, failures, true)), LOSS, warmupNs, 0, 0);
 
-        assertEquals(isSaid, failover.lines().get(0).contains("warm-up"));
+        assertEquals(isSaid, failover.lines().get(1).contains("warm-up"));
     }
 }

@@ -9,6 +9,8 @@ import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthJudgeTest {
 
@@ -132,6 +134,25 @@ class HealthJudgeTest {
                         Finding.Severity.SUSPECT,
                         Finding.Severity.SUSPECT),
                 findings.stream().map(Finding::severity).toList());
+    }
+
+    /** Response times are spread evenly up to 1 ms, except for those of operations that started 5 ms late. */
+    @ParameterizedTest
+    @CsvSource({"5, 0.1, 0, 99", "30, 0.1, 0, 90", "200, 0.1, 0, 0", "5, 0.95, 0, 0", "5, 0.1, 0.1, 0"})
+    void shouldTrustOnlyUntouchedPercentilesWhenSomeOperationsMetAStall(
+            final int stalled, final double ownCpu, final double steal, final int percentile) {
+        final Histogram lateness = Histograms.empty();
+        final Histogram response = Histograms.empty();
+        for (int i = 0; i < 1_000; i++) {
+            final long lateNs = i < stalled ? 5 * MS_NS : 0;
+            lateness.recordValue(lateNs);
+            response.recordValue(lateNs + 1_000L * i);
+        }
+
+        assertEquals(
+                percentile,
+                HealthJudge.timesHoldUpTo(lateness, health(0, 0, 0, ownCpu, steal), List.of(response))
+                        .orElse(0));
     }
 
     private static List<Finding> judge(

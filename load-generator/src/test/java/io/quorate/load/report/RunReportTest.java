@@ -528,8 +528,9 @@ class RunReportTest {
         final RunReport report = open(folder);
         Recordings.ok(recorder, OperationType.GET, 100);
         report.second(progress(1));
-        final List<String> table =
-                report.finish(RunSummary.of(Recordings.plan(), Recordings.result(100), recorder, null), 0, Map.of());
+        final RunSummary summary = RunSummary.of(Recordings.plan(), Recordings.result(100), recorder, null);
+        report.finish(summary, 0, Map.of());
+        final List<String> table = SummaryTable.lines(summary);
 
         assertTrue(String.join("\n", table).contains("get    response"), table.toString());
         assertEquals(2, report.problems().size(), report.problems().toString());
@@ -554,8 +555,9 @@ class RunReportTest {
         Files.delete(folder.path());
         report.second(progress(2));
 
-        final List<String> table =
-                report.finish(RunSummary.of(Recordings.plan(), Recordings.result(100), recorder, null), 0, Map.of());
+        final RunSummary summary = RunSummary.of(Recordings.plan(), Recordings.result(100), recorder, null);
+        report.finish(summary, 0, Map.of());
+        final List<String> table = SummaryTable.lines(summary);
         assertTrue(String.join("\n", table).contains("get    response"), table.toString());
         final IOException error = assertThrows(IOException.class, report::close);
         for (final String name : List.of("hist.hlog", "timeline.csv", "events.jsonl")) {
@@ -651,7 +653,8 @@ class RunReportTest {
             }
             final RunSummary summary =
                     RunSummary.of(Recordings.plan(), Recordings.result(101L * seconds), recorder, null);
-            return report.finish(summary, 1, Map.of("retries", 7L));
+            report.finish(summary, 1, Map.of("retries", 7L));
+            return SummaryTable.lines(summary);
         }
     }
 

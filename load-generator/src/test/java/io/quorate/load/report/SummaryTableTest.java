@@ -151,7 +151,9 @@ class SummaryTableTest {
 
     @Test
     void shouldExplainItsMarks() {
-        final String table = table(1);
+        Recordings.ok(recorder, OperationType.GET, 5);
+        recorder.recordNotSent(OperationType.GET, Outcome.UNSENT, Recordings.SECOND_NS);
+        final String table = table(6);
 
         assertTrue(table.contains("~: fewer than ten operations beyond it"), table);
         assertTrue(table.contains(">=: lower bound"), table);

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.slf4j.Logger;
@@ -14,11 +13,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplyBatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReplyBatch.class);
-private static final int MAX_WAKE_UPS = 64;
+    private static final int MAX_WAKE_UPS = 64;
     private static final ThreadLocal<ReplyBatch> CURRENT = new ThreadLocal<>();
 
     private final Queue<Runnable> wakeUps = new ArrayDeque<>(MAX_WAKE_UPS);
-    
+
     private boolean isOpen;
 
     private ReplyBatch() {}

@@ -42,7 +42,7 @@ class ReportCommandTest {
     void shouldSayWhenTheReportCannotBeWritten() throws IOException {
         Files.writeString(temp.resolve("run.json"), "{\"schema\": \"quorate-run/1\", \"state\": \"running\"}");
         Files.writeString(temp.resolve("hist.hlog"), "");
-        Files.createDirectory(temp.resolve("report.html.next"));
+        Files.createDirectories(temp.resolve("report.html.next/in the way"));
 
         assertRefused("report.html.next", temp);
     }

@@ -120,6 +120,15 @@ class PlantedLossTest {
     }
 
     @Test
+    void shouldLeadWithTheLossWhenWritesWereLost() {
+        final String out = run("-loses", KEYS + "--mix=insert=1" + COLD).out();
+
+        assertTrue(out.startsWith("result: at least 5 acknowledged writes LOST; 5 violations;"), out);
+        assertTrue(out.lines().toList().get(1).startsWith("acknowledged writes lost: at least 5"), out);
+        assertTrue(out.indexOf("VIOLATIONS") < out.indexOf("p99.99"), out);
+    }
+
+    @Test
     void shouldReadKeysBackWhenOnlyCountersShowTheLoss() {
         says(
                 run("-loses-silent", KEYS + "--mix=insert=1,increment=1" + COLD),

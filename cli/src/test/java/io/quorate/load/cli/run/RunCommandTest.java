@@ -37,6 +37,24 @@ class RunCommandTest {
     private Path temp;
 
     @Test
+    void shouldShowGeneratorAndReplicasOnlyWhenItIsVerbose() {
+        final String run =
+                "run --target=inprocess --keys=10 --warmup=0s --duration=200ms --timeout=60s --progress=off --out=";
+
+        final String brief =
+                Cli.run((run + temp.resolve("brief")).split(" ", -1)).out();
+        final String all =
+                Cli.run(("-v " + run + temp.resolve("all")).split(" ", -1)).out();
+
+        assertTrue(brief.startsWith("result: "), brief);
+        // A cold JVM on a busy machine adds the reasons of its verdict.
+        assertTrue(brief.lines().filter(line -> !line.matches("  [^ ].*")).count() <= 15, brief);
+        for (final String detail : List.of("start lateness", "hiccups p99.9", "slowest in quorum", "replicas: ")) {
+            assertTrue(all.contains(detail) && !brief.contains(detail), () -> detail + " in " + all + brief);
+        }
+    }
+
+    @Test
     @Tag("slow")
     void shouldMeasureAndLeaveARunFolderThatAgreesWithTheTable() throws IOException {
         final Path out = temp.resolve("run");
@@ -72,7 +90,9 @@ class RunCommandTest {
             assertTrue(row.find(), result.out());
             assertEquals(count, row.group(1));
         }
-        assertTrue(result.out().contains("\nseed: 7\nrun folder: " + out), result.out());
+        assertTrue(
+                result.out().contains("\nseed: 7\nreport: " + out.resolve("report.html") + "\nrun folder: " + out),
+                result.out());
         assertEquals(Json.number(json, "tags/rt.get.ok/count"), Json.number(json, "operations/0/succeeded"));
         try (HistogramLogReader reader =
                 new HistogramLogReader(out.resolve("hist.hlog").toFile())) {

@@ -43,6 +43,7 @@ import io.quorate.load.report.RunFacts;
 import io.quorate.load.report.RunFolder;
 import io.quorate.load.report.RunReport;
 import io.quorate.load.report.RunSummary;
+import io.quorate.load.report.SummaryText;
 import io.quorate.load.report.Verdict;
 import io.quorate.load.report.ViolationLog;
 import io.quorate.load.slo.Objective;
@@ -452,7 +453,6 @@ final class Run {
         final Failover failover = failover(session, losses, timed, ending.outages(), summary);
         if (failover != null) {
             report.section(Failover.MEMBER, failover.members());
-            more.addAll(failover.lines());
         }
         final Replay replay = plan.workload().replay();
         if (replay != null) {
@@ -461,24 +461,24 @@ final class Run {
             report.section(TraceReport.MEMBER, traced.members());
             more.addAll(traced.lines());
         }
-        final int linesBeforeChecks = more.size();
+        final List<String> checks = new ArrayList<>();
         long violations = 0;
         if (check != null) {
             final CheckSummary found = check.summary();
             violations = found.violationCount();
             report.section(CheckText.MEMBER, CheckText.members(found));
-            more.addAll(CheckText.lines(found, check.violations()));
+            checks.addAll(CheckText.lines(found, check.violations()));
             // verify makes keys from their indices, which a trace does not allow.
             if (replay == null) {
                 report.file(RegisterCheck.FILE, file -> check.save(file, lastKey()));
             }
         }
         if (counters != null) {
-            violations += counters.finish(report, summary, recorder.failedConditions(), more);
+            violations += counters.finish(report, summary, recorder.failedConditions(), checks);
         }
         final List<Gap> gaps = losses.gaps();
         report.section(Gap.MEMBER, gaps.stream().map(Gap::members).toList());
-        more.addAll(Gap.lines(gaps, failover == null ? CHECK_LINES - (more.size() - linesBeforeChecks) : gaps.size()));
+        checks.addAll(Gap.lines(gaps, failover == null ? CHECK_LINES - checks.size() : gaps.size()));
         if (!judged.isEmpty()) {
             report.section("objectives", ObjectiveText.members(judged));
             more.addAll(ObjectiveText.lines(judged));
@@ -489,9 +489,16 @@ final class Run {
                 ofLoad == ExitCode.OK && failover != null && failover.hasFailedCommand() ? ExitCode.FAILED : ofLoad;
         judgement = exitCode;
         final PrintWriter stdout = spec.commandLine().getOut();
-        report.finish(summary, exitCode, client).forEach(stdout::println);
+        report.finish(summary, exitCode, client);
+        final long missed =
+                judged.stream().filter(objective -> !objective.passed()).count();
+        new SummaryText(summary, failover, violations, checks, missed)
+                .lines(detail())
+                .forEach(stdout::println);
         more.forEach(stdout::println);
-        options.transportLines().forEach(stdout::println);
+        if (detail() == SummaryText.Detail.ALL) {
+            options.transportLines().forEach(stdout::println);
+        }
         stdout.println("seed: " + config.get("seed"));
         stdout.flush();
         return exitCode;
@@ -504,12 +511,24 @@ final class Run {
         if (replicas != null) {
             report.section("replicas", ReplicaJson.members(summary));
             lines.addAll(ReplicaTable.lines(summary));
-            lines.addAll(NodeStatuses.notConnected(replicas.nodes()));
+
         } else if (!summary.nodes().isEmpty()) {
             report.section("replicas", ReplicaJson.membersWithoutQuorums(summary, nodes.redirects()));
             lines.addAll(ReplicaTable.linesWithoutQuorums(summary, nodes.redirects()));
         }
+        if (!detail().shows(summary) && nodes.redirects() == 0) {
+            lines.clear();
+        }
+        if (replicas != null) {
+            lines.addAll(NodeStatuses.notConnected(replicas.nodes()));
+        }
         return lines;
+    }
+
+    private SummaryText.Detail detail() {
+        final boolean isVerbose = spec.root().commandLine().getParseResult().asCommandLineList().stream()
+                .anyMatch(command -> command.getParseResult().hasMatchedOption("--verbose"));
+        return isVerbose ? SummaryText.Detail.ALL : SummaryText.Detail.BRIEF;
     }
 
     /** Returns null if there is no sign of a failover, and no command that may have caused one. */
@@ -543,6 +562,7 @@ final class Run {
     private void writeHtml(final RunFolder folder) {
         try {
             HtmlReport.write(folder.path());
+            spec.commandLine().getOut().println("report: " + folder.path().resolve(HtmlReport.FILE));
         } catch (final IOException e) {
             spec.commandLine().getErr().println("quorate: no " + HtmlReport.FILE + ": " + FileErrors.of(e));
         }
