@@ -190,17 +190,8 @@ public final class OperationStart {
             slot.request().key(key, keyOffset, keyLength);
             setup.identify(slot.request(), ring.epoch());
             if (!isGet) {
-                slot.request()
-                        .value(
-                                value,
-                                valueOffset,
-                                operation == OperationCodes.PUT ? valueLength : 0,
-                                operation == OperationCodes.DELETE);
+                describeWrite(slot, operation, intent, value, valueOffset, valueLength);
                 slot.request().wantPrevious(wantPrevious);
-                if (intent == Intent.PURGE) {
-                    slot.request().purge();
-                    state.needAll();
-                }
                 if (!stampedLater) {
                     state.write().version(timestamp, hasVersion ? givenWriterId : clock.writerId());
                 }
@@ -231,6 +222,25 @@ public final class OperationStart {
             slot.giveUp();
             inFlight.leave(bytes);
             throw fault;
+        }
+    }
+
+    private static void describeWrite(
+            final OperationSlot slot,
+            final byte operation,
+            final Intent intent,
+            final byte[] value,
+            final int valueOffset,
+            final int valueLength) {
+        slot.request()
+                .value(
+                        value,
+                        valueOffset,
+                        operation == OperationCodes.PUT ? valueLength : 0,
+                        operation == OperationCodes.DELETE);
+        if (intent == Intent.PURGE) {
+            slot.request().purge();
+            slot.state().needAll();
         }
     }
 
