@@ -26,13 +26,21 @@ public record SummaryText(
         /** For {@code --verbose}. */
         ALL;
 
-        /** {@return whether the lines about these nodes are shown} */
+        /**
+         * {@return whether the lines about nodes are shown}
+         *
+         * @param replicas how they fared
+         */
         public boolean shows(final ReplicaSummary replicas) {
             return this == ALL || replicas.nodes().stream().anyMatch(node -> node.outageCount() + node.failures() > 0);
         }
     }
 
-    /** {@return the lines} */
+    /**
+     * {@return the lines}
+     *
+     * @param detail how much they tell
+     */
     public List<String> lines(final Detail detail) {
         final List<String> lines = new ArrayList<>(List.of(headline()));
         if (failover != null) {
