@@ -141,7 +141,7 @@ class ExitCodesTest {
 
             assertTrue(
                     result.exitCode() == ExitCode.OK || result.exitCode() == ExitCode.RATE_NOT_HELD, result.toString());
-            assertTrue(result.out().contains("no violation"), result.out());
+            assertTrue(result.out().contains("check regular: 0 reads judged\n"), result.out());
             assertTrue(result.out().contains("wrote with a clock that is ahead"), result.out());
             assertTrue(
                     result.out()
