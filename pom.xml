@@ -704,7 +704,7 @@
             <detectLinks>false</detectLinks>
             <!-- Otherwise it starts another Maven for each module that has no Javadoc yet. -->
             <detectOfflineLinks>false</detectOfflineLinks>
-            <excludePackageNames>io.quorate.engine.internal.*,io.quorate.node.internal.*,io.quorate.transport.grpc.internal.*</excludePackageNames>
+            <excludePackageNames>io.quorate.call.internal,io.quorate.engine.internal,io.quorate.engine.internal.*,io.quorate.quorum.internal,io.quorate.quorum.internal.*,io.quorate.transport.internal,io.quorate.transport.internal.*,io.quorate.node.internal.*,io.quorate.transport.grpc.internal.*</excludePackageNames>
             <detectJavaApiLink>false</detectJavaApiLink>
             <sourcepath>${project.basedir}/src/main/java</sourcepath>
           </configuration>

@@ -117,7 +117,7 @@
                   <arguments>
                     <argument>-classpath</argument>
                     <classpath/>
-                    <argument>io.quorate.transport.frame.FrameFuzzSeeds</argument>
+                    <argument>io.quorate.transport.internal.frame.FrameFuzzSeeds</argument>
                     <argument>${project.build.directory}/fuzz</argument>
                   </arguments>
                 </configuration>
@@ -134,8 +134,8 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.frame.RequestFrameFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.frame.**</argument>
+                    <argument>--target_class=io.quorate.transport.internal.frame.RequestFrameFuzz</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.internal.frame.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/RequestFrameFuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
@@ -157,8 +157,8 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.frame.ReplyFrameFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.frame.**</argument>
+                    <argument>--target_class=io.quorate.transport.internal.frame.ReplyFrameFuzz</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.internal.frame.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/ReplyFrameFuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
@@ -180,8 +180,8 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.quorate.transport.frame.FrameRoundTripFuzz</argument>
-                    <argument>--instrumentation_includes=io.quorate.transport.frame.**</argument>
+                    <argument>--target_class=io.quorate.transport.internal.frame.FrameRoundTripFuzz</argument>
+                    <argument>--instrumentation_includes=io.quorate.transport.internal.frame.**</argument>
                     <argument>--reproducer_path=${project.build.directory}/fuzz</argument>
                     <argument>-artifact_prefix=${project.build.directory}/fuzz/FrameRoundTripFuzz-</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
@@ -238,7 +238,7 @@
     <profile>
       <id>mutation</id>
       <properties>
-        <mutation.packages>io.quorate.ring.*,io.quorate.version.*,io.quorate.quorum.*,io.quorate.transport.frame.*</mutation.packages>
+        <mutation.packages>io.quorate.ring.*,io.quorate.version.*,io.quorate.quorum.*,io.quorate.transport.internal.frame.*</mutation.packages>
       </properties>
       <build>
         <plugins>

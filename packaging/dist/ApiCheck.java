@@ -42,6 +42,9 @@ public final class ApiCheck {
     /** This page explains the inside to contributors, and so promises nothing. */
     private static final Path PAGE_OF_INTERNALS = Path.of("docs", "architecture.md");
 
+    /** The classes that this release marked as internal by a list. They are below {@code internal} in all later ones. */
+    private static final String RELEASED_INTERNALS = "target/releases/1b7e5a47/config/api-changes";
+
     private static final Pattern CODE_IN_MARKDOWN = Pattern.compile("(?s)```java.*?```|`[^`\n]+`");
     private static final Pattern CLASS_IN_SIGNATURE = Pattern.compile("L(io/quorate/[\\w/$]+)");
 
@@ -49,12 +52,11 @@ public final class ApiCheck {
     private final Set<String> internal;
     private final Set<String> conflicts;
     private final Set<String> usedConflicts = new TreeSet<>();
-    private final Set<String> knownClasses = new TreeSet<>();
     private final Set<String> problems = new TreeSet<>();
 
     private ApiCheck(final Path root) throws IOException {
         this.root = root;
-        this.internal = entries("config/api-changes");
+        this.internal = entries(RELEASED_INTERNALS);
         this.conflicts = entries("config/api-conflicts");
     }
 
@@ -77,7 +79,6 @@ public final class ApiCheck {
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         for (final JApiClass type : new JarArchiveComparator(options).compare(archives(oldJars), archives(newJars))) {
-            knownClasses.add(type.getFullyQualifiedName());
             if (isInternal(type.getFullyQualifiedName())) {
                 continue;
             }
@@ -187,16 +188,16 @@ public final class ApiCheck {
 
     private void checkHidden(final String name, final String where) {
         if (isInternal(name)) {
-            problems.add(name + " is internal, but " + where + " exposes it: hide it there, or make it API (see config/api-changes)");
+            problems.add(name + " is internal, but " + where + " exposes it: hide it there, or make it API");
         }
     }
 
     private void checkInternalClasses() throws IOException {
+        for (final String name : entries("config/api-changes")) {
+            problems.add("config/api-changes lists " + name + ", but must stay empty: put a new class that is no API below a package internal");
+        }
         final Map<Path, String> code = codeForUsers();
         for (final String name : internal) {
-            if (!knownClasses.contains(name)) {
-                problems.add("config/api-changes lists " + name + ", which is no class of today or of a release: list single classes");
-            }
             final Pattern word = Pattern.compile("\\b" + Pattern.quote(name.substring(name.lastIndexOf('.') + 1)) + "\\b");
             code.forEach((page, text) -> {
                 if (word.matcher(text).find()) {

@@ -3,7 +3,7 @@ package io.quorate;
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
 import io.quorate.bench.ShortOperation;
-import io.quorate.call.ViewCopy;
+import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.quorate;
 
-import io.quorate.call.CallFuture;
+import io.quorate.call.internal.CallFuture;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.ValidationException;
 import io.quorate.quorum.internal.atomic.Changes;

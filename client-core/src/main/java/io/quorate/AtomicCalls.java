@@ -1,8 +1,8 @@
 package io.quorate;
 
-import io.quorate.call.CallFuture;
-import io.quorate.call.Calls;
-import io.quorate.call.ManagedFuture;
+import io.quorate.call.internal.CallFuture;
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.engine.internal.slot.Patient;

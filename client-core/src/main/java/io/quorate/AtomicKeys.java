@@ -1,7 +1,7 @@
 package io.quorate;
 
-import io.quorate.call.BlockingCalls;
-import io.quorate.call.CallFuture;
+import io.quorate.call.internal.BlockingCalls;
+import io.quorate.call.internal.CallFuture;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;

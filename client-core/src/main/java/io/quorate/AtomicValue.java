@@ -1,6 +1,6 @@
 package io.quorate;
 
-import io.quorate.call.Values;
+import io.quorate.call.internal.Values;
 import io.quorate.error.ValidationException;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;

@@ -1,9 +1,9 @@
 package io.quorate;
 
-import io.quorate.call.CallbackRunner;
-import io.quorate.call.Calls;
-import io.quorate.call.Values;
-import io.quorate.engine.DecisionHandler;
+import io.quorate.call.internal.CallbackRunner;
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.Values;
+import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.metrics.OperationKind;
 import io.quorate.version.Version;
 import java.util.Objects;

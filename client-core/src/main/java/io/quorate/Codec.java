@@ -1,6 +1,6 @@
 package io.quorate;
 
-import io.quorate.call.Values;
+import io.quorate.call.internal.Values;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

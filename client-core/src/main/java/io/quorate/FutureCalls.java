@@ -1,10 +1,10 @@
 package io.quorate;
 
-import io.quorate.call.Batch;
-import io.quorate.call.CallFuture;
-import io.quorate.call.Calls;
-import io.quorate.call.ResultReader;
-import io.quorate.call.Values;
+import io.quorate.call.internal.Batch;
+import io.quorate.call.internal.CallFuture;
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.ResultReader;
+import io.quorate.call.internal.Values;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.validation.KeyText;

@@ -1,6 +1,6 @@
 package io.quorate;
 
-import io.quorate.call.Values;
+import io.quorate.call.internal.Values;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

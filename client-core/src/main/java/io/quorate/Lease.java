@@ -1,7 +1,7 @@
 package io.quorate;
 
-import io.quorate.call.BlockingCalls;
-import io.quorate.call.ManagedFuture;
+import io.quorate.call.internal.BlockingCalls;
+import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
 import io.quorate.error.QuorateException;

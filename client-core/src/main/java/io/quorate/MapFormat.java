@@ -1,6 +1,6 @@
 package io.quorate;
 
-import io.quorate.call.Values;
+import io.quorate.call.internal.Values;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.Outcome;
 import io.quorate.error.UndecodableValueException;

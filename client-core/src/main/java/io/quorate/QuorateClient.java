@@ -1,9 +1,9 @@
 package io.quorate;
 
-import io.quorate.call.BlockingCalls;
-import io.quorate.call.Calls;
-import io.quorate.call.ResultReader;
-import io.quorate.call.Values;
+import io.quorate.call.internal.BlockingCalls;
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.ResultReader;
+import io.quorate.call.internal.Values;
 import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.Replication;

@@ -1,10 +1,10 @@
 package io.quorate;
 
-import io.quorate.call.ClientConfig;
-import io.quorate.call.Startup;
-import io.quorate.engine.EngineConfig;
-import io.quorate.engine.EngineConfig.Adopted;
+import io.quorate.call.internal.ClientConfig;
+import io.quorate.call.internal.Startup;
 import io.quorate.engine.Replication;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.EngineConfig.Adopted;
 import io.quorate.metrics.ClientListener;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;

@@ -1,7 +1,7 @@
 package io.quorate;
 
-import io.quorate.call.ResultReader;
-import io.quorate.call.Values;
+import io.quorate.call.internal.ResultReader;
+import io.quorate.call.internal.Values;
 import io.quorate.engine.OperationView;
 import io.quorate.version.Version;
 import io.quorate.version.Versions;

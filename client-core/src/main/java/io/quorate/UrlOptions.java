@@ -1,6 +1,6 @@
 package io.quorate;
 
-import io.quorate.engine.EngineConfig;
+import io.quorate.engine.internal.EngineConfig;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.KeyHash;

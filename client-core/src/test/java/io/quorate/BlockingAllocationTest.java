@@ -2,8 +2,8 @@ package io.quorate;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.call.BlockingCall;
-import io.quorate.call.ViewCopy;
+import io.quorate.call.internal.BlockingCall;
+import io.quorate.call.internal.ViewCopy;
 import io.quorate.time.SystemEnv;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.call.BlockingCalls;
-import io.quorate.call.CallFuture;
-import io.quorate.call.Calls;
-import io.quorate.call.Pacing;
-import io.quorate.call.Values;
+import io.quorate.call.internal.BlockingCalls;
+import io.quorate.call.internal.CallFuture;
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.Pacing;
+import io.quorate.call.internal.Values;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;

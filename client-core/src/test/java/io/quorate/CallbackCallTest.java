@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.call.Values;
-import io.quorate.call.ViewCopy;
+import io.quorate.call.internal.Values;
+import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OverloadedException;

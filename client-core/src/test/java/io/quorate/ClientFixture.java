@@ -1,8 +1,8 @@
 package io.quorate;
 
-import io.quorate.call.Calls;
-import io.quorate.call.Faults;
-import io.quorate.call.Pacing;
+import io.quorate.call.internal.Calls;
+import io.quorate.call.internal.Faults;
+import io.quorate.call.internal.Pacing;
 import java.util.concurrent.TimeUnit;
 
 /** A client over a scripted engine and a clock that stands. */

@@ -2,15 +2,15 @@ package io.quorate;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.quorate.call.ViewCopy;
-import io.quorate.engine.DecisionHandler;
-import io.quorate.engine.Engine;
+import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.OperationView;
 import io.quorate.engine.Replication;
 import io.quorate.engine.RingHealth;
-import io.quorate.engine.StartHandler;
+import io.quorate.engine.internal.DecisionHandler;
+import io.quorate.engine.internal.Engine;
+import io.quorate.engine.internal.StartHandler;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;

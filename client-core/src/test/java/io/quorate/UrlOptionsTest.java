@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.call.ClientConfig;
-import io.quorate.engine.EngineConfig;
+import io.quorate.call.internal.ClientConfig;
+import io.quorate.engine.internal.EngineConfig;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.ring.KeyHash;

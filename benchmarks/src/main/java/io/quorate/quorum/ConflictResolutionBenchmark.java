@@ -2,6 +2,12 @@ package io.quorate.quorum;
 
 import io.quorate.bench.FixedReply;
 import io.quorate.bench.ShortOperation;
+import io.quorate.quorum.internal.Decision;
+import io.quorate.quorum.internal.Effects;
+import io.quorate.quorum.internal.GetMachine;
+import io.quorate.quorum.internal.Held;
+import io.quorate.quorum.internal.OperationLimits;
+import io.quorate.quorum.internal.OperationState;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.version.Versions;
 import java.nio.ByteBuffer;

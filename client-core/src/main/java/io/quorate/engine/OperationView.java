@@ -1,5 +1,6 @@
 package io.quorate.engine;
 
+import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.error.QuorateException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,4 @@
-/**
- * The coordinator: runs the quorum state machines over a transport. {@link io.quorate.engine.QuorumEngine} assembles
- * it from the packages below {@code internal}.
- */
+/** What a client reports: results for callbacks, and the state of its ring and nodes. */
 @NullMarked
 package io.quorate.engine;
 

@@ -1,4 +1,4 @@
-/** The quorum protocols as pure state machines: state and event in, effects out. They have no clock, thread or random source of their own. */
+/** How many replicas an operation asks, and what it guarantees. */
 @NullMarked
 package io.quorate.quorum;
 

@@ -1,7 +1,7 @@
 package io.quorate.transport.direct;
 
 import io.quorate.bench.ShortOperation;
-import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.nio.ByteBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;

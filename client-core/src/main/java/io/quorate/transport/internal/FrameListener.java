@@ -1,6 +1,6 @@
 package io.quorate.transport.internal;
 
-import io.quorate.transport.frame.ReplyFrameReader;
+import io.quorate.transport.internal.frame.ReplyFrameReader;
 import org.jspecify.annotations.Nullable;
 
 /** A listener that checks once for a whole frame what all its replies share. A {@link LentLoop} calls it. */

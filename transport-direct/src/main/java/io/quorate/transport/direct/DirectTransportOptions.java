@@ -1,7 +1,7 @@
 package io.quorate.transport.direct;
 
 import io.quorate.transport.IdleStrategy;
-import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.validation.OptionChecks;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplyFields;
-import io.quorate.transport.frame.FrameFormat;
-import io.quorate.transport.frame.ReplyFrameReader;
-import io.quorate.transport.frame.ReplyFrameWriter;
-import io.quorate.transport.frame.RequestFrameReader;
-import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.frame.FrameFormat;
+import io.quorate.transport.internal.frame.ReplyFrameReader;
+import io.quorate.transport.internal.frame.ReplyFrameWriter;
+import io.quorate.transport.internal.frame.RequestFrameReader;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import io.quorate.transport.internal.packet.Hello;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;

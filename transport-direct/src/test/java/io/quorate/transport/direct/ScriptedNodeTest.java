@@ -9,7 +9,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
-import io.quorate.transport.frame.RequestFrameReader;
+import io.quorate.transport.internal.frame.RequestFrameReader;
 import io.quorate.transport.internal.packet.Goodbye;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.engine.EngineConfig;
+import io.quorate.engine.internal.EngineConfig;
 import io.quorate.ring.HostPort;
 import io.quorate.transport.grpc.internal.server.ListenAddress;
 import java.time.Duration;

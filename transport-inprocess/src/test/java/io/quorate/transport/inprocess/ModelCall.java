@@ -3,7 +3,7 @@ package io.quorate.transport.inprocess;
 import io.quorate.CallOptions;
 import io.quorate.GetResult;
 import io.quorate.OperationCallback;
-import io.quorate.call.Values;
+import io.quorate.call.internal.Values;
 import io.quorate.version.Version;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;

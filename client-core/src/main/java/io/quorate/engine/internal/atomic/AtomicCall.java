@@ -4,7 +4,7 @@ import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.slot.Patient;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.OperationLimits;
+import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Verdict;

@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
-import io.quorate.engine.Engine;
+import io.quorate.engine.internal.Engine;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.atomic.KeyEffects;

@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.node;
 
-import io.quorate.quorum.OperationLimits;
+import io.quorate.quorum.internal.OperationLimits;
 
 /**
  * The correlation id that a transport returns with each callback. Packs generation, slot, replica and attempt into 63 bits.

@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.node;
 
-import io.quorate.engine.EngineConfig;
 import io.quorate.engine.NodeStatus;
+import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
@@ -15,8 +15,8 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.Transport;
-import io.quorate.transport.frame.ReplyFrameReader;
 import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.frame.ReplyFrameReader;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.node;
 
-import io.quorate.engine.EngineConfig;
-import io.quorate.quorum.Backoff;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.quorum.internal.Backoff;
 import io.quorate.time.Env;
 
 /**

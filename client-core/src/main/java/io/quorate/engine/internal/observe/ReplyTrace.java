@@ -2,7 +2,7 @@ package io.quorate.engine.internal.observe;
 
 import io.quorate.engine.OperationView;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.Decision;
+import io.quorate.quorum.internal.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**

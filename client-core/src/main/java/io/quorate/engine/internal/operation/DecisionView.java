@@ -2,9 +2,9 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.OperationView;
 import io.quorate.error.QuorateException;
-import io.quorate.quorum.Decision;
-import io.quorate.quorum.OperationState;
-import io.quorate.quorum.PhaseMachine;
+import io.quorate.quorum.internal.Decision;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.PhaseMachine;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.transport.ReplicaReply;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.operation;
 
-import io.quorate.quorum.OperationLimits;
+import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.transport.ReplicaListener;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.quorate.engine.internal.operation;
 
-import io.quorate.engine.EngineConfig;
-import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.quorum.Consistency;
-import io.quorate.quorum.OperationState;
+import io.quorate.quorum.internal.OperationState;
 import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;

@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.operation;
 
-import io.quorate.engine.DecisionHandler;
+import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;
@@ -18,12 +18,12 @@ import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.Decision;
-import io.quorate.quorum.Effects;
-import io.quorate.quorum.GetMachine;
-import io.quorate.quorum.OperationLimits;
-import io.quorate.quorum.OperationState;
-import io.quorate.quorum.QuorumMachine;
+import io.quorate.quorum.internal.Decision;
+import io.quorate.quorum.internal.Effects;
+import io.quorate.quorum.internal.GetMachine;
+import io.quorate.quorum.internal.OperationLimits;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;

@@ -1,9 +1,9 @@
 package io.quorate.engine.internal.operation;
 
-import io.quorate.engine.DecisionHandler;
-import io.quorate.engine.Engine;
-import io.quorate.engine.EngineConfig;
-import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.DecisionHandler;
+import io.quorate.engine.internal.Engine;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
@@ -19,7 +19,7 @@ import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.QuorateException;
-import io.quorate.quorum.OperationState;
+import io.quorate.quorum.internal.OperationState;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;

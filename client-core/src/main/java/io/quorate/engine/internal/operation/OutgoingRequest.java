@@ -1,11 +1,11 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.node.Node;
-import io.quorate.quorum.OperationState;
-import io.quorate.quorum.ValueBuffer;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.ValueBuffer;
 import io.quorate.transport.ReplicaReply;
-import io.quorate.transport.frame.RequestFrameWriter;
 import io.quorate.transport.internal.SoftDeadline;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.nio.ByteBuffer;
 
 /**

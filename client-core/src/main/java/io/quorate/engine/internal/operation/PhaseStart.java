@@ -1,8 +1,8 @@
 package io.quorate.engine.internal.operation;
 
-import io.quorate.engine.DecisionHandler;
-import io.quorate.engine.Engine;
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.DecisionHandler;
+import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.slot.SendWindow;
@@ -11,7 +11,7 @@ import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.QuorateException;
-import io.quorate.quorum.PhaseMachine;
+import io.quorate.quorum.internal.PhaseMachine;
 import io.quorate.quorum.internal.atomic.Phase;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.ring.RingSnapshot;

@@ -2,7 +2,7 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
-import io.quorate.quorum.OperationLimits;
+import io.quorate.quorum.internal.OperationLimits;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

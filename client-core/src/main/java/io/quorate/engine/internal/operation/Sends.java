@@ -2,7 +2,7 @@ package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.Node;
-import io.quorate.quorum.OperationLimits;
+import io.quorate.quorum.internal.OperationLimits;
 import io.quorate.transport.ReplicaRequest;
 import java.util.Arrays;
 import java.util.Objects;

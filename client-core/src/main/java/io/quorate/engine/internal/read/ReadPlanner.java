@@ -1,13 +1,13 @@
 package io.quorate.engine.internal.read;
 
-import io.quorate.engine.EngineConfig;
+import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
-import io.quorate.quorum.OperationState;
 import io.quorate.quorum.ReadFanOut;
-import io.quorate.quorum.ReadPlan;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.ReadPlan;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;
@@ -190,7 +190,7 @@ public final class ReadPlanner {
         (state.asksLargeValue(replica) ? node.largeValueSpeed() : node.readSpeed()).missed();
     }
 
-    /** Whether a late get may hedge; see {@link io.quorate.quorum.Effects#mayHedge}. */
+    /** Whether a late get may hedge; see {@link io.quorate.quorum.internal.Effects#mayHedge}. */
     public boolean mayHedge(final boolean isLastChance) {
         final boolean hedges = budget.take(metrics.value(Counter.GETS)) || isLastChance;
         metrics.increment(hedges ? Counter.HEDGES : Counter.HEDGES_DENIED);

@@ -1,8 +1,8 @@
 package io.quorate.engine.internal.ring;
 
-import io.quorate.engine.EngineConfig;
 import io.quorate.engine.Replication;
-import io.quorate.engine.StartHandler;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.StartHandler;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;

@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.ring;
 
-import io.quorate.engine.EngineConfig.Adopted;
 import io.quorate.engine.Replication;
+import io.quorate.engine.internal.EngineConfig.Adopted;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;

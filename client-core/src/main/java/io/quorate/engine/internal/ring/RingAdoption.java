@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.ring;
 
-import io.quorate.engine.EngineConfig;
 import io.quorate.engine.Replication;
+import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.node.CurrentReplication;
 import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Node;

@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.node.Node;
-import io.quorate.quorum.ValueBuffer;
+import io.quorate.quorum.internal.ValueBuffer;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplyFields;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.read.FrameCosts;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
-import io.quorate.quorum.Decision;
+import io.quorate.quorum.internal.Decision;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import java.util.Objects;

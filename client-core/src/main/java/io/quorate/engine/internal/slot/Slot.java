@@ -79,7 +79,7 @@ public abstract class Slot {
 
     // The events of an operation. They come one at a time, and none throws.
 
-    /** Begins it, or ends it at once if {@code verdict} is a {@link io.quorate.quorum.Decision}. */
+    /** Begins it, or ends it at once if {@code verdict} is a {@link io.quorate.quorum.internal.Decision}. */
     protected abstract void onStart(Shard shard, int verdict);
 
     /** Follows a {@link #claim}. */
@@ -95,7 +95,7 @@ public abstract class Slot {
 
     protected abstract void onRingChanged();
 
-    /** Ends it with a {@link io.quorate.quorum.Decision}, unless it has one. */
+    /** Ends it with a {@link io.quorate.quorum.internal.Decision}, unless it has one. */
     protected abstract void onAbandon(int decision);
 
     /** Makes it stop waiting for late replies. */

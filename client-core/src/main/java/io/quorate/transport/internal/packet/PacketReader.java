@@ -1,6 +1,6 @@
 package io.quorate.transport.internal.packet;
 
-import io.quorate.transport.frame.FrameFormatException;
+import io.quorate.transport.internal.frame.FrameFormatException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -1,6 +1,6 @@
 package io.quorate.transport.internal.packet;
 
-import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.internal.frame.FrameFormat;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

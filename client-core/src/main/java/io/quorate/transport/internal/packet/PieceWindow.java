@@ -1,6 +1,6 @@
 package io.quorate.transport.internal.packet;
 
-import io.quorate.transport.frame.FrameFormatException;
+import io.quorate.transport.internal.frame.FrameFormatException;
 
 /**
  * How many bytes of large frames a sender may have on their way. Without this limit they would fill the buffers of both

@@ -1,6 +1,6 @@
 package io.quorate.transport.internal.packet;
 
-import io.quorate.transport.frame.FrameFormatException;
+import io.quorate.transport.internal.frame.FrameFormatException;
 
 /**
  * A node's answer to a {@link Hello} that it accepts. Further bytes are for later releases, and are skipped.

@@ -3,10 +3,10 @@ package io.quorate.transport.internal.packet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.transport.frame.FrameFormat;
-import io.quorate.transport.frame.FrameFormatException;
-import io.quorate.transport.frame.ReplyFrameReader;
-import io.quorate.transport.frame.RequestFrameReader;
+import io.quorate.transport.internal.frame.FrameFormat;
+import io.quorate.transport.internal.frame.FrameFormatException;
+import io.quorate.transport.internal.frame.ReplyFrameReader;
+import io.quorate.transport.internal.frame.RequestFrameReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.engine.EngineConfig;
-import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.error.InDoubtException;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.testkit.TestRequest;
-import io.quorate.transport.frame.FrameFormat;
-import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.frame.FrameFormat;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

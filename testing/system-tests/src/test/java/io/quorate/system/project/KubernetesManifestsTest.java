@@ -12,7 +12,7 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
-import io.quorate.engine.EngineConfig;
+import io.quorate.engine.internal.EngineConfig;
 import io.quorate.load.Json;
 import io.quorate.load.cli.Cli;
 import io.quorate.system.Project;

@@ -54,13 +54,12 @@ class ModuleRulesTest {
             "error..",
             "validation",
             "transport",
-            "transport.frame",
             "transport.internal..",
             "metrics",
             "quorum..",
             "engine..",
             "url..",
-            "call");
+            "call.internal");
 
     private static final List<String> MAKE_A_HASH_MAP = List.of("toMap", "groupingBy");
     private static final String[] CORE = corePackages();
@@ -228,7 +227,7 @@ class ModuleRulesTest {
      */
     @ArchTest
     static final ArchRule NO_CYCLES = slices().assignedFrom(packages(
-                    name -> name.replaceFirst("(io\\.quorate\\.(?!transport\\.internal).+)\\.internal\\..*", "$1")))
+                    name -> name.replaceFirst("(io\\.quorate\\.(?!transport\\.internal).+)\\.internal(\\..*)?", "$1")))
             .should()
             .beFreeOfCycles();
 
@@ -246,7 +245,10 @@ class ModuleRulesTest {
 
     @ArchTest
     static final ArchRule NO_STREAMS_ON_THE_HOT_PATH = noStreams(resideInAnyPackage(
-                    "io.quorate.quorum..", "io.quorate.version..", "io.quorate.transport", "io.quorate.transport.frame")
+                    "io.quorate.quorum..",
+                    "io.quorate.version..",
+                    "io.quorate.transport",
+                    "io.quorate.transport.internal.frame")
             .or(DescribedPredicate.describe(
                     "ring lookup",
                     type -> type.getPackageName().equals("io.quorate.ring")

@@ -1,7 +1,7 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.engine.EngineConfig;
-import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.Protocol;
 import io.quorate.quorum.Consistency;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.AtomicChecker;

@@ -1,9 +1,9 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.engine.EngineConfig;
-import io.quorate.engine.Protocol;
-import io.quorate.engine.QuorumEngine;
 import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.Protocol;
+import io.quorate.engine.internal.QuorumEngine;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
 import java.util.function.Supplier;

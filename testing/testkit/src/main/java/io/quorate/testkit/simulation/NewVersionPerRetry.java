@@ -1,8 +1,8 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.quorum.Effects;
-import io.quorate.quorum.OperationState;
-import io.quorate.quorum.PutMachine;
+import io.quorate.quorum.internal.Effects;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.PutMachine;
 import io.quorate.testkit.simulation.internal.AlteredMachine;
 import io.quorate.testkit.simulation.internal.ForwardingEffects;
 import io.quorate.transport.ReplicaRequest;

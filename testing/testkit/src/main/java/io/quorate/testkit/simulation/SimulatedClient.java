@@ -1,8 +1,8 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.engine.DecisionHandler;
 import io.quorate.engine.OperationView;
-import io.quorate.engine.QuorumEngine;
+import io.quorate.engine.internal.DecisionHandler;
+import io.quorate.engine.internal.QuorumEngine;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.error.QuorumNotMetException;

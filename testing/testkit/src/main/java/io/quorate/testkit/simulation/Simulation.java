@@ -1,10 +1,10 @@
 package io.quorate.testkit.simulation;
 
-import io.quorate.engine.EngineConfig;
-import io.quorate.engine.Protocol;
+import io.quorate.engine.internal.EngineConfig;
+import io.quorate.engine.internal.Protocol;
 import io.quorate.quorum.Consistency;
-import io.quorate.quorum.QuorumMachine;
 import io.quorate.quorum.ReadFanOut;
+import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.testkit.SeededRandom;

@@ -2,9 +2,9 @@ package io.quorate.serving.internal.access;
 
 import io.quorate.node.NodeRequest;
 import io.quorate.testkit.server.TestAuthority;
-import io.quorate.transport.frame.FrameFormat;
-import io.quorate.transport.frame.RequestFrameWriter;
 import io.quorate.transport.grpc.internal.wire.Bearer;
+import io.quorate.transport.internal.frame.FrameFormat;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

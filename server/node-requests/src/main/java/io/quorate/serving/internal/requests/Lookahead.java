@@ -1,8 +1,8 @@
 package io.quorate.serving.internal.requests;
 
 import io.quorate.node.NodeFrame;
-import io.quorate.transport.frame.FrameFormatException;
-import io.quorate.transport.frame.RequestFrameReader;
+import io.quorate.transport.internal.frame.FrameFormatException;
+import io.quorate.transport.internal.frame.RequestFrameReader;
 import java.nio.ByteBuffer;
 
 /**

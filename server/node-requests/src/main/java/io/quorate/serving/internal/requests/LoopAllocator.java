@@ -4,7 +4,7 @@ import io.grpc.netty.shaded.io.netty.buffer.AbstractByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.packet.Packets;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

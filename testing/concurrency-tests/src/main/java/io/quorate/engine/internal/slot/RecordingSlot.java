@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.slot;
 
-import io.quorate.quorum.Decision;
+import io.quorate.quorum.internal.Decision;
 import io.quorate.thread.internal.Ownership;
 import java.util.ArrayList;
 import java.util.List;

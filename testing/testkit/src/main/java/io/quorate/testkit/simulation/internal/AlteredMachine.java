@@ -1,8 +1,8 @@
 package io.quorate.testkit.simulation.internal;
 
-import io.quorate.quorum.Effects;
-import io.quorate.quorum.OperationState;
-import io.quorate.quorum.QuorumMachine;
+import io.quorate.quorum.internal.Effects;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.transport.ReplicaReply;
 
 /** A real machine whose effects a planted bug changes. */

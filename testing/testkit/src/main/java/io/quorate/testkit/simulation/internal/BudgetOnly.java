@@ -1,8 +1,8 @@
 package io.quorate.testkit.simulation.internal;
 
-import io.quorate.quorum.Effects;
-import io.quorate.quorum.OperationState;
-import io.quorate.quorum.QuorumMachine;
+import io.quorate.quorum.internal.Effects;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.QuorumMachine;
 
 /** A machine whose retries wait for the retry budget even after their node has recovered. */
 public final class BudgetOnly extends AlteredMachine {

@@ -1,10 +1,10 @@
 package io.quorate.testkit.simulation.internal;
 
-import io.quorate.quorum.Effects;
-import io.quorate.quorum.GetMachine;
-import io.quorate.quorum.Held;
-import io.quorate.quorum.OperationState;
-import io.quorate.quorum.QuorumMachine;
+import io.quorate.quorum.internal.Effects;
+import io.quorate.quorum.internal.GetMachine;
+import io.quorate.quorum.internal.Held;
+import io.quorate.quorum.internal.OperationState;
+import io.quorate.quorum.internal.QuorumMachine;
 import io.quorate.testkit.TestReply;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;

@@ -1,6 +1,6 @@
 package io.quorate.testkit.simulation.internal;
 
-import io.quorate.quorum.Effects;
+import io.quorate.quorum.internal.Effects;
 
 /** Passes on all effects. A planted bug overrides those that it changes. */
 public abstract class ForwardingEffects implements Effects {

@@ -3,8 +3,8 @@ package io.quorate.transport.direct.internal.calls;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.transport.frame.FrameFormat;
-import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.frame.FrameFormat;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.quorate.transport.direct.internal.calls;
 
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.transport.frame.FrameFormat;
-import io.quorate.transport.frame.RequestFrameWriter;
+import io.quorate.transport.internal.frame.FrameFormat;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import io.quorate.transport.internal.packet.LargeBuffers;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;

@@ -2,7 +2,7 @@ package io.quorate.transport.direct.internal.dial;
 
 import io.quorate.internal.net.PeerText;
 import io.quorate.internal.tls.TlsCauses;
-import io.quorate.transport.frame.FrameFormatException;
+import io.quorate.transport.internal.frame.FrameFormatException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -2,11 +2,11 @@ package io.quorate.transport.grpc.internal.client;
 
 import com.google.protobuf.ByteString;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.transport.frame.FrameFormat;
-import io.quorate.transport.frame.RequestFrameReader;
-import io.quorate.transport.frame.RequestFrameWriter;
 import io.quorate.transport.grpc.internal.client.message.Requests;
 import io.quorate.transport.internal.SoftDeadline;
+import io.quorate.transport.internal.frame.FrameFormat;
+import io.quorate.transport.internal.frame.RequestFrameReader;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

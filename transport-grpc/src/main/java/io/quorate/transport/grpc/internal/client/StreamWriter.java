@@ -2,11 +2,11 @@ package io.quorate.transport.grpc.internal.client;
 
 import io.grpc.ClientCall;
 import io.quorate.transport.ReplicaListener;
-import io.quorate.transport.frame.FrameFormat;
-import io.quorate.transport.frame.RequestFrameWriter;
 import io.quorate.transport.grpc.internal.wire.Failure;
 import io.quorate.transport.grpc.internal.wire.FrameSizes;
 import io.quorate.transport.grpc.internal.wire.FrameStream;
+import io.quorate.transport.internal.frame.FrameFormat;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

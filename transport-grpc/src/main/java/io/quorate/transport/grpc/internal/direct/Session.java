@@ -8,7 +8,7 @@ import io.quorate.serving.internal.limits.ClientLoad;
 import io.quorate.serving.internal.requests.OpenRequests;
 import io.quorate.serving.internal.requests.ReplyPacker;
 import io.quorate.serving.internal.requests.Share;
-import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.packet.PacketReader;
 import io.quorate.transport.internal.packet.Packets;
 import java.nio.ByteBuffer;

@@ -13,9 +13,9 @@ import io.quorate.serving.internal.limits.ClientLimits;
 import io.quorate.serving.internal.limits.ClientLoad;
 import io.quorate.serving.internal.limits.MessageBudget;
 import io.quorate.transport.ReplicaListener;
-import io.quorate.transport.frame.FrameFormat;
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
+import io.quorate.transport.internal.frame.FrameFormat;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.quorate.transport.grpc.internal.wire;
 
-import io.quorate.transport.frame.FrameFormat;
+import io.quorate.transport.internal.frame.FrameFormat;
 import java.nio.ByteBuffer;
 
 /** Buffer sizes of a stream, and how buffers grow. */

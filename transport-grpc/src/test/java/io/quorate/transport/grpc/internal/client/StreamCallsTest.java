@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.testkit.TestRequest;
-import io.quorate.transport.frame.RequestFrameWriter;
 import io.quorate.transport.grpc.Wire;
+import io.quorate.transport.internal.frame.RequestFrameWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,0 @@
-/**
- * Internal: turns client calls (blocking, future, callback, batch) into engine operations and delivers their results. May change at any time.
- */
-@NullMarked
-package io.quorate.call;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,170 @@
+package io.quorate.engine.internal;
+
+import io.quorate.engine.Explanation;
+import io.quorate.engine.NodeStatus;
+import io.quorate.engine.Replication;
+import io.quorate.engine.RingHealth;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.OperationKind;
+import io.quorate.version.Version;
+import java.util.List;
+
+/**
+ * The coordinator of a client: accepts operations and decides each exactly once.
+ *
+ * <p><b>Threads.</b> Thread-safe. Only {@link #close} blocks. Handlers run on the thread that decides the operation.
+ *
+ * <p><b>Units.</b> Names that end in {@code Ns} are nanoseconds.
+ *
+ * <p><b>Errors.</b> Methods that start an operation throw only if memory runs out or a clock is out of range; the handler is then not called.
+ * All other failures go to the handler.
+ *
+ * <p><b>Guarantee.</b> Every operation is decided by its deadline, plus the delay of a timer wake-up. Handlers never nest: one that becomes due
+ * inside another on the same thread runs after that has returned, and possibly before the method that started the operation returns.
+ */
+public interface Engine {
+
+    /** Returned for an operation that was decided before it had an id. */
+    long NO_OPERATION = 0;
+
+    /**
+     * Starts connecting to the cluster.
+     *
+     * @param handler called once with the outcome
+     */
+    void start(StartHandler handler);
+
+    /**
+     * Starts an operation. Copies key and value before it returns.
+     *
+     * @param kind get, put or delete
+     * @param key array containing the key
+     * @param keyOffset index of the key's first byte
+     * @param keyLength length of the key in bytes
+     * @param value array containing the value of a put
+     * @param valueOffset index of the value's first byte
+     * @param valueLength length of the value in bytes, 0 unless it is a put
+     * @param wantPrevious whether a put or delete returns the previous value
+     * @param timeoutNs timeout of the operation, from now
+     * @param handler called once
+     * @param attachment passed to the handler
+     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION}
+     */
+    long begin(
+            OperationKind kind,
+            byte[] key,
+            int keyOffset,
+            int keyLength,
+            byte[] value,
+            int valueOffset,
+            int valueLength,
+            boolean wantPrevious,
+            long timeoutNs,
+            DecisionHandler handler,
+            Object attachment);
+
+    /**
+     * Retries an in-doubt put or delete under its original version. With the same value this is idempotent, whatever became of the first
+     * attempt.
+     *
+     * @param kind put or delete
+     * @param key the key
+     * @param value the original value, empty unless it is a put
+     * @param version the original version; its timestamp is not 0
+     * @param timeoutNs timeout of the operation, from now
+     * @param handler called once
+     * @param attachment passed to the handler
+     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION}
+     */
+    long resume(
+            OperationKind kind,
+            byte[] key,
+            byte[] value,
+            Version version,
+            long timeoutNs,
+            DecisionHandler handler,
+            Object attachment);
+
+    /**
+     * Makes all replicas of a key forget a version far ahead of their clocks, and refuse it from then on.
+     *
+     * @param key the key
+     * @param version the version
+     * @param timeoutNs timeout of the operation, from now
+     * @param handler called once
+     * @param attachment passed to the handler
+     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION}
+     */
+    long purge(byte[] key, Version version, long timeoutNs, DecisionHandler handler, Object attachment);
+
+    /**
+     * Starts a get that returns only a confirmed result, whatever the client's consistency level. Its view also has the version of a tombstone.
+     *
+     * @param key the key
+     * @param timeoutNs timeout of the operation, from now
+     * @param handler called once
+     * @param attachment passed to the handler
+     * @return id of the operation for {@link #cancel}, or {@link #NO_OPERATION}
+     */
+    long getConfirmed(byte[] key, long timeoutNs, DecisionHandler handler, Object attachment);
+
+    /**
+     * Starts a burst: sends of the next operations on this thread are batched per node until {@link #endBurst}.
+     *
+     * @return true if this thread now has a burst, which it must end soon; false if it needs none, or cannot have one
+     */
+    boolean beginBurst();
+
+    /** Ends this thread's burst and flushes its sends. */
+    void endBurst();
+
+    /**
+     * Cancels an undecided operation, which then fails with {@link io.quorate.error.OperationCancelledException}.
+     *
+     * @param operation the id that the starting method returned
+     */
+    void cancel(long operation);
+
+    /** {@return whether the calling thread must not block because operations need it: an engine thread, or one inside a handler} */
+    boolean onTransportThread();
+
+    /**
+     * Explains where a key is placed.
+     *
+     * @param key the key
+     * @return a snapshot
+     * @throws io.quorate.error.NoNodesException if there is no ring yet
+     */
+    Explanation explain(byte[] key);
+
+    /** {@return the status of every known node, in the order of discovery} */
+    List<NodeStatus> nodes();
+
+    /** {@return whether the current ring can be trusted} */
+    RingHealth ringHealth();
+
+    /** {@return the settings in use; they are final once the start has ended} */
+    Replication replication();
+
+    /** {@return live counters and latencies} */
+    ClientMetrics metrics();
+
+    /**
+     * Refuses new operations, waits for those in flight, fails the rest, and closes the transport and the environment.
+     *
+     * @param drainNs longest wait for operations in flight; blocks only slightly longer than that
+     */
+    void close(long drainNs);
+
+    /**
+     * Finds an internal part of this engine, for the client that is built on it. Parts can change in any release.
+     *
+     * @param <T> the part
+     * @param type its class
+     * @return the part
+     * @throws UnsupportedOperationException if this engine has none
+     */
+    default <T> T part(final Class<T> type) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no " + type.getSimpleName());
+    }
+}

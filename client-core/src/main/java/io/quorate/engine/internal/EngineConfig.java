@@ -1,0 +1,197 @@
+package io.quorate.engine.internal;
+
+import io.quorate.engine.Replication;
+import io.quorate.quorum.Consistency;
+import io.quorate.quorum.ReadFanOut;
+import io.quorate.ring.RingConfig;
+import io.quorate.validation.KeyValuePolicy;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The configuration of an engine. The caller has already checked it.
+ *
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param seeds addresses to dial, {@code host:port}
+ * @param ring hash, virtual nodes and N
+ * @param readQuorum R
+ * @param writeQuorum W
+ * @param consistency consistency level
+ * @param policy which keys and values are valid
+ * @param timing deadlines and intervals
+ * @param limits limits on memory and concurrency
+ * @param reads which replicas a get asks, and for what
+ * @param start how the client finds its cluster
+ */
+public record EngineConfig(
+        List<String> seeds,
+        RingConfig ring,
+        int readQuorum,
+        int writeQuorum,
+        Consistency consistency,
+        KeyValuePolicy policy,
+        Timing timing,
+        Limits limits,
+        Reads reads,
+        Start start) {
+
+    /**
+     * Creates a configuration with {@link Start#DEFAULT}.
+     *
+     * @param seeds addresses to dial, {@code host:port}
+     * @param ring hash, virtual nodes and N
+     * @param readQuorum R
+     * @param writeQuorum W
+     * @param consistency consistency level
+     * @param policy which keys and values are valid
+     * @param timing deadlines and intervals
+     * @param limits limits on memory and concurrency
+     * @param reads which replicas a get asks, and for what
+     */
+    public EngineConfig(
+            final List<String> seeds,
+            final RingConfig ring,
+            final int readQuorum,
+            final int writeQuorum,
+            final Consistency consistency,
+            final KeyValuePolicy policy,
+            final Timing timing,
+            final Limits limits,
+            final Reads reads) {
+        this(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, reads, Start.DEFAULT);
+    }
+
+    /** {@return the settings that hold unless the cluster announces others for {@link Start#adopted()}} */
+    public Replication replication() {
+        return new Replication(ring, readQuorum, writeQuorum, consistency);
+    }
+
+    /** A setting that a client can take from its cluster. */
+    public enum Adopted {
+        /** N. */
+        REPLICATION_FACTOR,
+        /** R, as a majority of N. */
+        READ_QUORUM,
+        /** W, as a majority of N. */
+        WRITE_QUORUM,
+        /** The level. */
+        CONSISTENCY,
+        /** The hash, unless it has a key. */
+        KEY_HASH,
+        /** The virtual nodes. */
+        VNODES
+    }
+
+    /**
+     * How the client finds its cluster.
+     *
+     * @param adopted the settings that it takes from the cluster
+     * @param inBackground whether it tries for ever, while callers already have the client
+     * @param isPatient whether a node may take longer than the attempt timeout to tell its ring
+     */
+    public record Start(Set<Adopted> adopted, boolean inBackground, boolean isPatient) {
+        /** Adopts nothing, and gives up. */
+        public static final Start DEFAULT = new Start(Collections.emptySet(), false, false);
+    }
+
+    /**
+     * Creates a configuration with {@link Reads#DEFAULT}.
+     *
+     * @param seeds addresses to dial, {@code host:port}
+     * @param ring hash, virtual nodes and N
+     * @param readQuorum R
+     * @param writeQuorum W
+     * @param consistency consistency level
+     * @param policy which keys and values are valid
+     * @param timing deadlines and intervals
+     * @param limits limits on memory and concurrency
+     */
+    public EngineConfig(
+            final List<String> seeds,
+            final RingConfig ring,
+            final int readQuorum,
+            final int writeQuorum,
+            final Consistency consistency,
+            final KeyValuePolicy policy,
+            final Timing timing,
+            final Limits limits) {
+        this(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, Reads.DEFAULT);
+    }
+
+    /**
+     * Which replicas a get asks, and for what.
+     *
+     * @param fanOut how many replicas it asks
+     * @param zone the client's zone, whose replicas it prefers; empty if there is none
+     * @param largeValueBytes size from which only one replica sends the value
+     */
+    public record Reads(ReadFanOut fanOut, String zone, int largeValueBytes) {
+
+        /** The defaults. */
+        public static final Reads DEFAULT = new Reads(ReadFanOut.ALL, "", 512);
+    }
+
+    /**
+     * Deadlines and intervals, in nanoseconds.
+     *
+     * @param dialTimeoutNs longest wait for the first server at startup
+     * @param requestTimeoutNs deadline of a whole operation
+     * @param attemptTimeoutNs time after which a replica counts as silent
+     * @param maxRetries retries per replica and phase
+     * @param backoffBaseNs upper bound of the first retry's backoff; doubles with each retry
+     * @param backoffCapNs largest upper bound of the backoff
+     * @param refreshIntervalNs time between two ring refreshes, ± 20%
+     * @param refreshGapNs shortest time between two ring refreshes
+     * @param probeBaseNs first delay before a sick node is probed; doubles with each failure
+     * @param probeCapNs longest delay before a sick node is probed
+     */
+    public record Timing(
+            long dialTimeoutNs,
+            long requestTimeoutNs,
+            long attemptTimeoutNs,
+            int maxRetries,
+            long backoffBaseNs,
+            long backoffCapNs,
+            long refreshIntervalNs,
+            long refreshGapNs,
+            long probeBaseNs,
+            long probeCapNs) {
+
+        /** The defaults. */
+        public static final Timing DEFAULT = new Timing(
+                5_000_000_000L,
+                2_000_000_000L,
+                500_000_000L,
+                3,
+                10_000_000L,
+                250_000_000L,
+                30_000_000_000L,
+                500_000_000L,
+                100_000_000L,
+                2_000_000_000L);
+    }
+
+    /**
+     * Limits on memory and concurrency.
+     *
+     * @param maxInFlight operations in flight
+     * @param maxInFlightBytes key and value bytes of operations in flight
+     * @param maxLingering decided operations that still wait for late replies
+     * @param maxPendingRepairs queued read repairs
+     * @param repairsPerSecond read repairs sent per second
+     * @param failuresUntilSick consecutive failures that make a node sick
+     */
+    public record Limits(
+            int maxInFlight,
+            long maxInFlightBytes,
+            int maxLingering,
+            int maxPendingRepairs,
+            int repairsPerSecond,
+            int failuresUntilSick) {
+
+        /** The defaults. */
+        public static final Limits DEFAULT = new Limits(10_000, 64L << 20, 4_096, 1_024, 1_000, 3);
+    }
+}

@@ -1,0 +1,76 @@
+package io.quorate.engine.internal;
+
+import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.operation.ReadRepairer;
+import io.quorate.engine.internal.read.ReadPlanner;
+import io.quorate.engine.internal.ring.RingManager;
+import io.quorate.engine.internal.slot.Shards;
+import io.quorate.time.Env;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The periodic work of the timer thread: deadlines, retries and hedges of operations, dials and probes of nodes, read repairs, and callbacks handed over
+ * by other threads.
+ *
+ * <p><b>Threads.</b> {@link #beat} runs on the timer thread, {@link #isCurrent} on any. <b>Allocation.</b> None for operations.
+ */
+final class Heartbeat {
+
+    private static final String TIMER = "the timer";
+    private static final long AFTER_FAULT_NS = 10_000_000;
+
+    private final Shards shards;
+    private final RingManager rings;
+    private final ReadRepairer repairer;
+    private final ReadPlanner reads;
+    private final AtomicEngine atomic;
+
+    private final GuardedListener listener;
+    private final Env env;
+    private volatile @Nullable Thread thread;
+
+    Heartbeat(
+            final Shards shards,
+            final RingManager rings,
+            final ReadRepairer repairer,
+            final ReadPlanner reads,
+            final AtomicEngine atomic,
+            final GuardedListener listener,
+            final Env env) {
+        this.shards = shards;
+        this.rings = rings;
+        this.repairer = repairer;
+        this.reads = reads;
+        this.atomic = atomic;
+
+        this.listener = listener;
+        this.env = env;
+    }
+
+    /** Whether the current thread is the timer thread inside {@link #beat}. */
+    boolean isCurrent() {
+        return Thread.currentThread() == thread;
+    }
+
+    /** Does all due work and requests the next wake-up. */
+    void beat() {
+        thread = Thread.currentThread();
+        final long nowNs = env.nowNs();
+
+        try {
+            shards.onTimer(nowNs);
+            rings.tick(nowNs);
+            repairer.run(nowNs);
+            reads.tick(nowNs);
+            atomic.tick();
+        } catch (final Throwable fault) {
+
+            listener.onFault(TIMER, fault);
+
+            // Wake up again soon, for anything that could not request its next wake-up.
+            env.wakeAt(nowNs + AFTER_FAULT_NS);
+        }
+        thread = null;
+    }
+}

@@ -1,0 +1,487 @@
+package io.quorate.engine.internal;
+
+import io.quorate.engine.Explanation;
+import io.quorate.engine.NodeStatus;
+import io.quorate.engine.Replication;
+import io.quorate.engine.RingHealth;
+import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.node.CurrentReplication;
+import io.quorate.engine.internal.node.CurrentTopology;
+import io.quorate.engine.internal.node.Node;
+import io.quorate.engine.internal.node.Topology;
+import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.operation.Admission;
+import io.quorate.engine.internal.operation.Entrance;
+import io.quorate.engine.internal.operation.OperationAccounting;
+import io.quorate.engine.internal.operation.OperationCodes;
+import io.quorate.engine.internal.operation.OperationSetup;
+import io.quorate.engine.internal.operation.OperationSlot;
+import io.quorate.engine.internal.operation.OperationStart;
+import io.quorate.engine.internal.operation.PhaseStart;
+import io.quorate.engine.internal.operation.ReadRepairer;
+import io.quorate.engine.internal.operation.RepairQueue;
+import io.quorate.engine.internal.operation.RetryBudget;
+import io.quorate.engine.internal.operation.Stamps;
+import io.quorate.engine.internal.read.ReadPlanner;
+import io.quorate.engine.internal.ring.QuorumRules;
+import io.quorate.engine.internal.ring.RingManager;
+import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.SendWindow;
+import io.quorate.engine.internal.slot.Shards;
+import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.error.ErrorDetails;
+import io.quorate.error.NoNodesException;
+import io.quorate.metrics.ClientListener;
+import io.quorate.metrics.ClientMetrics;
+import io.quorate.metrics.OperationKind;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.time.Env;
+import io.quorate.transport.Transport;
+import io.quorate.transport.internal.LentLoop;
+import io.quorate.validation.KeyText;
+import io.quorate.version.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The production {@link Engine}: places keys, runs the quorum state machines over a transport, and tracks the ring and its nodes.
+ *
+ * <p><b>Threads.</b> Thread-safe. Only {@link #close} blocks. Handlers run on the thread that decides the operation.
+ *
+ * <p><b>Units.</b> Names that end in {@code Ns} are nanoseconds, instants on the clock of the {@link Env}.
+ *
+ * <p><b>Allocation.</b> None per operation in steady state; failures allocate an exception.
+ *
+ * <p><b>Guarantee.</b> Every operation is decided exactly once, by its deadline plus the delay of a timer wake-up and of its shard's callbacks.
+ */
+public final class QuorumEngine implements Engine {
+
+    /** Code of a get. */
+    public static final byte GET = OperationCodes.GET;
+
+    /** Code of a put. */
+    public static final byte PUT = OperationCodes.PUT;
+
+    /** Code of a delete. */
+    public static final byte DELETE = OperationCodes.DELETE;
+
+    private static final int IN_FLIGHT_PER_PERMIT = 10;
+
+    /** Keeps the send window below the 16,384 requests that a connection takes. */
+    private static final int MAX_WINDOW_FACTOR = 8;
+
+    private static final int MAX_CLOSE_POLLS = 1_000;
+    private static final byte[] NO_BYTES = {};
+    private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final Env env;
+    private final Transport transport;
+    private final ClientMetrics metrics;
+    private final Shards shards;
+    private final InFlight inFlight;
+    private final SlotPool<OperationSlot> slots;
+
+    private final ReadRepairer repairer;
+    private final OperationStart start;
+    private final AtomicEngine atomic;
+    private final RingManager rings;
+    private final Heartbeat heartbeat;
+    private final AtomicBoolean running = new AtomicBoolean(true);
+    private final CurrentTopology topology = new CurrentTopology();
+    private final CurrentReplication replication;
+    private final Entrance entrance;
+    private final SendWindow window;
+    private final Stamps stamps;
+    private final GuardedListener listener;
+    private final boolean adoptsReplicationFactor;
+
+    /**
+     * Creates an engine; {@link #start} starts it.
+     *
+     * @param config checked configuration
+     * @param env clocks, random numbers and timers; closed with the engine
+     * @param transport the network; closed with the engine
+     * @param clientListener receives events
+     */
+    public QuorumEngine(
+            final EngineConfig config, final Env env, final Transport transport, final ClientListener clientListener) {
+        this(config, env, transport, clientListener, Protocol.QUORATE);
+    }
+
+    /**
+     * Creates an engine with another protocol, for simulations that show what it breaks.
+     *
+     * @param config checked configuration
+     * @param env clocks, random numbers and timers; closed with the engine
+     * @param transport the network; closed with the engine
+     * @param clientListener receives events
+     * @param protocol the protocol to run
+     */
+    public QuorumEngine(
+            final EngineConfig config,
+            final Env env,
+            final Transport transport,
+            final ClientListener clientListener,
+            final Protocol protocol) {
+        this.env = env;
+        this.transport = transport;
+        this.replication = new CurrentReplication(config.replication());
+        this.adoptsReplicationFactor = config.start().adopted().contains(EngineConfig.Adopted.REPLICATION_FACTOR);
+
+        // What is in progress, and who watches it.
+        final EngineConfig.Limits limits = config.limits();
+
+        final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
+
+        this.inFlight = new InFlight(limits.maxInFlight(), limits.maxInFlightBytes());
+        this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
+        this.slots = new SlotPool<>(limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS);
+
+        this.metrics = new ClientMetrics(new EngineGauges(inFlight, () -> shards().lingeringCount(), repairQueue));
+        this.listener = new GuardedListener(clientListener, metrics);
+
+        this.shards = new Shards(
+                LentLoop.of(transport), slots, inFlight, window, limits.maxLingering(), env, metrics, listener);
+
+        // Operations.
+        final long attemptTimeoutNs = config.timing().attemptTimeoutNs();
+        final RetryBudget retryBudget = new RetryBudget(metrics, env.nowNs());
+        final ReadPlanner reads = new ReadPlanner(config, env, metrics);
+        final Admission admission = new Admission(config.policy(), replication);
+        this.entrance = new Entrance(env, inFlight, !config.start().inBackground(), () -> rings().startProblem());
+        this.stamps = new Stamps(env);
+        final OperationAccounting accounting =
+                new OperationAccounting(env, stamps, attemptTimeoutNs, metrics, listener, topology);
+        final OperationSetup setup =
+                new OperationSetup(config, replication, protocol, env, admission, stamps, accounting);
+        this.repairer = new ReadRepairer(
+                repairQueue, attemptTimeoutNs, env, running, topology, slots, setup, accounting, metrics, listener);
+        this.start = new OperationStart(
+                config,
+                replication,
+                entrance,
+                protocol,
+                env,
+                running,
+                topology,
+                admission,
+                inFlight,
+                slots,
+                setup,
+                reads,
+                stamps,
+                accounting,
+                shards,
+                listener);
+
+        final PhaseStart phases = new PhaseStart(env, topology, admission, slots, shards, setup, window);
+        this.atomic = new AtomicEngine(
+                config.policy(),
+                env,
+                running,
+                entrance,
+                inFlight,
+                start::noteTimeout,
+                phases,
+                stamps,
+                shards,
+                accounting,
+                metrics,
+                listener);
+
+        // Nodes and their ring.
+
+        this.rings = new RingManager(
+                config,
+                replication,
+                env,
+                metrics,
+                listener,
+                topology,
+                (descriptor, watcher) ->
+                        new Node(descriptor, config, replication, env, transport, metrics, listener, watcher, shards),
+                start::longestTimeoutNs,
+                shards::onRingChanged);
+        this.heartbeat = new Heartbeat(shards, rings, repairer, reads, atomic, listener, env);
+
+        slots.makeSlotsWith(index -> new OperationSlot(
+                index,
+                slots,
+                window,
+                shards,
+                topology,
+                setup,
+                retryBudget,
+                reads,
+                repairer,
+                accounting,
+                env,
+                metrics,
+                listener));
+    }
+
+    @Override
+    public void start(final StartHandler handler) {
+        env.start(heartbeat::beat);
+        rings.start(error -> {
+            if (error == null && adoptsReplicationFactor) {
+                warnOfQuorums();
+            }
+            entrance.open();
+            handler.onStarted(error);
+        });
+    }
+
+    /** Whoever raises the limit of operations in flight may have distant nodes, which need more to stay busy. */
+    private int windowCapacity(final int maxInFlight) {
+        final int usual = Objects.requireNonNull(topology.get()).capacity();
+        return Math.max(usual, Math.min(maxInFlight / IN_FLIGHT_PER_PERMIT, usual * MAX_WINDOW_FACTOR));
+    }
+
+    private void warnOfQuorums() {
+        final Topology found = topology.get();
+        final String gap = found == null
+                ? null
+                : QuorumRules.gap(replication.get(), found.ring().replicaCount());
+        if (gap != null) {
+            listener.onConfigurationWarning(gap);
+        }
+    }
+
+    @Override
+    public long begin(
+            final OperationKind kind,
+            final byte[] key,
+            final int keyOffset,
+            final int keyLength,
+            final byte[] value,
+            final int valueOffset,
+            final int valueLength,
+            final boolean wantPrevious,
+            final long timeoutNs,
+            final DecisionHandler handler,
+            final Object attachment) {
+        return start.begin(
+                kind.code(),
+                OperationStart.Intent.NEW,
+                0,
+                0,
+                key,
+                keyOffset,
+                keyLength,
+                value,
+                valueOffset,
+                valueLength,
+                wantPrevious,
+                timeoutNs,
+                handler,
+                attachment);
+    }
+
+    @Override
+    public long resume(
+            final OperationKind kind,
+            final byte[] key,
+            final byte[] value,
+            final Version version,
+            final long timeoutNs,
+            final DecisionHandler handler,
+            final Object attachment) {
+        return begin(kind, OperationStart.Intent.RESUME, version, key, value, timeoutNs, handler, attachment);
+    }
+
+    @Override
+    public long purge(
+            final byte[] key,
+            final Version version,
+            final long timeoutNs,
+            final DecisionHandler handler,
+            final Object attachment) {
+        return begin(
+                OperationKind.DELETE,
+                OperationStart.Intent.PURGE,
+                version,
+                key,
+                NO_BYTES,
+                timeoutNs,
+                handler,
+                attachment);
+    }
+
+    @Override
+    public long getConfirmed(
+            final byte[] key, final long timeoutNs, final DecisionHandler handler, final Object attachment) {
+        return begin(
+                OperationKind.GET,
+                OperationStart.Intent.CONFIRM,
+                Version.NONE,
+                key,
+                NO_BYTES,
+                timeoutNs,
+                handler,
+                attachment);
+    }
+
+    private long begin(
+            final OperationKind kind,
+            final OperationStart.Intent intent,
+            final Version version,
+            final byte[] key,
+            final byte[] value,
+            final long timeoutNs,
+            final DecisionHandler handler,
+            final Object attachment) {
+        return start.begin(
+                kind.code(),
+                intent,
+                version.timestamp(),
+                version.writerId(),
+                key,
+                0,
+                key.length,
+                value,
+                0,
+                value.length,
+                false,
+                timeoutNs,
+                handler,
+                attachment);
+    }
+
+    @Override
+    public boolean beginBurst() {
+        return shards.beginBurst();
+    }
+
+    @Override
+    public void endBurst() {
+        shards.endBurst();
+    }
+
+    @Override
+    public void cancel(final long operationId) {
+        shards.cancel(operationId);
+    }
+
+    @Override
+    public boolean onTransportThread() {
+        return shards.isOwner() || atomic.isCurrentThread() || heartbeat.isCurrent() || transport.onTransportThread();
+    }
+
+    @Override
+    public Explanation explain(final byte[] key) {
+        final Topology current = topology.get();
+        if (current == null) {
+            throw new NoNodesException("there is no ring yet", ErrorDetails.TRANSIENT);
+        }
+        final RingSnapshot ring = current.ring();
+        final long hash = ring.hash(key, 0, key.length);
+        final int slot = ring.slotOf(hash);
+        final List<NodeStatus> replicas = new ArrayList<>();
+        for (int i = 0; i < ring.replicaCount(slot); i++) {
+            replicas.add(current.node(ring.replica(slot, i)).status(env.nowNs()));
+        }
+        return new Explanation(KeyText.of(key), hash, ring.token(slot), ring.epoch(), List.copyOf(replicas));
+    }
+
+    @Override
+    public List<NodeStatus> nodes() {
+        final long nowNs = env.nowNs();
+        return rings.nodes().stream().map(node -> node.status(nowNs)).toList();
+    }
+
+    @Override
+    public RingHealth ringHealth() {
+        return rings.health();
+    }
+
+    @Override
+    public <T> T part(final Class<T> type) {
+        if (type.isInstance(atomic)) {
+            return type.cast(atomic);
+        }
+        if (type.isInstance(entrance)) {
+            return type.cast(entrance);
+        }
+        return type.isInstance(stamps) ? type.cast(stamps) : Engine.super.part(type);
+    }
+
+    @Override
+    public Replication replication() {
+        return replication.get();
+    }
+
+    @Override
+    public ClientMetrics metrics() {
+        return metrics;
+    }
+
+    @Override
+    public void close(final long drainNs) {
+        if (!running.compareAndSet(true, false)) {
+            return;
+        }
+        awaitIdle(drainNs);
+        window.close();
+        atomic.close();
+        shards.close();
+        awaitDecisions();
+        repairer.close();
+        rings.close();
+        transport.close();
+        env.close();
+        shards.onTimerStopped();
+    }
+
+    /** Gives the owners of shards a moment to fail their operations. One that a callback blocks does so later. */
+    private void awaitDecisions() {
+        boolean wasInterrupted = false;
+        for (int i = 0;
+                i < MAX_CLOSE_POLLS && (inFlight.operations() > 0 || !shards.hasClosed()) && !onTransportThread();
+                i++) {
+            wasInterrupted |= Thread.interrupted();
+            LockSupport.parkNanos(this, DRAIN_POLL_NS);
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits for a limited time until no operation is in progress. An interrupt ends the wait and stays set. */
+    private void awaitIdle(final long maxNs) {
+        final long deadlineNs = env.nowNs() + maxNs;
+        while (inFlight.operations() + shards.lingeringCount() > 0
+                && deadlineNs - env.nowNs() > 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(this, DRAIN_POLL_NS);
+        }
+    }
+
+    // ---- for tests
+
+    SlotPool<OperationSlot> slots() {
+        return slots;
+    }
+
+    Shards shards() {
+        return shards;
+    }
+
+    RingManager rings() {
+        return rings;
+    }
+
+    @Nullable
+    Topology topology() {
+        return topology.get();
+    }
+
+    long longestTimeoutNs() {
+        return start.longestTimeoutNs();
+    }
+}

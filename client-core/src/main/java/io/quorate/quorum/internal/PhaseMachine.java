@@ -1,0 +1,172 @@
+package io.quorate.quorum.internal;
+
+import io.quorate.quorum.internal.atomic.PhaseResult;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.Version;
+import java.util.Objects;
+
+/**
+ * One phase of an atomic key's protocol: a prepare, an accept or a read. It asks all replicas, and needs a majority
+ * whatever R and W are. {@link Decision#OK} means that a majority has answered; the phase may have lost all the same.
+ *
+ * <p><b>Why it is safe.</b> An accept and a higher prepare share a replica. There, each stores its own record before it
+ * reads the other. So either the prepare sees the state and builds on it, or the accept sees the promise and does not
+ * count. A read takes the state first, so a state with no promise above it is as good as accepted.
+ *
+ * <p><b>Threads.</b> As {@link QuorumMachine}. <b>Allocation.</b> Some small objects per reply.
+ *
+ * <p>The class is internal, and can change in any release.
+ */
+public final class PhaseMachine implements QuorumMachine {
+
+    /** The only instance; it has no state. */
+    public static final PhaseMachine INSTANCE = new PhaseMachine();
+
+    private PhaseMachine() {}
+
+    /**
+     * Makes an operation a phase. Call it after {@link OperationState#reset}, whose confirm count is the majority.
+     *
+     * @param op the operation
+     * @param kind kind of its requests
+     * @param version the version in them
+     * @param wallMs the client's wall clock
+     * @param nowNs the present instant
+     */
+    public static void prepare(
+            final OperationState op, final byte kind, final Version version, final long wallMs, final long nowNs) {
+        // Now, since a promise must never be counted without the state that came with it.
+        op.found.expand();
+        op.pairs = new Pairs(kind, version, wallMs, nowNs);
+        op.write.version(version.timestamp(), version.writerId());
+        op.write.storing = kind != ReplicaRequest.READ_PAIR;
+    }
+
+    /**
+     * Copies what a phase has found.
+     *
+     * @param op a phase that was decided as {@link Decision#OK}
+     * @return the answer of its majority
+     */
+    public static PhaseResult.Answered resultOf(final OperationState op) {
+        return pairsOf(op).result(op.found, op.nowNs());
+    }
+
+    @Override
+    public void begin(final OperationState op, final Effects out) {
+        out.wakeAt(op.sender.deadlineNs);
+        onRing(op, out);
+    }
+
+    @Override
+    public void onRing(final OperationState op, final Effects out) {
+        op.required = op.confirmCount;
+        pairsOf(op).clear();
+        op.askAll(roundOf(op), pairsOf(op).kind(), out);
+    }
+
+    @Override
+    public void onReply(
+            final OperationState op,
+            final int replica,
+            final int attempt,
+            final ReplicaReply reply,
+            final Effects out) {
+        final Attempts attempts = op.sender.attempts;
+        if (attempts.isStore(replica, attempt)) {
+            op.sender.noteApplied();
+        }
+        if (!attempts.isFormer(replica, attempt) && !roundOf(op).is(replica, Round.ANSWERED)) {
+            if (op.decision == Decision.NONE) {
+                count(op, replica, reply);
+            }
+            roundOf(op).set(replica, Round.ANSWERED);
+        }
+        attempts.answered(replica, attempt);
+        proceed(op, out);
+    }
+
+    @Override
+    public void onFailure(
+            final OperationState op, final int replica, final int attempt, final int fate, final Effects out) {
+        op.failed(replica, attempt, fate);
+        proceed(op, out);
+    }
+
+    @Override
+    public void onTick(final OperationState op, final Effects out) {
+        op.checkDeadline(Decision.DEADLINE, out);
+        proceed(op, out);
+    }
+
+    private static void count(final OperationState op, final int replica, final ReplicaReply reply) {
+        final Pairs pairs = pairsOf(op);
+        pairs.add(replica, reply);
+        op.write.nodeWallMs = Math.max(op.write.nodeWallMs, reply.nodeWallMs());
+        final int state = Math.max(reply.previous(), ReplicaReply.ABSENT);
+        final long timestamp = reply.previousTimestamp();
+        final long writerId = reply.previousWriterId();
+        op.found.learn(replica, state, timestamp, writerId);
+        if (pairs.isGranted(replica) && op.found.candidate.compareTo(state, timestamp, writerId, false) < 0) {
+            op.found.nominate(replica, state, timestamp, writerId, reply);
+        }
+    }
+
+    private static void proceed(final OperationState op, final Effects out) {
+        if (op.decision == Decision.NONE) {
+            awaitMajority(op, out);
+        }
+        op.retireIfDone(out);
+    }
+
+    private static void awaitMajority(final OperationState op, final Effects out) {
+        final Pairs pairs = pairsOf(op);
+        final Round round = roundOf(op);
+        final Quorums quorums = op.sender.quorums;
+        final int votes = pairs.votes(op.found.candidate);
+        if (quorums.areMet(votes, op.required)) {
+            pairs.isWon = true;
+            op.decide(Decision.OK, out);
+            return;
+        }
+        final int blocked = pairs.blocked();
+        final int answered = round.mask(Round.ANSWERED) & ~blocked;
+        op.sender.resend(round, pairs.kind(), answered, op.required, out);
+        final int open = round.openMask();
+        if (quorums.areMet(answered, op.required)) {
+            if (!quorums.areMet(votes | open, op.required) || !isWorthWaiting(op, out)) {
+                op.decide(Decision.OK, out);
+            }
+        } else if (!quorums.areMet(answered | blocked | open, op.required)) {
+            if (!op.awaitsOtherRefusals()) {
+                op.decideImpossible(out);
+            }
+        } else if (!quorums.areMet(answered | open, op.required)) {
+            op.write.seenTimestamp = pairs.highestTimestamp(blocked);
+            op.decide(Decision.CLOCK, out);
+        }
+    }
+
+    /** The other replicas may still make a majority. They get as long again, since one of them may be down. */
+    private static boolean isWorthWaiting(final OperationState op, final Effects out) {
+        final Pairs pairs = pairsOf(op);
+        if (!pairs.isWaiting) {
+            pairs.isWaiting = true;
+            pairs.patientUntilNs = op.nowNs() + Math.max(op.medianReplyNs, op.nowNs() - pairs.askedNs());
+        }
+        if (op.nowNs() - pairs.patientUntilNs >= 0) {
+            return false;
+        }
+        out.wakeAt(pairs.patientUntilNs);
+        return true;
+    }
+
+    private static Round roundOf(final OperationState op) {
+        return op.write.storing ? op.store : op.read;
+    }
+
+    private static Pairs pairsOf(final OperationState op) {
+        return Objects.requireNonNull(op.pairs);
+    }
+}

@@ -1,0 +1,156 @@
+package io.quorate.engine.internal;
+
+import static io.quorate.engine.internal.Rig.KEY;
+import static io.quorate.engine.internal.Rig.MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.ring.ClusterFacts;
+import io.quorate.ring.RingState;
+import io.quorate.ring.Roster;
+import io.quorate.ring.Standing;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nodes have the names of members, and are of another cluster or repeat a wrong ring. */
+@Timeout(30)
+class ClusterChoiceTest {
+
+    private static final UUID OURS = new UUID(1, 1);
+    private static final UUID OTHER = new UUID(2, 2);
+    private static final String[] ALL = {"a:1", "b:1", "c:1"};
+
+    private final Rig rig = new Rig();
+    private final Map<String, RingState> told = new TreeMap<>();
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a:1, 1, true", "a:1, 3, true", "c:1, 1, true", "c:1, 3, true", "a:1, 3, false", "c:1, 3, false"})
+    void shouldNotUseAMemberWhenItWasStartedWithoutItsRing(
+            final String stray, final long epoch, final boolean hasHistory) {
+        tellAll(state(epoch, hasHistory ? OURS : null, Standing.VOTES, ALL));
+        told.put(stray, state(1, OTHER, Standing.VOTES, stray));
+        start();
+
+        assertEquals(told.keySet().stream().filter(name -> !name.equals(stray)).toList(), used());
+        assertTrue(String.valueOf(rig.engine().ringHealth().problem()).contains("is a cluster of its own"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, false", "1, true"})
+    void shouldFollowItsOnlyMemberIntoAnotherHistoryOnlyWhenTheEpochDoesNotFall(
+            final long epoch, final boolean follows) {
+        final RingState own = state(epoch, OURS, Standing.VOTES, "a:1");
+        tellAll(own);
+        rig.quorums(1, 1);
+        start();
+        assertEquals(List.of("a:1"), used());
+
+        // It listens before it has founded its cluster.
+        restart("a:1", state(1, null, Standing.ASKING, "a:1"));
+        assertEquals(
+                !follows, String.valueOf(rig.engine().ringHealth().problem()).contains("restart this client"));
+
+        restart("a:1", state(1, OTHER, Standing.VOTES, "a:1"));
+        assertEquals(follows ? List.of("a:1") : List.of(), used());
+
+        restart("a:1", own);
+        assertEquals(List.of("a:1"), used());
+    }
+
+    @Test
+    void shouldChangeItsHistoryOnlyWhenAllMembersVoteInAnotherOne() {
+        tellAll(state(5, OURS, Standing.VOTES, ALL));
+        start();
+        restart("a:1", state(9, OTHER, Standing.VOTES, ALL));
+        assertEquals(List.of("b:1", "c:1"), used());
+        assertEquals(5, rig.engine().ringHealth().epoch());
+
+        restart("b:1", state(1, new UUID(3, 3), Standing.VOTES, ALL));
+        restart("c:1", state(1, new UUID(3, 3), Standing.VOTES, ALL));
+        assertEquals(List.of(), used());
+        restart("a:1", state(1, new UUID(3, 3), Standing.VOTES, ALL));
+        assertEquals(List.of(ALL), used());
+        assertEquals(1, rig.engine().ringHealth().epoch());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTakeNoRingFromANodeWhenItHasNoVoteAndOthersHave(final boolean isFirst) {
+        tellAll(state(3, OURS, Standing.VOTES, ALL));
+        final RingState wrong = state(20, OURS, Standing.ASKING, "a:1", "b:1");
+        told.put("a:1", isFirst ? wrong : told.get("a:1"));
+        start();
+        restart("a:1", wrong);
+
+        assertEquals(3, rig.engine().ringHealth().epoch());
+        assertEquals(List.of("b:1", "c:1"), used());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, true", "2, 2, false", "1, 1, false"})
+    void shouldWarnAtConnectWhenItsQuorumsPromiseMoreThanTheClusterKeeps(
+            final int r, final int w, final boolean warns) {
+        tellAll(state(1, OURS, Standing.VOTES, ALL));
+        rig.quorums(r, w);
+        start();
+
+        final String warning = rig.engine().ringHealth().warning();
+        if (warns) {
+            assertTrue(String.valueOf(warning).startsWith("writeQuorum=1 is below 2"), warning);
+        } else {
+            assertNull(warning);
+        }
+    }
+
+    private RingState state(final long epoch, final UUID history, final Standing standing, final String... members) {
+        return rig.state(epoch, members)
+                .withRoster(new Roster(1, standing, "", 0, List.of()))
+                .withCluster(new ClusterFacts(history, 2));
+    }
+
+    private void tellAll(final RingState state) {
+        List.of(ALL).forEach(name -> told.put(name, state));
+    }
+
+    private void start() {
+        rig.peers(peer -> peer.ring = told.get(peer.name()).reportedBy(peer.name()));
+        rig.start();
+        rig.env.advance(2_000 * MS);
+    }
+
+    private void restart(final String name, final RingState state) {
+        told.put(name, state);
+        for (final FakePeer peer : List.copyOf(rig.transport.opened)) {
+            if (peer.name().equals(name)) {
+                peer.ring = state.reportedBy(name);
+                peer.breakDown("restarted");
+            }
+        }
+        rig.env.advance(20_000 * MS);
+    }
+
+    /** The members that a put is sent to. */
+    private List<String> used() {
+        rig.transport.opened.forEach(peer -> peer.pending.clear());
+        rig.put(KEY, "v");
+        return rig.transport.opened.stream()
+                .filter(peer -> !peer.pending.isEmpty())
+                .map(FakePeer::name)
+                .sorted()
+                .toList();
+    }
+}

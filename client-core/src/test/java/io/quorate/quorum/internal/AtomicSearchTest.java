@@ -1,0 +1,403 @@
+package io.quorate.quorum.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.quorum.internal.SearchedClient.Role;
+import io.quorate.quorum.internal.SearchedClient.Told;
+import io.quorate.quorum.internal.atomic.Phase;
+import io.quorate.quorum.internal.atomic.PhaseResult;
+import io.quorate.quorum.internal.atomic.Proposer;
+import io.quorate.quorum.internal.atomic.Reader;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.ReplyFields;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every order of events for two proposers and a reader on three replicas, with the real {@link Proposer}, {@link Reader}
+ * and {@link PhaseMachine}. The proposers increment a counter, and the history must be linearizable.
+ *
+ * <p>A replica serves a request in two steps, between which anything can happen. A phase hears any two replicas. Any
+ * record that was ever sent can arrive at any replica at any time, which covers late and duplicate messages, and repair.
+ */
+final class AtomicSearchTest {
+
+    private static final int REPLICAS = 3;
+    private static final int MAJORITY = 2;
+    private static final Phase NOTHING = new Phase(ReplicaRequest.ACCEPT, Version.NONE, null);
+
+    /** The records of a replica, or what a request has seen of them; -1 for one that it has not seen yet. */
+    private record Pair(int promise, int state) {
+        static final Pair UNSEEN = new Pair(-1, -1);
+
+        boolean isWhole() {
+            return promise >= 0 && state >= 0;
+        }
+
+        /** The default collides too often for small numbers. */
+        @Override
+        public int hashCode() {
+            final int mixed = (promise * 1_021 + state) * 0x9E3779B9;
+            return ((mixed ^ (mixed >>> 15)) * 0x85EBCA6B) >>> 3;
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof Pair that && promise == that.promise && state == that.state;
+        }
+    }
+
+    /**
+     * One replica, and what each client's phase has seen of it.
+     *
+     * @param held its records, as numbers in {@link #records}
+     * @param seen by client
+     * @param hash computed once
+     */
+    private record Replica(Pair held, List<Pair> seen, int hash) {
+
+        Replica(final Pair held, final List<Pair> seen) {
+            this(held, seen, Integer.rotateLeft((held.hashCode() + 31 * seen.hashCode()) * 0x9E3779B9, 13));
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof final Replica that
+                    && hash == that.hash
+                    && held.equals(that.held)
+                    && seen.equals(that.seen);
+        }
+    }
+
+    /**
+     * A state of the search.
+     *
+     * @param clients where each is
+     * @param least for each client: the highest number told before its operation was called; -1 until it is called
+     * @param replicas sorted, since they are interchangeable
+     * @param sent bit mask of the records that were sent
+     */
+    private record World(List<SearchedClient> clients, List<Long> least, List<Replica> replicas, BitSet sent) {}
+
+    private final List<Phase> records = new ArrayList<>(List.of(NOTHING));
+    private final Map<String, Integer> recordNumbers = new HashMap<>();
+    private final IdentityHashMap<Phase, Integer> numbersOfPhases = new IdentityHashMap<>();
+    private final Map<List<Object>, SearchedClient> successors = new HashMap<>();
+    private final Set<World> visited = new HashSet<>();
+    private final Deque<World> open = new ArrayDeque<>();
+    private final Set<List<List<Told>>> outcomes = new HashSet<>();
+    private boolean readsPromiseFirst;
+    private boolean acceptIgnoresPromise;
+
+    /** With {@code quorate.search.deep} the get may also write back, which takes some minutes and 2 GB. */
+    @Test
+    @Tag("slow")
+    void shouldBeLinearizableWhenTwoProposersMeetAReader() {
+        final int phases = Boolean.getBoolean("quorate.search.deep") ? 2 : 1;
+
+        assertNull(search(new Role(1, false, 1, 2), new Role(2, false, 1, 2), new Role(3, true, 1, phases)));
+        assertTrue(outcomes.stream()
+                .anyMatch(told ->
+                        told.get(0).get(0).isInDoubt() && told.get(2).get(0).number() == 11));
+    }
+
+    @Test
+    void shouldApplyOnceWhenAProposerRetriesOrTakesASecondStep() {
+        assertNull(search(new Role(1, false, 2, 4), new Role(2, false, 1, 2)));
+        assertTrue(outcomes.stream().anyMatch(told -> told.get(1).get(0).number() == 12));
+    }
+
+    @Test
+    void shouldNeverGoBackWhenGetsWriteBackOrTakePartInARound() {
+        assertNull(search(new Role(1, false, 1, 2), new Role(3, true, 2, 6)));
+        assertTrue(outcomes.stream()
+                .anyMatch(told ->
+                        told.get(0).get(0).isInDoubt() && told.get(1).get(0).number() == 1));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldFindAViolationWhenAReadTakesThePromiseFirst() {
+        readsPromiseFirst = true;
+
+        assertNotNull(search(new Role(1, false, 1, 2), new Role(2, false, 1, 2), new Role(3, true, 1, 1)));
+    }
+
+    @Test
+    void shouldFindAViolationWhenAnAcceptIgnoresThePromise() {
+        acceptIgnoresPromise = true;
+
+        assertNotNull(search(new Role(1, false, 1, 2), new Role(2, false, 1, 2)));
+    }
+
+    /** Returns a violation, or null. */
+    private String search(final Role... roles) {
+        final Replica empty = new Replica(new Pair(0, 0), Collections.nCopies(roles.length, Pair.UNSEEN));
+        visit(new World(
+                Stream.of(roles).map(SearchedClient::new).toList(),
+                Collections.nCopies(roles.length, -1L),
+                Collections.nCopies(REPLICAS, empty),
+                new BitSet()));
+        try {
+            while (!open.isEmpty()) {
+                final World world = open.pop();
+                for (int client = 0; client < roles.length; client++) {
+                    expand(world, client);
+                }
+            }
+            return null;
+        } catch (final IllegalStateException violation) {
+            return violation.getMessage();
+        } finally {
+            System.out.println(visited.size() + " states, " + outcomes.size() + " outcomes");
+        }
+    }
+
+    private void visit(final World world) {
+        if (visited.add(world)) {
+            open.push(world);
+        }
+    }
+
+    private void expand(final World world, final int client) {
+        final Phase phase = world.clients().get(client).phase;
+        if (phase == null) {
+            return;
+        }
+        final BitSet sent = (BitSet) world.sent().clone();
+        if (phase.kind() != ReplicaRequest.READ_PAIR) {
+            sent.set(numberOf(phase));
+        }
+        final List<Long> least =
+                world.least().get(client) >= 0 ? world.least() : with(world.least(), client, highestTold(world));
+        final World begun = new World(world.clients(), least, world.replicas(), sent);
+        final long asked = world.replicas().stream()
+                .filter(replica -> !replica.seen().get(client).equals(Pair.UNSEEN))
+                .count();
+        for (int i = 0; i < REPLICAS; i++) {
+            final Pair seen = world.replicas().get(i).seen().get(client);
+            if (!seen.isWhole() && (asked < MAJORITY || !seen.equals(Pair.UNSEEN))) {
+                step(begun, client, i);
+            }
+        }
+    }
+
+    /** The next step of a request. Records that are on their way matter only when they are read, so they arrive now. */
+    private void step(final World world, final int client, final int number) {
+        final Phase phase = world.clients().get(client).phase;
+        final Replica replica = world.replicas().get(number);
+        if (phase.kind() == ReplicaRequest.ACCEPT && replica.seen().get(client).equals(Pair.UNSEEN)) {
+            // Its store tells it nothing, and may as well have come earlier. So it needs no step of its own.
+            final int state = isAbove(numberOf(phase), replica.held().state())
+                    ? numberOf(phase)
+                    : replica.held().state();
+            final Replica stored = new Replica(
+                    new Pair(replica.held().promise(), state),
+                    with(replica.seen(), client, new Pair(-1, numberOf(phase))));
+            step(
+                    new World(world.clients(), world.least(), with(world.replicas(), number, stored), world.sent()),
+                    client,
+                    number);
+            return;
+        }
+        final Pair seen = replica.seen().get(client);
+        final boolean isFirst = seen.equals(Pair.UNSEEN);
+        final boolean beginsWithPromise = phase.kind() == ReplicaRequest.PREPARE
+                || (readsPromiseFirst && phase.kind() == ReplicaRequest.READ_PAIR);
+        final boolean isPromise = isFirst == beginsWithPromise;
+        int held = isPromise ? replica.held().promise() : replica.held().state();
+        if (isFirst && phase.kind() == ReplicaRequest.PREPARE && isAbove(numberOf(phase), held)) {
+            held = numberOf(phase);
+        }
+        for (int record = 0; record < records.size(); record++) {
+            final boolean mayArrive = world.sent().get(record)
+                    && (records.get(record).kind() == ReplicaRequest.PREPARE) == isPromise
+                    && isAbove(record, held);
+            if (record == held || mayArrive) {
+                final Replica next = isPromise
+                        ? new Replica(
+                                new Pair(record, replica.held().state()),
+                                with(replica.seen(), client, new Pair(record, seen.state())))
+                        : new Replica(
+                                new Pair(replica.held().promise(), record),
+                                with(replica.seen(), client, new Pair(seen.promise(), record)));
+                afterStep(
+                        new World(
+                                world.clients(),
+                                world.least(),
+                                sorted(with(world.replicas(), number, next)),
+                                world.sent()),
+                        client);
+            }
+        }
+    }
+
+    /** A phase ends as soon as it can: a later return only allows more orders, and its next phase can wait anyway. */
+    private void afterStep(final World world, final int client) {
+        final List<Pair> whole = new ArrayList<>(MAJORITY);
+        for (final Replica replica : world.replicas()) {
+            if (replica.seen().get(client).isWhole()) {
+                whole.add(replica.seen().get(client));
+            }
+        }
+        if (whole.size() == MAJORITY) {
+            deliver(world, client, whole);
+        } else {
+            visit(world);
+        }
+    }
+
+    private void deliver(final World world, final int client, final List<Pair> replies) {
+        final SearchedClient before = world.clients().get(client);
+        final SearchedClient after = successors.computeIfAbsent(
+                List.of(before, replies), none -> before.after(count(before.phase, replies)));
+        final boolean hasReturned = after.told.size() > before.told.size();
+        final World next = new World(
+                with(world.clients(), client, after),
+                hasReturned ? with(world.least(), client, -1L) : world.least(),
+                sorted(world.replicas().stream()
+                        .map(one -> new Replica(one.held(), with(one.seen(), client, Pair.UNSEEN)))
+                        .toList()),
+                world.sent());
+        if (hasReturned) {
+            check(
+                    next,
+                    client,
+                    after.told.get(before.told.size()).number(),
+                    world.least().get(client));
+        }
+        visit(next);
+    }
+
+    /**
+     * Each proposer adds to a digit of its own, so a number says which increments it has. The history is linearizable if
+     * all numbers form one chain, none is below one that was told before its call, and each increment is in it once.
+     */
+    private void check(final World world, final int client, final long number, final long least) {
+        final List<List<Told>> told =
+                world.clients().stream().map(one -> one.told).toList();
+        final List<Long> numbers = new ArrayList<>();
+        final long highest = highestTold(world);
+        boolean isRight = number == Told.NOTHING
+                || number - world.clients().get(client).role.delta() >= least;
+        for (int i = 0; i < told.size(); i++) {
+            final long delta = world.clients().get(i).role.delta();
+            int mayHaveApplied = world.least().get(i) >= 0 ? 1 : 0;
+            for (final Told one : told.get(i)) {
+                mayHaveApplied += one.number() != Told.NOTHING || one.isInDoubt() ? 1 : 0;
+                if (one.number() != Told.NOTHING) {
+                    numbers.addAll(List.of(one.number() - delta, one.number()));
+                }
+            }
+            isRight &= delta == 0 || highest / delta % 10 <= mayHaveApplied;
+        }
+        Collections.sort(numbers);
+        for (int i = 1; i < numbers.size(); i++) {
+            isRight &= numbers.get(i) % 10 >= numbers.get(i - 1) % 10;
+        }
+        if (!isRight) {
+            throw new IllegalStateException(
+                    "client " + client + " was called after " + least + "; all were told " + told);
+        }
+        if (world.clients().stream().allMatch(one -> one.phase == null)) {
+            outcomes.add(told);
+        }
+    }
+
+    /** Lets the real machine count two replies, while the third replica refuses. */
+    private PhaseResult.Answered count(final Phase phase, final List<Pair> replies) {
+        final OperationState op = new OperationState();
+        op.reset(REPLICAS, MAJORITY, MAJORITY, false, 0);
+        op.limits(Long.MAX_VALUE / 4, 1, 1, 1, 1, 1);
+        PhaseMachine.prepare(op, phase.kind(), phase.version(), HybridLogicalClock.MAX_WALL_MS / 2, 0);
+        final Effects none = (Effects) Proxy.newProxyInstance(
+                Effects.class.getClassLoader(), new Class<?>[] {Effects.class}, (proxy, method, with) -> null);
+        PhaseMachine.INSTANCE.begin(op, none);
+        PhaseMachine.INSTANCE.onFailure(op, MAJORITY, 0, ReplicaListener.REFUSED, none);
+        for (int i = 0; i < MAJORITY; i++) {
+            final boolean isAccept = phase.kind() == ReplicaRequest.ACCEPT;
+            final Version promise = records.get(
+                            isAccept && acceptIgnoresPromise
+                                    ? 0
+                                    : replies.get(i).promise())
+                    .version();
+            final Phase state = records.get(replies.get(i).state());
+            final ReplyFields reply = new ReplyFields();
+            reply.setHeld(ReplicaReply.STORED, promise.timestamp(), promise.writerId());
+            reply.setPrevious(
+                    state.state() == null ? ReplicaReply.ABSENT : ReplicaReply.VALUE,
+                    state.version().timestamp(),
+                    state.version().writerId());
+            if (state.state() != null && !isAccept) {
+                reply.wrapValue(ByteBuffer.wrap(state.state()), 0, state.state().length);
+            }
+            PhaseMachine.INSTANCE.onReply(op, i, 0, reply, none);
+        }
+        assertEquals(Decision.OK, op.decision());
+        return PhaseMachine.resultOf(op);
+    }
+
+    private int numberOf(final Phase phase) {
+        return numbersOfPhases.computeIfAbsent(
+                phase,
+                none -> recordNumbers.computeIfAbsent(
+                        phase.kind() + " " + phase.version() + Arrays.toString(phase.state()), text -> {
+                            records.add(phase);
+                            return records.size() - 1;
+                        }));
+    }
+
+    private boolean isAbove(final int record, final int other) {
+        return records.get(record).version().compareTo(records.get(other).version()) > 0;
+    }
+
+    private static long highestTold(final World world) {
+        return Math.max(
+                0,
+                world.clients().stream()
+                        .flatMap(one -> one.told.stream())
+                        .mapToLong(Told::number)
+                        .max()
+                        .orElse(0));
+    }
+
+    private static List<Replica> sorted(final List<Replica> replicas) {
+        final List<Replica> copy = new ArrayList<>(replicas);
+        copy.sort(Comparator.comparingInt(Replica::hash));
+        return copy;
+    }
+
+    private static <T> List<T> with(final List<T> list, final int index, final T element) {
+        final List<T> copy = new ArrayList<>(list);
+        copy.set(index, element);
+        return copy;
+    }
+}

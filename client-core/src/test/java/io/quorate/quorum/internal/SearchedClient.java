@@ -1,0 +1,208 @@
+package io.quorate.quorum.internal;
+
+import io.quorate.error.QuorateException;
+import io.quorate.quorum.internal.atomic.Ballots;
+import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.KeyEffects;
+import io.quorate.quorum.internal.atomic.KeyMachine;
+import io.quorate.quorum.internal.atomic.Phase;
+import io.quorate.quorum.internal.atomic.PhaseResult;
+import io.quorate.quorum.internal.atomic.Proposal;
+import io.quorate.quorum.internal.atomic.Proposer;
+import io.quorate.quorum.internal.atomic.Reader;
+import io.quorate.quorum.internal.atomic.Ttl;
+import io.quorate.quorum.internal.atomic.Verdict;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A client of {@link AtomicSearchTest} at one point of its life: the real machines after some phase results. It never
+ * changes. Its successors are computed once, by running new machines through the same results.
+ */
+final class SearchedClient {
+
+    /** What an operation was told: the counter after it, or that it is in doubt, or neither. */
+    record Told(long number, boolean isInDoubt) {
+        static final long NOTHING = -1;
+    }
+
+    /**
+     * What a client does.
+     *
+     * @param writerId also how far its clock is ahead
+     * @param reads whether its operations are gets; otherwise they are increments
+     * @param operationCount how many it runs, one after the other
+     * @param maxPhases it gives up instead of beginning one more
+     */
+    record Role(int writerId, boolean reads, int operationCount, int maxPhases) {
+
+        /** What each of its operations adds: 1 for the first writer, 10 for the second. */
+        long delta() {
+            return reads ? 0 : writerId == 1 ? 1 : 10;
+        }
+    }
+
+    private static final long STEP_NS = 1_000;
+
+    /** Operations are dated this late, so that they never time out, although one step outlasts their wait for an open round. */
+    private static final long FAR_NS = Long.MAX_VALUE / 4;
+
+    private static final long FIRST_TIMESTAMP = HybridLogicalClock.of(1_000_000, 0);
+
+    final Role role;
+
+    /** The ends of its operations so far. */
+    final List<Told> told;
+
+    /** The phase under way; null when it has ended. */
+    final Phase phase;
+
+    private final List<PhaseResult> results;
+    private final Map<String, SearchedClient> successors = new HashMap<>();
+
+    SearchedClient(final Role role) {
+        this(role, List.of());
+    }
+
+    private SearchedClient(final Role role, final List<PhaseResult> results) {
+        this.role = role;
+        this.results = results;
+        final Run run = new Run(role);
+        run.settle();
+        for (final PhaseResult result : results) {
+            run.phase = null;
+            run.machine.onResult(result, run);
+            run.settle();
+        }
+        this.told = run.told;
+        this.phase = run.phase;
+    }
+
+    SearchedClient after(final PhaseResult.Answered result) {
+        final boolean isAccept = phase.kind() == ReplicaRequest.ACCEPT;
+        // Only what a machine looks at, so that equal futures are searched once.
+        final String key = result.isWon()
+                ? isAccept ? "won" : "won " + result.version() + Arrays.toString(result.state())
+                : phase.kind() == ReplicaRequest.READ_PAIR
+                        ? result.promise().compareTo(result.version()) <= 0
+                                ? result.version() + Arrays.toString(result.state())
+                                : "later " + result.promise()
+                        : "lost " + result.outbidTimestamp();
+        return successors.computeIfAbsent(
+                key,
+                none -> new SearchedClient(
+                        role, Stream.concat(results.stream(), Stream.of(result)).toList()));
+    }
+
+    private static final class Run implements KeyEffects {
+        private final Role role;
+        private final Proposer proposer = new Proposer();
+        private final List<Told> told = new ArrayList<>();
+        private KeyMachine machine = proposer;
+        private Phase phase;
+        private int phaseCount;
+        private long lastTimestamp;
+        private long nowNs;
+
+        Run(final Role role) {
+            this.role = role;
+            this.lastTimestamp = FIRST_TIMESTAMP + role.writerId();
+        }
+
+        /** Runs until a phase is under way, or nothing is left to do. */
+        void settle() {
+            while (phase == null && told.size() < role.operationCount()) {
+                if (machine.isIdle() && role.reads()) {
+                    machine = new Reader(new Proposal(Changes.GET, FAR_NS, STEP_NS));
+                } else if (machine.isIdle()) {
+                    proposer.add(new Proposal(Changes.increment(role.delta(), Ttl.NONE), FAR_NS, STEP_NS));
+                }
+                final List<Proposal> open = machine.waiting();
+                if (phaseCount == role.maxPhases()) {
+                    told.add(new Told(Told.NOTHING, !open.get(0).attempts().isEmpty()));
+                    return;
+                }
+                // Past any pause.
+                nowNs += STEP_NS;
+                machine.proceed(this);
+            }
+        }
+
+        @Override
+        public void begin(final Phase next, final long deadlineNs) {
+            phase = next;
+            phaseCount = Math.min(phaseCount + 1, role.maxPhases());
+        }
+
+        @Override
+        public void wakeAt(final long atNs) {}
+
+        @Override
+        public Version newBallot(final long aboveTimestamp) {
+            lastTimestamp = Math.max(lastTimestamp, aboveTimestamp) + 1;
+            return Ballots.of(lastTimestamp, (long) role.writerId() << Short.SIZE);
+        }
+
+        @Override
+        public boolean isCurrentWriter(final Version ballot) {
+            return true;
+        }
+
+        @Override
+        public long nowNs() {
+            return nowNs;
+        }
+
+        @Override
+        public long wallMs() {
+            return HybridLogicalClock.wallMsOf(FIRST_TIMESTAMP);
+        }
+
+        @Override
+        public long random() {
+            return 0;
+        }
+
+        @Override
+        public long roundTripNs() {
+            return 1;
+        }
+
+        @Override
+        public void succeed(final Proposal proposal, final Verdict verdict) {
+            told.add(new Told(
+                    verdict.after() == null
+                            ? 0
+                            : Changes.numberOf(verdict.after().value()),
+                    false));
+        }
+
+        @Override
+        public void fail(final Proposal proposal, final Reason reason, final QuorateException error) {
+            throw new AssertionError("an operation has failed without cause: " + reason);
+        }
+
+        @Override
+        public void propose(final Proposal get) {
+            machine = proposer;
+            proposer.add(get);
+        }
+
+        @Override
+        public void read(final Proposal get) {
+            machine = new Reader(get);
+        }
+
+        @Override
+        public boolean hadValue() {
+            return false;
+        }
+    }
+}
