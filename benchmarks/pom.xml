@@ -58,11 +58,13 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-direct</artifactId>
     </dependency>
-    <!-- On the class path of the comparison with other clusters, as the program's jar. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-load-generator</artifactId>
-      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

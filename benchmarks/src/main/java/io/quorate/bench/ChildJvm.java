@@ -94,19 +94,19 @@ public final class ChildJvm implements AutoCloseable {
      * Asks, and waits for the answer.
      *
      * @param request words without tabs and line breaks
-     * @param patience how long to wait
+     * @param timeout how long to wait
      * @return the words of the answer
      * @throws IOException if the JVM has ended, or does not answer in time
      */
-    public List<String> ask(final List<String> request, final Duration patience)
+    public List<String> ask(final List<String> request, final Duration timeout)
             throws IOException, InterruptedException {
         requests.write(String.join(SEPARATOR, request) + "\n");
         requests.flush();
-        final Optional<String> answer = answers.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+        final Optional<String> answer = answers.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
         if (answer == null || answer.isEmpty()) {
             process.destroyForcibly().waitFor(STOP_SECONDS, TimeUnit.SECONDS);
             throw new IOException(name
-                    + (answer == null ? " did not answer within " + patience.toSeconds() + " s: " : " ended at ")
+                    + (answer == null ? " did not answer within " + timeout.toSeconds() + " s: " : " ended at ")
                     + String.join(" ", request));
         }
         return words(answer.get());

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Creates clients for benchmarks. */
 public final class Clients {
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private Clients() {}
@@ -37,7 +37,7 @@ public final class Clients {
     public static QuorateClient connect(final QuorateClientBuilder builder, final int serverCount) {
         Logs.onlyWarnings();
         final QuorateClient client = builder.connect();
-        final long giveUpNs = System.nanoTime() + PATIENCE_NS;
+        final long giveUpNs = System.nanoTime() + TIMEOUT_NS;
         while (connectedCount(client) < serverCount) {
             if (giveUpNs - System.nanoTime() <= 0) {
                 final List<NodeStatus> nodes = client.nodes();

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Allocation.</b> None.
  *
  * <p><b>Errors.</b> The first failure of an operation ends its lane, and every wait with an {@link IllegalStateException}; so does a
- * loop in which nothing ends for {@value #PATIENCE_SECONDS} s.
+ * loop in which nothing ends for {@value #TIMEOUT_SECONDS} s.
  */
 public abstract class ClosedLoop implements AutoCloseable {
 
     /** How long nothing may happen before a wait gives up. */
-    public static final int PATIENCE_SECONDS = 20;
+    public static final int TIMEOUT_SECONDS = 20;
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final int laneCount;
@@ -152,10 +152,10 @@ public abstract class ClosedLoop implements AutoCloseable {
         fresh = false;
         final long until = from + count;
         awaitedCount = until;
-        final long giveUpNs = System.nanoTime() + PATIENCE_NS;
+        final long giveUpNs = System.nanoTime() + TIMEOUT_NS;
         while (endedCount.get() - until < 0) {
             checkHealth(giveUpNs);
-            LockSupport.parkNanos(this, PATIENCE_NS);
+            LockSupport.parkNanos(this, TIMEOUT_NS);
         }
     }
 
@@ -167,7 +167,7 @@ public abstract class ClosedLoop implements AutoCloseable {
     public final void runFor(final long durationNs) {
         final long before = endedCount.get();
         final long endNs = System.nanoTime() + durationNs;
-        final long giveUpNs = endNs + PATIENCE_NS;
+        final long giveUpNs = endNs + TIMEOUT_NS;
         long leftNs = durationNs;
         while (leftNs > 0 || endedCount.get() == before) {
             LockSupport.parkNanos(this, leftNs > 0 ? leftNs : PAUSE_NS);
@@ -179,10 +179,10 @@ public abstract class ClosedLoop implements AutoCloseable {
     /** Begins no more operations, and waits until those in flight have ended. */
     public final void stop() {
         stopping = true;
-        final long giveUpNs = System.nanoTime() + PATIENCE_NS;
+        final long giveUpNs = System.nanoTime() + TIMEOUT_NS;
         while (runningCount.get() > 0) {
             checkHealth(giveUpNs);
-            LockSupport.parkNanos(this, PATIENCE_NS);
+            LockSupport.parkNanos(this, TIMEOUT_NS);
         }
     }
 
@@ -235,7 +235,7 @@ public abstract class ClosedLoop implements AutoCloseable {
         }
         if (giveUpNs - System.nanoTime() <= 0) {
             throw new IllegalStateException(
-                    "no progress for " + PATIENCE_SECONDS + " s: " + runningCount.get() + " operations are in flight");
+                    "no progress for " + TIMEOUT_SECONDS + " s: " + runningCount.get() + " operations are in flight");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import io.quorate.load.workload.Arrivals;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
@@ -86,7 +87,7 @@ public final class OpenLoop implements ClosedLoop.Ends {
         this(loop, arrivals, DRAIN_NS);
     }
 
-    /** With another patience for operations that do not end. */
+    /** With another timeout for operations that do not end. */
     OpenLoop(final ClosedLoop loop, final Arrivals arrivals, final long drainNs) {
         this.loop = loop;
         this.arrivals = arrivals;
@@ -109,8 +110,8 @@ public final class OpenLoop implements ClosedLoop.Ends {
         measureFromNs = startNs + warmUpNs;
         long startedCount = 0;
         long skippedCount = 0;
-        for (double at = arrivals.nextGapNs(); at < lengthNs; at += arrivals.nextGapNs()) {
-            final long due = startNs + (long) at;
+        for (long at = arrivals.nextNs(); at < lengthNs; at = arrivals.nextNs()) {
+            final long due = startNs + at;
             final int lane = System.nanoTime() - startNs < 2 * lengthNs ? takeLane(due, startNs + 2 * lengthNs) : -1;
             if (lane < 0) {
                 skippedCount++;

@@ -31,7 +31,7 @@ public record Spread(double median, double min, double max) {
 
     /**
      * Sums up what one has of the other, pair by pair: values of the same place were measured next to each other, on a machine in the same
-     * mood, and their ratio drifts less than they do.
+     * state, and their ratio drifts less than they do.
      *
      * @param values over
      * @param references under, as many

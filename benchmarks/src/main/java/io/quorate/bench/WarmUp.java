@@ -1,11 +1,13 @@
 package io.quorate.bench;
 
+import io.quorate.load.warmup.Compilers;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * A warm-up that goes on until throughput has stopped rising and the JIT compilers rest. Throughput alone would not do:
+ * A warm-up that continues until throughput has stopped rising and the JIT compilers are idle. Throughput alone would not do:
  * it stays level for seconds while a compiler works on a large method.
  *
  * @param seconds how long it took
@@ -14,7 +16,7 @@ import java.util.function.LongSupplier;
 public record WarmUp(double seconds, boolean steady) {
 
     /** Of one processor, for the compilers of all JVMs together. */
-    private static final double RESTING_SHARE = 0.1;
+    public static final double MAX_COMPILING = 0.1;
 
     private static final double LARGEST_RISE = 1.1;
     private static final double NS_PER_SECOND = 1e9;
@@ -34,22 +36,23 @@ public record WarmUp(double seconds, boolean steady) {
      * @return how it ended
      */
     public static WarmUp untilSteady(final long longestNs, final Round round) throws IOException, InterruptedException {
-        return untilSteady(longestNs, round, System::nanoTime, Compilers::cpuNs);
+        return untilSteady(longestNs, round, System::nanoTime, WarmUp::compilers);
     }
 
     static WarmUp untilSteady(
-            final long longestNs, final Round round, final LongSupplier clock, final LongSupplier compilersNs)
+            final long longestNs, final Round round, final LongSupplier clock, final Supplier<LongSupplier> compilers)
             throws IOException, InterruptedException {
         final long startNs = clock.getAsLong();
         double best = 0;
         while (true) {
             final long roundStartNs = clock.getAsLong();
+            final LongSupplier compilersNs = compilers.get();
             final long compiledNs = compilersNs.getAsLong();
             final double rate = geometricMean(round.run());
             final long roundNs = clock.getAsLong() - roundStartNs;
             final long passedNs = clock.getAsLong() - startNs;
             final double compiling = (double) (compilersNs.getAsLong() - compiledNs) / roundNs;
-            final boolean steady = rate > 0 && rate <= best * LARGEST_RISE && compiling <= RESTING_SHARE;
+            final boolean steady = rate > 0 && rate <= best * LARGEST_RISE && compiling <= MAX_COMPILING;
             System.out.printf(
                     Locale.ROOT,
                     "warm-up, %.0f s: %,.0f per second, compilers use %.2f processors%n",
@@ -63,6 +66,12 @@ public record WarmUp(double seconds, boolean steady) {
             }
             best = Math.max(best, rate);
         }
+    }
+
+    /** The working time of the compilers in this JVM, and in all that it has started so far. */
+    static LongSupplier compilers() {
+        return Compilers.with(
+                ProcessHandle.current().descendants().map(ProcessHandle::pid).toList())::busyNs;
     }
 
     private static double geometricMean(final double[] rates) {

@@ -50,14 +50,14 @@ public class RingLookupBenchmark extends ShortOperation {
         keys = new Keys(KEY_COUNT, KEY_BYTES);
     }
 
-    /** What each thread has for itself: where it is in the keys, and room for what a baseline finds. */
+    /** What each thread has for itself: where it is in the keys, and space for what a baseline finds. */
     @State(Scope.Thread)
     public static class Cursor {
 
         private int next;
         private ReplicaWalk walk;
 
-        /** Makes the room. */
+        /** Makes the space. */
         @Setup
         public void build(final RingLookupBenchmark bench) {
             walk = new ReplicaWalk(bench.ring.replicaCount());

@@ -60,7 +60,7 @@ public class StorageEngineBenchmark {
     private static final int KEY_BYTES = 16;
     private static final int VALUE_BYTES = 100;
     private static final int FILLERS = 1 << 10;
-    private static final long MOST_SPINS = 10_000_000_000L;
+    private static final long MAX_SPINS = 10_000_000_000L;
     private static final String NAME = "a:1";
     private static final ByteBuffer NO_VALUE = ByteBuffer.allocate(0);
 
@@ -168,7 +168,7 @@ public class StorageEngineBenchmark {
         long spins = 0;
         while (caller.isWaiting) {
             Thread.onSpinWait();
-            if (++spins > MOST_SPINS) {
+            if (++spins > MAX_SPINS) {
                 throw new IllegalStateException("no answer");
             }
         }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.load.workload.Arrivals;
+import io.quorate.load.workload.Schedule;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +22,8 @@ class OpenLoopTest {
 
     @Test
     void shouldBeginEveryOperationWhenEachEndsAtOnce() {
-        final OpenLoop.Result result = run(new Fake(4, Behaviour.WELL), Arrivals.constant(RATE));
+        final OpenLoop.Result result =
+                run(new Fake(4, Behaviour.WELL), Schedule.constant(RATE).arrivals());
         // Fewer than 240 by one gap, since the first one comes after a gap.
         assertEquals(239, result.startedCount());
         assertEquals(0, result.failedCount() + result.unfinishedCount() + result.skippedCount());
@@ -34,14 +37,16 @@ class OpenLoopTest {
     @Test
     void shouldCountTheWaitForALaneWhenNoneIsFree() {
         // Ends an operation only when the next one begins, so that each waits for a lane or for its successor.
-        final OpenLoop.Result result = run(new Fake(2, Behaviour.ONE_BEHIND), Arrivals.constant(RATE));
+        final OpenLoop.Result result =
+                run(new Fake(2, Behaviour.ONE_BEHIND), Schedule.constant(RATE).arrivals());
         assertEquals(1, result.unfinishedCount());
         assertTrue(result.responseUs(50) >= 300, () -> "p50 " + result.responseUs(50));
     }
 
     @Test
     void shouldCountFailuresWhenOperationsFail() {
-        final OpenLoop.Result result = run(new Fake(1_000, Behaviour.FAILS), Arrivals.constant(RATE));
+        final OpenLoop.Result result =
+                run(new Fake(1_000, Behaviour.FAILS), Schedule.constant(RATE).arrivals());
         assertEquals(239, result.failedCount());
         assertEquals(0, result.unfinishedCount());
         assertNotNull(result.failure());
@@ -49,29 +54,17 @@ class OpenLoopTest {
 
     @Test
     void shouldGiveUpWhenNoLaneGetsFree() {
-        final OpenLoop.Result result = run(new Fake(3, Behaviour.SILENT), Arrivals.constant(RATE));
+        final OpenLoop.Result result =
+                run(new Fake(3, Behaviour.SILENT), Schedule.constant(RATE).arrivals());
         assertEquals(3, result.startedCount());
         assertEquals(3, result.unfinishedCount());
         assertEquals(236, result.skippedCount());
     }
 
     @Test
-    void shouldKeepTheRateOnAverageWhenArrivalsAreRandom() {
-        final Arrivals arrivals = Arrivals.poisson(1_000, 7);
-        final Arrivals same = Arrivals.poisson(1_000, 7);
-        double sum = 0;
-        for (int i = 0; i < 10_000; i++) {
-            final double gapNs = arrivals.nextGapNs();
-            assertEquals(gapNs, same.nextGapNs());
-            sum += gapNs;
-        }
-        assertEquals(1e6, sum / 10_000, 5e4);
-    }
-
-    @Test
     void shouldRunClosedAgainWhenTheOpenRunIsOver() {
         final Fake loop = new Fake(1, Behaviour.WELL);
-        run(loop, Arrivals.constant(RATE));
+        run(loop, Schedule.constant(RATE).arrivals());
         assertEquals(0, loop.endedCount());
         loop.behaviour = Behaviour.SILENT;
         loop.start(1);

@@ -36,7 +36,7 @@ class WarmUpTest {
     @EnabledOnOs(OS.LINUX)
     @Test
     void shouldSeeCompilersWhenThisJvmHasCompiled() {
-        assertTrue(Compilers.cpuNs() > 0);
+        assertTrue(WarmUp.compilers().getAsLong() > 0);
     }
 
     /** Each round takes a second; the compilers use a whole processor in the first ones. */
@@ -47,6 +47,6 @@ class WarmUpTest {
                 longestSeconds * SECOND_NS,
                 () -> new double[] {rates[rounds.getAndIncrement()]},
                 () -> rounds.get() * SECOND_NS,
-                () -> Math.min(rounds.get(), compilingRounds) * SECOND_NS);
+                () -> () -> Math.min(rounds.get(), compilingRounds) * SECOND_NS);
     }
 }

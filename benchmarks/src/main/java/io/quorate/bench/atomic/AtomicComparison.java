@@ -1,6 +1,8 @@
 package io.quorate.bench.atomic;
 
 import io.quorate.AsyncAtomicKeys;
+import io.quorate.bench.Cell;
+import io.quorate.bench.Rounds;
 import io.quorate.bench.peers.Program;
 import io.quorate.bench.results.Results;
 import io.quorate.etcd.rpc.StatusResponse;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,41 +46,21 @@ public final class AtomicComparison {
     private static final int MANY = 128;
     private static final int CLIENTS = 8;
     private static final int CALLERS = 16;
-    private static final int ETCD_WARMS_EVERY = 4;
+    private static final Duration WARM_UP_STEP = Duration.ofMillis(600);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** A member holds a write for seconds if it has passed it to a dead leader. A new attempt is faster. */
     private static final Duration TIMEOUT_AT_KILL = Duration.ofMillis(200);
 
     private final FreshKeys keys = new FreshKeys();
-    private final List<Load> loads = new ArrayList<>();
-    private final Times times;
-
-    /**
-     * How long to measure.
-     *
-     * @param warmUpTurns turns before the first that counts
-     * @param turns turns that count
-     * @param each the time of one load on one side
-     * @param aroundKill the time before a kill, and again after it
-     */
-    public record Times(int warmUpTurns, int turns, Duration each, Duration aroundKill) {}
-
-    /** A load on one side. Each turn gets new callers, grouped by client, on keys of their own. */
-    private record Load(
-            String op, String side, int inFlight, Supplier<List<List<Caller>>> callers, List<Tally> samples) {}
-
-    private record Measured(String op, String side, int inFlight, List<Tally> samples) {}
+    private final List<Cell<Tally>> cells = new ArrayList<>();
+    private final Rounds rounds;
 
     private record Kill(String side, int inFlight, Tally before, Tally after) {}
 
-    /**
-     * Prepares a comparison.
-     *
-     * @param times how long to measure
-     */
-    public AtomicComparison(final Times times) {
-        this.times = times;
+    /** Starts nothing yet. */
+    public AtomicComparison(final Rounds rounds) {
+        this.rounds = rounds;
     }
 
     /**
@@ -103,13 +84,8 @@ public final class AtomicComparison {
             }
             planWrites(quorate.get(0), etcd.get(0));
             planCounter(quorate, etcd);
-            warmUp();
-            for (int turn = 1; turn <= times.turns(); turn++) {
-                System.out.println("turn " + turn);
-                for (final Load load : loads) {
-                    load.samples().add(run(load));
-                }
-            }
+            System.out.println(rounds.warmUp(cells, WARM_UP_STEP));
+            rounds.measure(cells, round -> System.out.println("round " + round));
             if (clusters.status(leader).getLeader() != first.getLeader()) {
                 throw new IOException("etcd has changed its leader, which is a disadvantage: use an idle machine");
             }
@@ -134,7 +110,7 @@ public final class AtomicComparison {
     }
 
     private void planWrites(final String op, final String side, final int inFlight, final Supplier<Caller> caller) {
-        loads.add(new Load(op, side, inFlight, () -> List.of(several(inFlight, caller)), new ArrayList<>()));
+        plan(op, side, inFlight, () -> List.of(several(inFlight, caller)));
     }
 
     private void planCounter(final List<AsyncAtomicKeys> quorate, final List<EtcdCallers> etcd) {
@@ -150,46 +126,33 @@ public final class AtomicComparison {
             final byte[] key = keys.next();
             return clients.stream().map(client -> callers.apply(client, key)).toList();
         };
-        loads.add(new Load(COUNTER, side, CLIENTS * CALLERS, onOneKey, new ArrayList<>()));
+        plan(COUNTER, side, CLIENTS * CALLERS, onOneKey);
     }
 
     private static List<Caller> several(final int count, final Supplier<Caller> caller) {
         return Stream.generate(caller).limit(count).toList();
     }
 
-    /** etcd needs fewer turns, because only its client has code to compile. */
-    private void warmUp() throws InterruptedException {
-        for (int turn = 0; turn < times.warmUpTurns(); turn++) {
-            System.out.println("warm-up " + (turn + 1));
-            for (final Load load : loads) {
-                if (load.side().equals(QUORATE) || turn % ETCD_WARMS_EVERY == 0) {
-                    run(load);
-                }
+    /** Each measurement gets new callers, grouped by client, on keys of their own. */
+    private void plan(
+            final String op, final String side, final int inFlight, final Supplier<List<List<Caller>>> callers) {
+        cells.add(new Cell<>(op, side, inFlight, length -> {
+            final CallerLoop loop = CallerLoop.start(callers.get());
+            final Tally tally = loop.after(length);
+            loop.stop();
+            if (tally.failed() > 0) {
+                throw new Cell.Failed(tally.failed() + " attempts failed");
             }
-        }
-    }
-
-    private Tally run(final Load load) throws InterruptedException {
-        final CallerLoop loop = CallerLoop.start(load.callers().get());
-        final Tally tally = loop.after(times.each());
-        loop.stop();
-        System.out.printf(
-                Locale.ROOT,
-                "  %-9s %-13s %3d in flight %,9.0f/s, slowest %,.0f ms%n",
-                load.op(),
-                load.side(),
-                load.inFlight(),
-                tally.opsPerSecond(),
-                tally.slowestMs());
-        return tally;
+            return tally;
+        }));
     }
 
     private Kill kill(final String side, final Supplier<Caller> caller, final TargetServer victim)
             throws IOException, InterruptedException {
         final CallerLoop loop = CallerLoop.start(List.of(several(CALLERS, caller)));
-        final Tally before = loop.after(times.aroundKill());
+        final Tally before = loop.after(rounds.length());
         victim.kill();
-        final Tally after = loop.after(times.aroundKill());
+        final Tally after = loop.after(rounds.length());
         loop.stop();
         System.out.printf(
                 Locale.ROOT,
@@ -201,21 +164,23 @@ public final class AtomicComparison {
     }
 
     private Results results(final List<Kill> kills) {
-        final List<Measured> all = loads.stream()
-                .map(load -> new Measured(load.op(), load.side(), load.inFlight(), load.samples()))
-                .toList();
-        final boolean succeeded =
-                all.stream().flatMap(load -> load.samples().stream()).allMatch(sample -> sample.failed() == 0);
+        final boolean succeeded = cells.stream().noneMatch(Cell::hasFailed);
         return new Results()
-                .about("turns", times.turns())
-                .about("seconds", times.each().toMillis() / (double) TimeUnit.SECONDS.toMillis(1))
+                .about("turns", rounds.count())
+                .about("seconds", rounds.seconds())
                 .section(
                         "writes",
-                        all.stream().filter(load -> !load.op().equals(COUNTER)).toList(),
+                        cells.stream()
+                                .filter(cell -> !cell.op().equals(COUNTER))
+                                .map(Cell::row)
+                                .toList(),
                         succeeded)
                 .section(
                         COUNTER,
-                        all.stream().filter(load -> load.op().equals(COUNTER)).toList(),
+                        cells.stream()
+                                .filter(cell -> cell.op().equals(COUNTER))
+                                .map(Cell::row)
+                                .toList(),
                         succeeded)
                 .section("kills", kills, true);
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class CallerLoop {
 
-    private static final long PATIENCE_S = 30;
+    private static final long TIMEOUT_S = 30;
     private static final double NS_PER_S = 1e9;
     private static final double NS_PER_MS = 1e6;
 
@@ -84,8 +84,8 @@ final class CallerLoop {
     /** Waits for the last attempts. Throws if there is a counter, and it disagrees with what was reported. */
     void stop() throws InterruptedException {
         isStopping = true;
-        if (!stopped.await(PATIENCE_S, TimeUnit.SECONDS)) {
-            throw new IllegalStateException(stopped.getCount() + " attempts did not end within " + PATIENCE_S + " s");
+        if (!stopped.await(TIMEOUT_S, TimeUnit.SECONDS)) {
+            throw new IllegalStateException(stopped.getCount() + " attempts did not end within " + TIMEOUT_S + " s");
         }
         checkCounter();
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Clusters implements AutoCloseable {
 
     private static final int MEMBERS = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private @Nullable ServerGroup nodes;
@@ -65,10 +65,10 @@ final class Clusters implements AutoCloseable {
         return client.atomic().async();
     }
 
-    /** Returns when a write has succeeded. Nodes listen before they have founded their cluster. */
+    /** Returns when a write has succeeded. Nodes listen before they have bootstrapped their cluster. */
     private void awaitVotes() {
         try (QuorateClient client = Clients.connect(nodes().addresses(), DirectTransport.create())) {
-            client.atomic().with(CallOptions.DEFAULT.withTimeout(PATIENCE)).put("ready", "yes");
+            client.atomic().with(CallOptions.DEFAULT.withTimeout(TIMEOUT)).put("ready", "yes");
         }
     }
 
@@ -77,7 +77,7 @@ final class Clusters implements AutoCloseable {
                 new EtcdClient(new EtcdOptions(members.addresses(), null, null, null), (server, isConnected) -> {});
         closers.push(client::close);
         try {
-            client.connect(PATIENCE);
+            client.connect(TIMEOUT);
         } catch (final EtcdException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -86,18 +86,18 @@ final class Clusters implements AutoCloseable {
 
     TargetServer etcdLeader() throws IOException, InterruptedException {
         final long startNs = System.nanoTime();
-        for (int i = 0; System.nanoTime() - startNs < PATIENCE.toNanos(); i = (i + 1) % MEMBERS) {
+        for (int i = 0; System.nanoTime() - startNs < TIMEOUT.toNanos(); i = (i + 1) % MEMBERS) {
             final StatusResponse status = status(etcd().member(i));
             if (status.getLeader() == status.getHeader().getMemberId()) {
                 return etcd().member(i);
             }
         }
-        throw new IOException("etcd has no leader after " + PATIENCE.toSeconds() + " s");
+        throw new IOException("etcd has no leader after " + TIMEOUT.toSeconds() + " s");
     }
 
     StatusResponse status(final TargetServer member) throws IOException, InterruptedException {
         try (EtcdClient client = newEtcdClient(member)) {
-            return client.ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), PATIENCE);
+            return client.ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), TIMEOUT);
         } catch (final EtcdException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package io.quorate.bench.atomic;
 
+import io.quorate.bench.Cell;
 import java.util.List;
 
 /**
@@ -12,4 +13,5 @@ import java.util.List;
  * @param failed attempts that ended with another error
  * @param slowestMs the longest operation; one that had not ended counts with its time so far
  */
-record Tally(double seconds, double opsPerSecond, List<Long> applied, long inDoubt, long failed, double slowestMs) {}
+record Tally(double seconds, double opsPerSecond, List<Long> applied, long inDoubt, long failed, double slowestMs)
+        implements Cell.Sample {}

@@ -1,7 +1,9 @@
 package io.quorate.bench.figures;
 
 import io.quorate.bench.Logs;
+import io.quorate.bench.Rounds;
 import io.quorate.bench.results.Results;
+import io.quorate.bench.results.Row;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,9 +25,9 @@ import picocli.CommandLine.Parameters;
         name = "benchmarks/figures",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs comparisons, stores their results in benchmarks/results, and writes the tables and plots of the docs"
+            "Runs comparisons, stores their results in benchmarks/results, and writes the tables of the docs"
                     + " from all results that are stored there.",
-            "If a part fails, the others still run, and the exit code is 1."
+            "A part that fails or is not steady gets no table. The others still run, and the exit code is 1."
         })
 public final class Figures implements Callable<Integer> {
 
@@ -34,7 +36,7 @@ public final class Figures implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "PART",
-            description = "Any of ${COMPLETION-CANDIDATES} (default: all but unary and peers, which take long).")
+            description = "Any of ${COMPLETION-CANDIDATES} (default: those that the docs show).")
     private List<Part> parts = new ArrayList<>();
 
     @Option(names = "--stored", description = "Measure nothing, and write the docs from the stored results.")
@@ -88,6 +90,9 @@ public final class Figures implements Callable<Integer> {
         final Path output = isSmoke ? root.resolve("benchmarks/target/smoke") : root;
         final Path results = Files.createDirectories(output.resolve(Pages.RESULTS));
         final boolean succeeded = isStored || measure(results);
+        if (!isSmoke && !isFitToShow(results)) {
+            return FAILED;
+        }
         for (final Map.Entry<String, String> page :
                 Pages.generate(root, results).entrySet()) {
             final Path file = output.resolve(page.getKey());
@@ -100,19 +105,37 @@ public final class Figures implements Callable<Integer> {
         return succeeded ? 0 : FAILED;
     }
 
+    private static boolean isFitToShow(final Path results) {
+        try {
+            for (final Part part : Pages.parts()) {
+                if (Files.exists(part.file(results))) {
+                    Evidence.check(part, Row.read(part.file(results)));
+                }
+            }
+            return true;
+        } catch (final IOException e) {
+            System.err.println("figures: " + e.getMessage());
+            return false;
+        }
+    }
+
     private boolean measure(final Path results) throws IOException, InterruptedException {
         final String commit = commit();
         final Path jar = program == null ? root.resolve("target/launcher/quorate.jar") : program;
         final List<String> summary = new ArrayList<>();
         boolean succeeded = true;
-        try (Measurements measurements = new Measurements(root, jar, isSmoke ? Pace.SMOKE : Pace.FULL)) {
-            for (final Part part : EnumSet.copyOf(parts.isEmpty() ? Part.usual() : parts)) {
+        try (Measurements measurements = new Measurements(root, jar, isSmoke ? Rounds.SMOKE : Rounds.PUBLISHED)) {
+            for (final Part part : EnumSet.copyOf(parts.isEmpty() ? Pages.parts() : parts)) {
                 System.out.printf("%n== %s%n", part);
                 final long startNs = System.nanoTime();
                 String problem = "";
                 try {
                     final Results measured = measurements.measure(part);
-                    measured.about("commit", commit).write(part.file(results));
+                    measured.about("commit", commit);
+                    if (!isSmoke && Pages.parts().contains(part)) {
+                        Evidence.check(part, measured.toRow());
+                    }
+                    measured.write(part.file(results));
                     if (!measured.isComplete()) {
                         problem = "FAILED in some measurements; the others are stored";
                     }

@@ -11,8 +11,6 @@ import java.util.function.Function;
 /** Tables, paragraphs and numbers as the docs have them. */
 final class Markdown {
 
-    static final String FAILED = "failed";
-
     private static final int COLUMNS = 120;
     private static final MathContext THREE_DIGITS = new MathContext(3);
     private static final int PERCENT = 100;
@@ -65,16 +63,14 @@ final class Markdown {
         return String.format(Locale.ROOT, value < 10 ? "%.2f" : value < 100 ? "%.1f" : "%,.0f", value);
     }
 
-    static String times(final double ratio) {
-        return rounded(ratio) + " ×";
+    static String range(final Spread spread, final String unit) {
+        return rounded(spread.median()) + unit + " (" + rounded(spread.min()) + " to " + rounded(spread.max()) + ")";
     }
 
-    static String times(final Spread ratio) {
-        return times(ratio.median()) + " (" + rounded(ratio.min()) + " to " + rounded(ratio.max()) + ")";
-    }
-
-    static String share(final Spread ratio) {
-        return whole(ratio.median() * PERCENT) + "% (" + whole(ratio.min() * PERCENT) + " to "
-                + whole(ratio.max() * PERCENT) + ")";
+    /** Judges the range as it is printed, so that no ratio stands beside a bound of 1.00. */
+    static String ratio(final Spread ratio) {
+        return Math.round(ratio.min() * PERCENT) <= PERCENT && Math.round(ratio.max() * PERCENT) >= PERCENT
+                ? "no difference"
+                : range(ratio, " ×");
     }
 }

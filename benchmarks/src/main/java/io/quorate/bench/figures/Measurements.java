@@ -1,5 +1,6 @@
 package io.quorate.bench.figures;
 
+import io.quorate.bench.Rounds;
 import io.quorate.bench.TemporaryFolder;
 import io.quorate.bench.atomic.AtomicComparison;
 import io.quorate.bench.peers.NewProcesses;
@@ -10,7 +11,6 @@ import io.quorate.transport.grpc.Comparisons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,45 +21,33 @@ final class Measurements implements AutoCloseable {
 
     private final Path root;
     private final Path jar;
-    private final Pace pace;
+    private final Rounds rounds;
     private final Comparisons comparisons = new Comparisons();
     private @Nullable TemporaryFolder folder;
     private @Nullable Program program;
 
-    Measurements(final Path root, final Path jar, final Pace pace) {
+    Measurements(final Path root, final Path jar, final Rounds rounds) {
         this.root = root;
         this.jar = jar;
-        this.pace = pace;
+        this.rounds = rounds;
     }
 
     Results measure(final Part part) throws IOException, InterruptedException {
         return switch (part) {
-            case HEADLINE -> peers(3, Duration.ofSeconds(50)).withHazelcast();
-            case PEERS -> peers(5, Duration.ofMinutes(1)).withAll(root.resolve(CASSANDRA));
+            case HEADLINE -> new PeerComparison(program(), rounds).headline();
+            case DELAY -> new PeerComparison(program(), rounds).delayed();
+            case PEERS -> new PeerComparison(program(), rounds).withAll(root.resolve(CASSANDRA));
+            case STEPS -> Steps.measure(rounds);
             case START ->
-                pace == Pace.SMOKE
+                rounds.equals(Rounds.SMOKE)
                         ? NewProcesses.measure(program(), 1, 2, List.of("--warmup=0s", "--duration=1s"))
                         : NewProcesses.measure(program(), 2, 30, List.of());
-            case ATOMIC ->
-                new AtomicComparison(
-                                pace == Pace.SMOKE
-                                        ? new AtomicComparison.Times(
-                                                0, 1, Duration.ofMillis(300), Duration.ofSeconds(1))
-                                        : new AtomicComparison.Times(
-                                                8, 5, Duration.ofMillis(700), Duration.ofSeconds(3)))
-                        .measure(program());
+            case ATOMIC -> new AtomicComparison(rounds).measure(program());
             default -> {
-                final List<String> options = part.compareOptions(pace);
+                final List<String> options = part.compareOptions(rounds);
                 yield comparisons.run(options).about("command", "benchmarks/compare " + String.join(" ", options));
             }
         };
-    }
-
-    private PeerComparison peers(final int turns, final Duration longestWarmUp)
-            throws IOException, InterruptedException {
-        return pace == Pace.SMOKE
-                ? new PeerComparison(program(), 1, Duration.ofMillis(100), Duration.ZERO)
-                : new PeerComparison(program(), turns, Duration.ofMillis(800), longestWarmUp);
     }
 
     private Program program() throws IOException, InterruptedException {

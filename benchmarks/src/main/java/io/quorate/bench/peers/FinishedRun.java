@@ -1,5 +1,6 @@
 package io.quorate.bench.peers;
 
+import io.quorate.bench.Cell;
 import io.quorate.bench.results.Row;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,16 +25,6 @@ record FinishedRun(Path folder, Row json) {
     /** Rows of the timeline that are shorter than this are the ends of a load, and too short for a rate. */
     private static final double SHORTEST_ROW_S = 0.5;
 
-    /** The run did not get to its end. */
-    static final class Unfinished extends IOException {
-
-        private static final long serialVersionUID = 1;
-
-        Unfinished(final String said) {
-            super("a run did not finish:\n" + said);
-        }
-    }
-
     /**
      * A row of the timeline.
      *
@@ -45,11 +36,11 @@ record FinishedRun(Path folder, Row json) {
     static FinishedRun in(final Path folder, final String said) throws IOException {
         final Path file = folder.resolve("run.json");
         if (!Files.exists(file)) {
-            throw new Unfinished(said);
+            throw new Cell.Failed("a run did not finish:\n" + said);
         }
         final Row json = Row.read(file);
         if (!json.text("state").equals("finished")) {
-            throw new Unfinished(said);
+            throw new Cell.Failed("a run did not finish:\n" + said);
         }
         return new FinishedRun(folder, json);
     }

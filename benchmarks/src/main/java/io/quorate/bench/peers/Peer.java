@@ -15,6 +15,6 @@ record Peer(String name, String plugin, List<String> arguments, String put, Stri
 
     /** One that a plugin reaches. */
     static Peer at(final String name, final String url, final String put, final String get) {
-        return new Peer(name, url.substring(0, url.indexOf(':')), List.of("--target=" + url), put, get);
+        return new Peer(name, url.split("[-:]", -1)[0], List.of("--target=" + url), put, get);
     }
 }

@@ -1,39 +1,36 @@
 package io.quorate.bench.peers;
 
+import io.quorate.bench.Cell;
 import io.quorate.bench.ChildJvm;
-import io.quorate.bench.WarmUp;
+import io.quorate.bench.results.Row;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** Puts one peer under closed loops by {@code quorate run}, always in the same JVM. */
+/** Loads one peer by {@code quorate run}, always in the same JVM. */
 final class PeerClient implements AutoCloseable {
 
-    static final List<String> WORKLOADS = List.of("ycsb-a", "ycsb-b", "ycsb-c");
-    static final List<Integer> IN_FLIGHT = List.of(1, 16, 128);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** The start of each run does not count, since its connections and threads are new. */
+    private static final long MAX_RUN_IN_MS = 300;
 
-    /** The part of each run that is not counted. */
-    private static final int RUN_IN_PART = 4;
-
-    /** Runs of the warm-up are this much longer, so that less of it goes to preparing and reporting. */
-    private static final int WARM_UP_TIMES = 4;
+    private static final double P99 = 99;
 
     private final Program program;
     private final Peer peer;
-    private final List<String> loadOptions;
-    private final Duration length;
     private final ChildJvm jvm;
+    private String facts = "";
 
-    PeerClient(final Program program, final Peer peer, final List<String> loadOptions, final Duration length)
-            throws IOException {
+    /** A closed loop. Only wrong reads are left as failed: after other failures it is repeated. */
+    record Sample(String op, int inFlight, double opsPerSecond, double p99Us, long failed) implements Cell.Sample {}
+
+    PeerClient(final Program program, final Peer peer) throws IOException {
         this.program = program;
         this.peer = peer;
-        this.loadOptions = loadOptions;
-        this.length = length;
         this.jvm = program.startRepeating(peer);
     }
 
@@ -41,51 +38,42 @@ final class PeerClient implements AutoCloseable {
         return peer;
     }
 
-    WarmUp warmUp(final Duration longest) throws IOException, InterruptedException {
-        return WarmUp.untilSteady(longest.toNanos(), () ->
-                new double[] {warmUp("ycsb-a", 128), warmUp("ycsb-b", 16), warmUp("ycsb-a", 1)});
+    /** What the servers have said of themselves, such as their version. */
+    String facts() {
+        return facts;
     }
 
-    private double warmUp(final String workload, final int inFlight) throws IOException, InterruptedException {
-        try {
-            return run(workload, inFlight, length.multipliedBy(WARM_UP_TIMES)).opsPerSecond();
-        } catch (final FinishedRun.Unfinished e) {
-            System.out.println(peer.name() + ", while warming up: " + e.getMessage());
-            return 0;
-        }
-    }
-
-    /** Repeats a run once that did not get through, so that one stall does not cost the whole comparison. */
-    FinishedRun measure(final String workload, final int inFlight) throws IOException, InterruptedException {
-        try {
-            final FinishedRun run = run(workload, inFlight, length);
-            if (run.failedCount() == 0 || run.violationCount() > 0) {
-                return run;
+    Cell<Sample> cell(final String workload, final int inFlight, final List<String> loadOptions) {
+        return new Cell<>(workload, peer.name(), inFlight, length -> {
+            final List<String> options = new ArrayList<>(loadOptions);
+            options.addAll(List.of(
+                    "--workload=" + workload,
+                    "--closed=" + inFlight,
+                    "--warmup=" + Math.min(MAX_RUN_IN_MS, length.toMillis()) + "ms",
+                    "--duration=" + length.toMillis() + "ms"));
+            final FinishedRun run = run(options);
+            if (run.failedCount() > 0 && run.violationCount() == 0) {
+                throw new Cell.Failed(run.failedCount() + " operations failed");
             }
-            System.out.println(peer.name() + " gets another run: " + run.failedCount() + " operations failed");
-        } catch (final FinishedRun.Unfinished e) {
-            System.out.println(peer.name() + " gets another run: " + e.getMessage());
-        }
-        return run(workload, inFlight, length);
+            return new Sample(workload, inFlight, run.opsPerSecond(), run.responseUs(P99), run.failedCount());
+        });
     }
 
-    private FinishedRun run(final String workload, final int inFlight, final Duration duration)
-            throws IOException, InterruptedException {
+    FinishedRun run(final List<String> options) throws IOException, InterruptedException {
         final Path out = program.newPath("run");
-        final List<String> arguments = new ArrayList<>(List.of(
-                "run",
-                "--workload=" + workload,
-                "--closed=" + inFlight,
-                "--warmup=" + length.toMillis() / RUN_IN_PART + "ms",
-                "--duration=" + duration.toMillis() + "ms",
-                "--timeout=10s",
-                "--dial-timeout=60s",
-                "--seed=1",
-                "--progress=off",
-                "--out=" + out));
+        final List<String> arguments = new ArrayList<>(
+                List.of("run", "--timeout=10s", "--dial-timeout=60s", "--seed=1", "--progress=off", "--out=" + out));
         arguments.addAll(peer.arguments());
-        arguments.addAll(loadOptions);
-        return FinishedRun.in(out, String.join("\n", jvm.ask(arguments, PATIENCE)));
+        arguments.addAll(options);
+        final FinishedRun run = FinishedRun.in(out, String.join("\n", jvm.ask(arguments, TIMEOUT)));
+        final Row target = run.json().row("target");
+        if (target.has("facts")) {
+            facts = target.row("facts").members().entrySet().stream()
+                    .map(fact -> fact.getKey() + " " + fact.getValue())
+                    .sorted()
+                    .collect(Collectors.joining(", "));
+        }
+        return run;
     }
 
     @Override

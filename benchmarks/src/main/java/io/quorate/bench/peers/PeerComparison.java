@@ -1,42 +1,69 @@
 package io.quorate.bench.peers;
 
-import io.quorate.bench.WarmUp;
+import io.quorate.bench.Cell;
+import io.quorate.bench.Rounds;
 import io.quorate.bench.results.Results;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Warms each peer until it is steady, and then puts all under each load in turn.
- *
- * @param program the program
- * @param turns how often each peer gets each load
- * @param length of each load
- * @param longestWarmUp of each of Quorate's transports; the other clusters share no servers, and get twice as long
- */
-public record PeerComparison(Program program, int turns, Duration length, Duration longestWarmUp) {
+/** Compares whole clusters by {@code quorate run}: warms each until it is steady, and then loads them in turn. */
+public final class PeerComparison {
 
-    /** Only the mixes are YCSB's. These keep the results with all clusters comparable with published ones. */
+    /** Only the mixes are YCSB's. */
     static final List<String> SMALL_VALUES = List.of("--key-dist=zipf:0.99", "--value-size=128");
 
-    /** {@return how Quorate and Hazelcast do under YCSB's loads as {@code quorate run} has them} */
-    public Results withHazelcast() throws IOException, InterruptedException {
-        try (PeerServers servers = PeerServers.quorateAndHazelcast(program)) {
-            return printed(run(servers.peers(), List.of(), System.out::println));
+    static final Loads ALL = new Loads(List.of("ycsb-a", "ycsb-b", "ycsb-c"), List.of(1, 16, 128), SMALL_VALUES);
+
+    private static final Loads HEADLINE = new Loads(List.of("ycsb-a", "ycsb-c"), ALL.inFlight(), List.of());
+    private static final Loads DELAYED = new Loads(List.of("ycsb-a"), ALL.inFlight(), List.of());
+    private static final Duration WARM_UP_STEP = Duration.ofMillis(1_500);
+
+    private final Program program;
+    private final Rounds rounds;
+
+    /** Each workload runs with each number in flight, which are in rising order. */
+    record Loads(List<String> workloads, List<Integer> inFlight, List<String> options) {}
+
+    /** Starts nothing yet. */
+    public PeerComparison(final Program program, final Rounds rounds) {
+        this.program = program;
+        this.rounds = rounds;
+    }
+
+    /** {@return the throughput of Quorate, Redis Cluster and Hazelcast, and what the kill of a server costs each} */
+    public Results headline() throws IOException, InterruptedException {
+        try (PeerServers servers = PeerServers.headline(program)) {
+            final Results results = printed(run(servers, HEADLINE, System.out::println));
+            final List<Kill> kills = new ArrayList<>();
+            for (int round = 1; round <= rounds.count(); round++) {
+                for (final PeerClient client : servers.clients()) {
+                    kills.add(Kill.measure(client, servers.victimOf(client.peer())));
+                }
+            }
+            return results.section("kills", kills, true);
+        }
+    }
+
+    /** {@return the throughput of Quorate and Redis Cluster over links with a delay} */
+    public Results delayed() throws IOException, InterruptedException {
+        try (PeerServers servers = PeerServers.delayed(program)) {
+            return printed(run(servers, DELAYED, System.out::println));
         }
     }
 
     /**
-     * {@return how all clusters do that are installed}
+     * {@return the throughput of all clusters that are installed}
      *
      * @param cassandra file with the class path of Cassandra
      */
     public Results withAll(final Path cassandra) throws IOException, InterruptedException {
         try (PeerServers servers = PeerServers.all(program, cassandra)) {
-            return printed(run(servers.peers(), SMALL_VALUES, System.out::println));
+            return printed(run(servers, ALL, System.out::println));
         }
     }
 
@@ -46,44 +73,23 @@ public record PeerComparison(Program program, int turns, Duration length, Durati
     }
 
     /** Tells {@code next} of each step before it begins. */
-    PeerResults run(final List<Peer> peers, final List<String> loadOptions, final Consumer<String> next)
+    PeerResults run(final PeerServers servers, final Loads loads, final Consumer<String> next)
             throws IOException, InterruptedException {
-        final PeerResults results = new PeerResults(peers, turns, length.toMillis() / 1e3);
-        final List<PeerClient> clients = new ArrayList<>();
-        try {
-            next.accept("turn 0 of " + turns);
-            for (final Peer peer : peers) {
-                final PeerClient client = new PeerClient(program, peer, loadOptions, length);
-                clients.add(client);
-                final WarmUp warmUp =
-                        client.warmUp(longestWarmUp.multipliedBy(peer.plugin().isEmpty() ? 1 : 2));
-                System.out.println(peer.name() + ": " + warmUp);
-                results.addWarmUp(peer, warmUp);
-            }
-            for (int turn = 1; turn <= turns; turn++) {
-                next.accept("turn " + turn + " of " + turns);
-                turn(clients, results);
-            }
-            return results;
-        } finally {
-            for (final PeerClient client : clients) {
-                client.close();
+        final List<Cell<PeerClient.Sample>> cells = new ArrayList<>();
+        for (final String workload : loads.workloads()) {
+            for (final int inFlight : loads.inFlight()) {
+                servers.clients().forEach(client -> cells.add(client.cell(workload, inFlight, loads.options())));
             }
         }
-    }
-
-    private static void turn(final List<PeerClient> clients, final PeerResults results)
-            throws IOException, InterruptedException {
-        for (final String workload : PeerClient.WORKLOADS) {
-            for (final int inFlight : PeerClient.IN_FLIGHT) {
-                for (final PeerClient client : clients) {
-                    try {
-                        results.add(client.peer(), workload, inFlight, client.measure(workload, inFlight));
-                    } catch (final FinishedRun.Unfinished e) {
-                        System.out.println("FAILED: " + client.peer().name() + ": " + e.getMessage());
-                    }
-                }
-            }
+        next.accept("turn 0 of " + rounds.count());
+        for (final Peer peer : servers.peers()) {
+            final List<Cell<PeerClient.Sample>> own = new ArrayList<>(cells);
+            own.removeIf(cell -> !cell.side().equals(peer.name()));
+            // A kept connection takes its capacity from the first run.
+            Collections.reverse(own);
+            System.out.println(peer.name() + ": " + rounds.warmUp(own, WARM_UP_STEP));
         }
+        rounds.measure(cells, round -> next.accept("turn " + round + " of " + rounds.count()));
+        return new PeerResults(servers.clients(), loads, rounds, cells);
     }
 }

@@ -1,18 +1,28 @@
 package io.quorate.bench.peers;
 
+import com.google.common.io.Closer;
+import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetServer;
 import io.quorate.testkit.server.CassandraServer;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.HazelcastServers;
+import io.quorate.testkit.server.RedisCluster;
 import io.quorate.testkit.server.RedisServers;
+import io.quorate.testkit.server.ServerGroup;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 
 /**
- * The servers of all peers, on the loopback interface. They run through the whole comparison, so that they are warm.
+ * The servers of all peers, on the loopback interface, and a client JVM for each. They run through the whole comparison, so that they are warm.
  *
  * <p><b>Threads.</b> One.
  */
@@ -21,12 +31,15 @@ final class PeerServers implements AutoCloseable {
     static final String DIRECT = "quorate-direct";
     static final String STREAM = "quorate-stream";
 
+    private static final String REDIS_CLUSTER = "redis-cluster";
     private static final int COPIES = 3;
     private static final String CLUSTER = "peers";
 
     private final Program program;
     private final Path folder;
-    private final List<TargetServer> servers = new ArrayList<>();
+    private final Closer closer = Closer.create();
+    private final List<PeerClient> clients = new ArrayList<>();
+    private final Map<String, Kill.Victim> victims = new HashMap<>();
     private final List<Peer> peers = new ArrayList<>();
 
     private interface Starts {
@@ -38,17 +51,28 @@ final class PeerServers implements AutoCloseable {
         this.folder = Files.createDirectory(program.newPath("servers"));
     }
 
-    static PeerServers quorateAndHazelcast(final Program program) throws IOException, InterruptedException {
+    static PeerServers headline(final Program program) throws IOException, InterruptedException {
         return start(program, started -> {
-            started.startQuorate();
+            started.startQuorate(port -> port, DIRECT);
+            started.startRedisCluster(port -> port);
             started.startHazelcast();
+        });
+    }
+
+    /** Each server advertises a relay, so that clients and replicas reach it through that. */
+    static PeerServers delayed(final Program program) throws IOException, InterruptedException {
+        return start(program, started -> {
+            final Relays relays = new Relays(Duration.ofMillis(1));
+            started.closer.register(relays::close);
+            started.startQuorate(relays::to, DIRECT);
+            started.startRedisCluster(relays::to);
         });
     }
 
     /** Starts what is installed here, and says what is not. The file has the class path of Cassandra. */
     static PeerServers all(final Program program, final Path cassandra) throws IOException, InterruptedException {
         return start(program, started -> {
-            started.startQuorate();
+            started.startQuorate(port -> port, STREAM, DIRECT);
             if (RedisServers.isInstalled()) {
                 started.startRedis();
             } else {
@@ -73,6 +97,11 @@ final class PeerServers implements AutoCloseable {
         final PeerServers started = new PeerServers(program);
         try {
             starts.startAll(started);
+            for (final Peer peer : started.peers) {
+                final PeerClient client = new PeerClient(program, peer);
+                started.closer.register(client::close);
+                started.clients.add(client);
+            }
             return started;
         } catch (final IOException | InterruptedException | RuntimeException e) {
             started.close();
@@ -84,25 +113,81 @@ final class PeerServers implements AutoCloseable {
         return peers;
     }
 
+    List<PeerClient> clients() {
+        return clients;
+    }
+
+    Kill.Victim victimOf(final Peer peer) {
+        return Objects.requireNonNull(victims.get(peer.name()));
+    }
+
     private String keep(final TargetServer server) {
-        servers.add(server);
+        closer.register(server::close);
         return String.join(",", server.addresses());
     }
 
-    private void startQuorate() throws IOException, InterruptedException {
-        final String target = keep(NodeGroup.start(program, COPIES, folder, port -> List.of()));
-        addQuorate(STREAM, target, "--transport=grpc");
-        addQuorate(DIRECT, target, "--transport=direct");
+    private void startQuorate(final IntUnaryOperator advertised, final String... sides)
+            throws IOException, InterruptedException {
+        final List<String> names = new ArrayList<>();
+        final ServerGroup nodes = NodeGroup.start(program, COPIES, folder, port -> List.of(), port -> {
+            final int reached = advertised.applyAsInt(port);
+            names.add("127.0.0.1:" + reached);
+            return reached;
+        });
+        closer.register(nodes::close);
+        final String seeds = String.join(",", names);
+        awaitHealthy(seeds);
+        for (final String side : sides) {
+            peers.add(new Peer(
+                    side,
+                    "",
+                    List.of("--target=" + (side.equals(DIRECT) ? "quorate://" : "quorate+grpc://") + seeds),
+                    "memory of 2 of 3 nodes",
+                    "the newest put, and nothing older than an earlier get"));
+            victims.put(side, new Kill.Victim(() -> (ServerProcess) nodes.member(0), node -> awaitHealthy(seeds)));
+        }
     }
 
-    private void addQuorate(final String name, final String nodes, final String transport) {
-        final List<String> arguments = List.of("--target=" + nodes, transport);
-        peers.add(new Peer(
-                name,
-                "",
-                arguments,
-                "memory of 2 of 3 nodes",
-                "the newest put, and nothing older than an earlier get"));
+    private void awaitHealthy(final String seeds) throws IOException, InterruptedException {
+        program.require(List.of("ring", "--target=quorate://" + seeds, "--wait-healthy=2m"));
+    }
+
+    private void startRedisCluster(final IntUnaryOperator advertised) throws IOException, InterruptedException {
+        if (!RedisServers.isInstalled()) {
+            throw new IOException(RedisServers.MISSING);
+        }
+        // With the default of 15 s, its failover would look far slower than it has to be.
+        final RedisCluster cluster = RedisCluster.start(folder, COPIES, COPIES, "--cluster-node-timeout", "2000");
+        closer.register(cluster::close);
+        final List<String> names = new ArrayList<>();
+        for (int i = 0; i < 2 * COPIES; i++) {
+            final int port = advertised.applyAsInt(portOf(cluster.node(i)));
+            RedisServers.call(cluster.node(i), "CONFIG SET cluster-announce-port " + port);
+            names.add("127.0.0.1:" + port);
+        }
+        for (int i = 0; i < 2 * COPIES; i++) {
+            RedisCluster.await(
+                    cluster.node(i), "CLUSTER NODES", view -> names.stream().allMatch(view::contains));
+        }
+        peers.add(Peer.at(
+                REDIS_CLUSTER,
+                "redis-cluster://" + names.get(1),
+                "memory of 1 of 6 servers",
+                "the newest put, unless a failover has lost it"));
+        victims.put(
+                REDIS_CLUSTER,
+                new Kill.Victim(
+                        () -> cluster.node(
+                                RedisServers.call(cluster.node(0), "INFO replication")
+                                                .contains("role:master")
+                                        ? 0
+                                        : COPIES),
+                        replica -> RedisCluster.await(
+                                replica, "INFO replication", info -> info.contains("master_link_status:up"))));
+    }
+
+    private static int portOf(final TargetServer server) {
+        return URI.create("tcp://" + server.addresses().get(0)).getPort();
     }
 
     private void startRedis() throws IOException, InterruptedException {
@@ -139,17 +224,22 @@ final class PeerServers implements AutoCloseable {
     }
 
     private void startHazelcast() throws IOException, InterruptedException {
-        final Path jar = program.plugin("hazelcast");
+        final ServerGroup members = HazelcastServers.start(COPIES, program.plugin("hazelcast"), CLUSTER, folder);
+        victims.put(
+                "hazelcast",
+                new Kill.Victim(
+                        () -> (ServerProcess) members.member(0),
+                        member -> NodeGroup.awaitLine(
+                                folder.resolve("hazelcast-" + portOf(member) + ".log"), " is STARTED")));
         peers.add(Peer.at(
                 "hazelcast",
-                "hazelcast://" + keep(HazelcastServers.start(COPIES, jar, CLUSTER, folder)) + "?backups=1&cluster="
-                        + CLUSTER,
+                "hazelcast://" + keep(members) + "?backups=1&cluster=" + CLUSTER,
                 "memory of 2 of 3 members",
                 "the newest put, while the members see each other"));
     }
 
     @Override
-    public void close() {
-        servers.forEach(TargetServer::close);
+    public void close() throws IOException {
+        closer.close();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.bench.peers;
 
 import com.google.gson.Gson;
 import io.quorate.bench.Logs;
+import io.quorate.bench.Rounds;
 import io.quorate.bench.TemporaryFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -41,7 +42,7 @@ public final class Peers implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private Path cassandra;
 
-    @Option(names = "--turns", description = "How often each cluster has its turn, after its warm-up (default: 5).")
+    @Option(names = "--turns", description = "Measured rounds (default: 5).")
     private int turns = 5;
 
     @Option(names = "--seconds", description = "Length of each load (default: 1).")
@@ -49,8 +50,7 @@ public final class Peers implements Callable<Integer> {
 
     @Option(
             names = "--warm-up-seconds",
-            description =
-                    "Quorate warms up until it is steady, but at most so long; other clusters twice as long (default: 60).")
+            description = "Each cluster warms up until it is steady, but at most twice so long (default: 60).")
     private int warmUpSeconds = 60;
 
     @Option(names = "--json", description = "Where to write the results (default: peers.json).")
@@ -59,7 +59,7 @@ public final class Peers implements Callable<Integer> {
     @Option(
             names = "--step",
             description =
-                    "Wait for a line on standard input before each turn, so that other work can be done in between.")
+                    "Wait for a line on standard input before each round, so that other work can be done in between.")
     private boolean isStepwise;
 
     private Peers() {}
@@ -86,10 +86,11 @@ public final class Peers implements Callable<Integer> {
             final BufferedReader steps = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             final PeerResults results = new PeerComparison(
                             quorate,
-                            turns,
-                            Duration.ofMillis((long) (seconds * 1e3)),
-                            Duration.ofSeconds(warmUpSeconds))
-                    .run(servers.peers(), PeerComparison.SMALL_VALUES, next -> await(steps, next));
+                            new Rounds(
+                                    turns,
+                                    Duration.ofMillis((long) (seconds * 1e3)),
+                                    Duration.ofSeconds(2L * warmUpSeconds)))
+                    .run(servers, PeerComparison.ALL, next -> await(steps, next));
             for (final Peer peer : servers.peers()) {
                 await(steps, "highest rate of " + peer.name());
                 results.addCapacity(peer, search(quorate, peer));

@@ -21,7 +21,7 @@ import java.util.jar.JarFile;
  */
 public final class Program {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Path jar;
     private final Path launcher;
@@ -84,14 +84,24 @@ public final class Program {
     /** Runs a command to its end in a new JVM, and returns what it has printed. */
     String call(final List<String> arguments) throws IOException, InterruptedException {
         final Path log = newPath("log");
+        return succeeds(arguments, log) ? Files.readString(log) : Files.readString(log) + "it failed, or timed out";
+    }
+
+    /** Runs a command that must succeed. */
+    void require(final List<String> arguments) throws IOException, InterruptedException {
+        final Path log = newPath("log");
+        if (!succeeds(arguments, log)) {
+            throw new IOException(arguments + " failed: " + Files.readString(log));
+        }
+    }
+
+    private boolean succeeds(final List<String> arguments, final Path log) throws IOException, InterruptedException {
         final Process process = new ProcessBuilder(command(arguments))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            return process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                    ? Files.readString(log)
-                    : Files.readString(log) + "stopped after " + PATIENCE.toSeconds() + " s";
+            return process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) && process.exitValue() == 0;
         } finally {
             process.destroyForcibly();
         }
@@ -115,7 +125,7 @@ public final class Program {
                             .resolve(TargetProvider.class.getName()),
                     KeptConnection.class.getName());
             classPath.add(provider.toString());
-            // As a plugin, it would be loaded and compiled anew for each run.
+            // As a plugin, it would be loaded and compiled again for each run.
             classPath.add(plugin(peer.plugin()).toString());
         }
         classPath.add(System.getProperty("java.class.path"));

@@ -73,6 +73,11 @@ public final class Results {
         return this;
     }
 
+    /** {@return the results as a reader of their file gets them} */
+    public Row toRow() {
+        return Row.parse(GSON.toJson(root));
+    }
+
     /** {@return whether nothing has failed} */
     public boolean isComplete() {
         return isComplete;

@@ -39,7 +39,7 @@ final class FramedSocket {
         return key;
     }
 
-    /** Reads available data, as far as the buffer has room; returns false at the end of the stream. */
+    /** Reads available data, as far as the buffer has space; returns false at the end of the stream. */
     boolean fill() throws IOException {
         if (readAt == in.position()) {
             in.clear();
@@ -100,7 +100,7 @@ final class FramedSocket {
         return reserve(Frames.LENGTH_BYTES + length).putInt(length);
     }
 
-    /** Returns the output buffer, with room for more bytes. */
+    /** Returns the output buffer, with space for more bytes. */
     ByteBuffer reserve(final int bytes) {
         if (out.remaining() < bytes) {
             final ByteBuffer larger = allocate(Math.max(2 * out.capacity(), out.position() + bytes));

@@ -166,7 +166,7 @@ abstract class TcpLoop extends ClosedLoop {
         } while (resumePaused());
     }
 
-    /** Starts operations that waited for room; returns whether there is something to send. */
+    /** Starts operations that waited for space; returns whether there is something to send. */
     private boolean resumePaused() {
         final int waiting = pausedCount;
         if (waiting == 0 || isHigh()) {

@@ -43,7 +43,7 @@ public class DirectQuorumBenchmark extends ShortOperation {
     private static final long RUN_IN_NS = TimeUnit.SECONDS.toNanos(4);
 
     private static final int RUN_IN_OPERATIONS = 50_000;
-    private static final int MOST_RUN_INS = 10;
+    private static final int MAX_RUN_INS = 10;
 
     /** What the client does. */
     @Param
@@ -66,7 +66,7 @@ public class DirectQuorumBenchmark extends ShortOperation {
         loop = new QuorateLoop(
                 Clients.connect(nodes.addresses(), DirectTransport.create()), load.keys(), load.value(), mix, inFlight);
         loop.start();
-        for (int i = 0; i < MOST_RUN_INS && loop.endedCount() < RUN_IN_OPERATIONS; i++) {
+        for (int i = 0; i < MAX_RUN_INS && loop.endedCount() < RUN_IN_OPERATIONS; i++) {
             loop.runFor(RUN_IN_NS);
         }
         loop.stop();

@@ -13,7 +13,7 @@ import java.util.List;
 /** {@link LoopbackNodes} in a {@link NodesProcess}, as their clients see them. */
 final class Cluster implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final NodesProcess process;
     private final NodeKind kind;
@@ -64,7 +64,7 @@ final class Cluster implements AutoCloseable {
 
     Transport grpc(final GrpcWire wire) {
         final GrpcTransportOptions.Builder options =
-                GrpcTransportOptions.builder().wire(wire).dialTimeout(PATIENCE);
+                GrpcTransportOptions.builder().wire(wire).dialTimeout(TIMEOUT);
         if (kind == NodeKind.ENCRYPTED) {
             options.tls(GrpcTls.trusting(LoopbackNodes.authority(folder.path())));
         }
@@ -73,7 +73,7 @@ final class Cluster implements AutoCloseable {
 
     Transport direct(final IdleStrategy idle) {
         final DirectTransportOptions.Builder options =
-                DirectTransportOptions.builder().idleStrategy(idle).dialTimeout(PATIENCE);
+                DirectTransportOptions.builder().idleStrategy(idle).dialTimeout(TIMEOUT);
         if (kind == NodeKind.ENCRYPTED) {
             options.tls(DirectTls.trusting(LoopbackNodes.authority(folder.path())));
         }

@@ -8,11 +8,11 @@ import java.util.List;
 
 /**
  * Compares the sides of {@link Side} in turn (A B C A B C), with the same nodes, the same two warm JVMs and short measurements. It reports
- * ratios within each turn, so anything that slows the machine for a while slows all sides.
+ * ratios within each round, so anything that slows the machine for a while slows all sides.
  *
  * <pre>benchmarks/compare --json results.json</pre>
  *
- * <p>It does not use JMH's forks, which would spend most of the time warming up and put minutes between turns. The price is that the sides
+ * <p>It does not use JMH's forks, which would spend most of the time warming up and put minutes between rounds. The price is that the sides
  * share compiled code; {@link GrpcQuorumBenchmark} runs the same operations in separate forks.
  */
 public final class Compare {
@@ -31,7 +31,7 @@ public final class Compare {
     public static void main(final String[] args) throws IOException, InterruptedException {
         Logs.onlyWarnings();
         if (List.of(args).contains("--help")) {
-            System.out.print(CompareOptions.USAGE);
+            System.out.print(CompareOptions.usage());
             return;
         }
         final CompareOptions options;
@@ -39,7 +39,7 @@ public final class Compare {
             options = CompareOptions.parse(args);
         } catch (final IllegalArgumentException e) {
             System.err.println("compare: " + e.getMessage());
-            System.err.print(CompareOptions.USAGE);
+            System.err.print(CompareOptions.usage());
             System.exit(USAGE_ERROR);
             return;
         }

@@ -1,8 +1,9 @@
 package io.quorate.transport.grpc;
 
-import io.quorate.bench.Arrivals;
 import io.quorate.bench.OpenLoop;
 import io.quorate.bench.Spread;
+import io.quorate.load.workload.Arrivals;
+import io.quorate.load.workload.Schedule;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,7 +97,7 @@ final class LatencyComparison implements Comparison {
 
     /** The same for all sides of a round. */
     static Arrivals arrivals(final CompareOptions options, final double rate, final int round) {
-        return options.isPoisson() ? Arrivals.poisson(rate, SEED + round) : Arrivals.constant(rate);
+        return (options.isPoisson() ? Schedule.poisson(SEED + round, rate) : Schedule.constant(rate)).arrivals();
     }
 
     static OpenLoop.Result measure(

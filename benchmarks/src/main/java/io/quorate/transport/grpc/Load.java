@@ -25,7 +25,7 @@ public final class Load {
     private static final int MAX_KEY_BYTES = 128;
     private static final int MAX_VALUE_BYTES = 1 << 20;
     private static final long STORE_BYTES = 96L << 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int MAX_CONCURRENCY = 32;
     private static final int CONCURRENT_BYTES = 8 << 20;
     private static final long LARGE_IN_FLIGHT_BYTES = 1L << 30;
@@ -51,7 +51,7 @@ public final class Load {
     }
 
     /**
-     * Creates a load with as many keys as the nodes have room for, up to 2^12.
+     * Creates a load with as many keys as the nodes have space for, up to 2^12.
      *
      * @param replicas copies of each key
      * @param valueBytes length of each value
@@ -101,7 +101,7 @@ public final class Load {
     }
 
     /**
-     * Puts every key, with patience, since the nodes' JVM may be cold.
+     * Puts every key, with long timeouts, since the nodes' JVM may be cold.
      *
      * @param addresses of the nodes
      * @param transport to them; closed afterwards
@@ -115,9 +115,9 @@ public final class Load {
         final int concurrency = Math.max(1, Math.min(MAX_CONCURRENCY, CONCURRENT_BYTES / Math.max(1, value.length)));
         try (QuorateClient client = builder(addresses)
                 .transport(transport)
-                .dialTimeout(PATIENCE)
-                .requestTimeout(PATIENCE)
-                .attemptTimeout(PATIENCE)
+                .dialTimeout(TIMEOUT)
+                .requestTimeout(TIMEOUT)
+                .attemptTimeout(TIMEOUT)
                 .batchConcurrency(concurrency)
                 .connect()) {
             final List<byte[]> all = new ArrayList<>();
@@ -141,8 +141,8 @@ public final class Load {
         return binary
                 ? builder.policy(KeyValuePolicy.binary(MAX_KEY_BYTES, MAX_VALUE_BYTES))
                         .maxInFlightBytes(LARGE_IN_FLIGHT_BYTES)
-                        .requestTimeout(PATIENCE)
-                        .attemptTimeout(PATIENCE)
+                        .requestTimeout(TIMEOUT)
+                        .attemptTimeout(TIMEOUT)
                 : builder;
     }
 }

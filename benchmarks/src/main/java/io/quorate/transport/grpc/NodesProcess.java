@@ -9,7 +9,7 @@ import java.util.List;
 /** A JVM for the nodes of comparisons, with this JVM's class path. Its program is {@link NodesHost}. */
 final class NodesProcess implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final ChildJvm jvm;
 
@@ -26,7 +26,7 @@ final class NodesProcess implements AutoCloseable {
             throws IOException, InterruptedException {
         final List<String> words = new ArrayList<>(List.of(request.name()));
         words.addAll(List.of(arguments));
-        return jvm.ask(words, PATIENCE);
+        return jvm.ask(words, TIMEOUT);
     }
 
     /** Collects the garbage, and returns the bytes of heap that are left in use. */

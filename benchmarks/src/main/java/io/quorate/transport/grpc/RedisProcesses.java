@@ -3,6 +3,8 @@ package io.quorate.transport.grpc;
 import io.quorate.bench.TemporaryFolder;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.server.RedisServers;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.Transport;
@@ -11,21 +13,14 @@ import io.quorate.transport.redis.RedisRing;
 import io.quorate.transport.redis.RedisTransport;
 import io.quorate.transport.redis.RedisTransportOptions;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** Redis servers on loopback that are members of one ring, with their data in memory only or every write synced to disk: {@code redis-server} from the PATH. */
 final class RedisProcesses implements AutoCloseable {
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ServerProcess> processes = new ArrayList<>();
     private final List<NodeDescriptor> members = new ArrayList<>();
     private final boolean isDurable;
     private final TemporaryFolder folder = TemporaryFolder.create();
@@ -48,39 +43,21 @@ final class RedisProcesses implements AutoCloseable {
         }
     }
 
-    private void startOne() throws IOException {
-        final int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        final List<String> command = new ArrayList<>(List.of("redis-server", "--port", "" + port));
-        command.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--appendonly", isDurable ? "yes" : "no"));
-        command.addAll(List.of(
-                "--appendfsync", "always", "--dir", folder.add("redis-" + port).toString()));
-        processes.add(new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start());
-        members.add(NodeDescriptor.of("127.0.0.1:" + port));
+    private void startOne() throws IOException, InterruptedException {
+        final ServerProcess server = RedisServers.start(
+                folder.add("redis-" + processes.size()),
+                "--appendonly",
+                isDurable ? "yes" : "no",
+                "--appendfsync",
+                "always");
+        processes.add(server);
+        members.add(NodeDescriptor.of(server.addresses().get(0)));
     }
 
-    /** Tries again until the servers listen. */
     private void makeRing(final int replicationFactor) throws IOException, InterruptedException {
-        final long startNs = System.nanoTime();
         try (Env env = new SystemEnv("benchmark")) {
-            final RedisRing ring =
-                    new RedisRing(members, RingConfig.DEFAULT.withReplicationFactor(replicationFactor), false, 1, env);
-            while (true) {
-                try {
-                    ring.write(members, RedisDurability.CHECKED, RedisTransportOptions.DEFAULT, env);
-                    return;
-                } catch (final IOException e) {
-                    if (System.nanoTime() - startNs > PATIENCE_NS) {
-                        throw e;
-                    }
-                    LockSupport.parkNanos(PAUSE_NS);
-                }
-            }
+            new RedisRing(members, RingConfig.DEFAULT.withReplicationFactor(replicationFactor), false, 1, env)
+                    .write(members, RedisDurability.CHECKED, RedisTransportOptions.DEFAULT, env);
         }
     }
 
@@ -95,6 +72,7 @@ final class RedisProcesses implements AutoCloseable {
     /** Processor time of all servers so far, in steps of some milliseconds; 0 where the platform does not tell. */
     long cpuNs() {
         return processes.stream()
+                .flatMap(server -> ProcessHandle.of(server.pid()).stream())
                 .mapToLong(process ->
                         process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())
                 .sum();
@@ -102,8 +80,7 @@ final class RedisProcesses implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.forEach(Process::destroyForcibly);
-        processes.forEach(process -> process.onExit().join());
+        processes.forEach(ServerProcess::close);
         folder.close();
     }
 }

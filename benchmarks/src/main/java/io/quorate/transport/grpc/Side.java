@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 enum Side {
     /** The library over its direct transport. */
     QUORATE_DIRECT("quorate-direct"),
-    /** The same, encrypted. */
+    /** The same by blocking calls, with a thread for each operation in flight. */
+    QUORATE_DIRECT_BLOCKING("quorate-direct-blocking"),
+    /** The direct transport, encrypted. */
     QUORATE_DIRECT_TLS("quorate-direct-tls"),
     /** The same; client and nodes poll briefly before they sleep. */
     QUORATE_DIRECT_POLLING("quorate-direct-polling"),
@@ -73,9 +75,9 @@ enum Side {
                 + Arrays.stream(values()).map(Side::toString).collect(Collectors.joining(", ")));
     }
 
-    /** Whether it is the library's client of storage nodes. */
+    /** Whether it is the library's client of storage nodes, with callbacks. */
     boolean isLibrary() {
-        return text.startsWith("quorate-") && !isRedis();
+        return text.startsWith("quorate-") && !isRedis() && this != QUORATE_DIRECT_BLOCKING;
     }
 
     /** Whether it uses a processor while it has nothing to do, and so has to be closed while others are measured. */
@@ -135,6 +137,9 @@ enum Side {
 
     /** Connects; the loop stands still. */
     ClosedLoop open(final Cluster nodes, final Load load, final boolean puts, final int laneCount) throws IOException {
+        if (this == QUORATE_DIRECT_BLOCKING) {
+            return new BlockingLoop(connect(nodes, load), load.keys(), load.value(), puts, laneCount);
+        }
         if (isLibrary()) {
             return new QuorateLoop(connect(nodes, load), load.keys(), load.value(), puts, laneCount);
         }

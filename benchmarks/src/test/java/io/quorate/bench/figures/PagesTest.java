@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.bench.WarmUp;
 import io.quorate.bench.results.Results;
+import io.quorate.bench.results.Row;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,51 +38,38 @@ class PagesTest {
     }
 
     @Test
-    void shouldTakeRatiosWithinEachTurnWhenTheMachineDrifts() throws IOException {
-        store(
-                Part.REDIS,
-                "throughput",
-                List.of(
-                        row("get", "quorate-redis", 0, 100, 4_000, 31_234),
-                        row("get", "lettuce-fan-out", 0, 50, 8_000, 10_000)));
-        assertHas("docs/redis.md", "| get | 16 | 4,000 | 2.00 × (0.50 to 3.12) |");
+    void shouldBeSteadyAndOfOneMachineAndCommitWhenResultsArePublished() throws IOException {
+        final Set<String> origins = new TreeSet<>();
+        for (final Part part : Pages.parts()) {
+            final Row results = Row.read(part.file(ROOT.resolve(Pages.RESULTS)));
+            Evidence.check(part, results);
+            origins.add(Evidence.origin(results));
+        }
+        assertEquals(1, origins.size(), origins + ": run benchmarks/figures for all parts");
+    }
+
+    @Test
+    void shouldTakeRatiosWithinEachRoundWhenTheMachineDrifts() throws IOException {
+        assertRow("| get | 16 | 4,000 | 2.00 × (1.25 to 3.12) |", 50, 3_200, 10_000);
     }
 
     @Test
     void shouldShowTheRatioAsItIsWhenThePeerIsAhead() throws IOException {
-        store(
-                Part.HEADLINE,
-                "peers",
-                List.of(row("ycsb-b", "quorate-direct", 0, 12_345), row("ycsb-b", "hazelcast", 0, 24_690)));
-        assertHas("README.md", "| 95% gets (`ycsb-b`) | 12,300 / 24,700 (**0.50 ×**) |");
-        assertHas("docs/plots/peers-ycsb-b.svg", "hazelcast");
+        assertRow("| get | 16 | 4,000 | 0.50 × (0.25 to 0.50) |", 200, 16_000, 62_468);
     }
 
     @Test
-    void shouldShowNoFigureWhenOperationsFailed() throws IOException {
-        store(
-                Part.HEADLINE,
-                "peers",
-                List.of(row("ycsb-b", "quorate-direct", 1, 900), row("ycsb-b", "hazelcast", 0, 200)));
-        assertHas("README.md", "| failed / 200 (**failed**) |");
+    void shouldShowNoDifferenceWhenTheRangeIncludesOne() throws IOException {
+        assertRow("| get | 16 | 4,000 | no difference |", 50, 8_000, 10_000);
+        assertRow("| get | 16 | 4,000 | no difference |", 50, 3_990, 10_000);
     }
 
     @Test
-    void shouldNotCountALoneFastSecondWhenProcessesAreNew() throws IOException {
-        final double[] rates = {10, 90, 20, 30, 85, 100, 100, 100, 100};
-        final List<Map<String, Double>> timeline = IntStream.range(0, rates.length)
-                .mapToObj(i -> Map.of("seconds", i + 1.0, "opsPerSecond", rates[i]))
-                .toList();
-        final Map<String, Object> start = Map.of(
-                "side", "quorate-direct", "turn", 1, "secondsBeforeLoad", 3.5, "failed", 0, "timeline", timeline);
-        final Map<String, Object> defaults = Map.of(
-                "seconds", 20, "askedPerSecond", 1_000, "p50Us", 300, "p99Us", 1_250, "failed", 0, "verdict", "VALID");
-        results()
-                .section("starts", List.of(start), true)
-                .section("defaults", List.of(defaults), true)
-                .write(Part.START.file(folder));
-        assertHas("docs/performance.md", "| direct | 1 | 3.50 | 5 | 100 |");
-        assertHas("README.md", "p50 was 0.30 ms and p99 1.25 ms");
+    void shouldRefuseATableWhenItsEvidenceIsWeak() {
+        assertRefused("was not steady", 3, row("a", false, 0, 1, 1, 1, 1, 1));
+        assertRefused("had failures", 3, row("a", true, 1, 1, 1, 1, 1, 1));
+        assertRefused("has 4 rounds of 3.0 s", 3, row("a", true, 0, 1, 1, 1, 1));
+        assertRefused("has 5 rounds of 2.0 s", 2, row("a", true, 0, 1, 1, 1, 1, 1));
     }
 
     @Test
@@ -90,22 +80,33 @@ class PagesTest {
     }
 
     private static Map<String, Object> row(
-            final String op, final String side, final int failed, final double... rates) {
+            final String side, final boolean steady, final int failed, final double... rates) {
         final List<Object> samples = new ArrayList<>();
         Arrays.stream(rates).forEach(rate -> samples.add(Map.of("opsPerSecond", rate, "failed", failed)));
-        return Map.of("op", op, "side", side, "inFlight", 16, "samples", samples);
+        return Map.of("op", "get", "side", side, "inFlight", 16, "warmUp", new WarmUp(9, steady), "samples", samples);
     }
 
-    private static Results results() {
-        return new Results().about("rounds", 3).about("seconds", 1).about("commit", "0123abcd");
+    private static Results results(final int seconds, final List<Map<String, Object>> rows) {
+        return new Results()
+                .about("seconds", seconds)
+                .about("commit", "0123abcd")
+                .section("throughput", rows, true);
     }
 
-    private void store(final Part part, final String section, final List<Map<String, Object>> rows) throws IOException {
-        results().section(section, rows, true).write(part.file(folder));
-    }
-
-    private void assertHas(final String file, final String text) throws IOException {
-        final String page = Pages.generate(ROOT, folder).get(file);
+    private void assertRow(final String text, final double... peerRates) throws IOException {
+        results(
+                        3,
+                        List.of(
+                                row("quorate-redis", true, 0, 100, 4_000, 31_234),
+                                row("lettuce-fan-out", true, 0, peerRates)))
+                .write(Part.REDIS.file(folder));
+        final String page = Pages.generate(ROOT, folder).get("docs/performance.md");
         assertTrue(page.contains(text), page);
+    }
+
+    private static void assertRefused(final String reason, final int seconds, final Map<String, Object> row) {
+        final Row results = results(seconds, List.of(row)).toRow();
+        final IOException refusal = assertThrows(IOException.class, () -> Evidence.check(Part.TLS, results));
+        assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
     }
 }

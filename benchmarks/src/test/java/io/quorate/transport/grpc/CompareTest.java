@@ -29,8 +29,9 @@ class CompareTest {
                 "throughput",
                 "--rounds 2 --warm-up-rounds 0 --seconds 0.05 --in-flight 4 --ops get,put --sides"
                         + " quorate-direct,quorate-direct-tls,quorate-direct-polling,quorate-direct-client-spinning,"
+                        + "quorate-direct-blocking,"
                         + "quorate-stream,quorate-tls,quorate-unary,tuned-unary,tuned-unary-no-deadline,default-unary,node-tcp,minimal-tcp,minimal-tcp-polling");
-        assertEquals(2 * 13, rows.size());
+        assertEquals(2 * 14, rows.size());
         // It is counted in steps, which are longer than some of these measurements.
         assertTrue(
                 rows.stream()
@@ -91,10 +92,10 @@ class CompareTest {
 
     @Test
     void shouldNameTheFaultWhenAnOptionIsWrong() {
-        checkRefused("--nonsense", "no option --nonsense");
-        checkRefused("--rounds", "needs a value");
+        checkRefused("--nonsense", "Unknown option: '--nonsense'");
+        checkRefused("--rounds", "Missing required parameter for option '--rounds'");
         checkRefused("--rounds 0", "--rounds=0 must be 1");
-        checkRefused("--rounds 1 --rounds 2", "given twice");
+        checkRefused("--rounds 1 --rounds 2", "only once");
         checkRefused("--seconds x", "--seconds=x");
         checkRefused("--sides node-tcp,foo", "no side foo");
         checkRefused("--sides node-tcp --reference tuned-unary", "none of the sides");

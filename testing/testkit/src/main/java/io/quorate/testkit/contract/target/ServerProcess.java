@@ -111,6 +111,11 @@ public final class ServerProcess implements TargetServer {
         return List.of("127.0.0.1:" + port);
     }
 
+    /** {@return the id of its process, which changes with a restart} */
+    public long pid() {
+        return process.pid();
+    }
+
     @Override
     public void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
