@@ -10,8 +10,10 @@ import io.quorate.url.internal.Parameter;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -22,33 +24,42 @@ import org.junit.jupiter.api.Test;
 class OptionTablesTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)\\(");
+    private static final Pattern METHOD = Pattern.compile("`(\\w+)\\(\\)`");
+    private static final Pattern PARAMETER = Pattern.compile("`([a-z-]+)`");
+    private static final Pattern HYPHEN = Pattern.compile("-(\\w)");
+    private static final String CLIENT_OPTIONS = "## Options";
 
     @Test
     void shouldHaveARowWhenTheClientHasAnOption() throws IOException {
-        assertEquals(options(QuorateClientBuilder.class), rows("docs/client.md"));
+        final Set<String> methods = new TreeSet<>();
+        for (final String cell : firstCells(CLIENT_OPTIONS)) {
+            final List<String> named = matches(METHOD, cell);
+            if (named.isEmpty()) {
+                methods.add(camelCase(matches(PARAMETER, cell).get(0)));
+            }
+            methods.addAll(named);
+        }
+        assertEquals(options(QuorateClientBuilder.class), methods);
     }
 
+    /** StarterTest checks the rest of the page's naming rule: that each parameter is a Spring property. */
     @Test
-    void shouldNameParameterAndPropertyInOneRowWhenAUrlCanSetAnOption() throws IOException {
-        final List<String[]> rows = Files.readAllLines(Project.file("docs/client.md")).stream()
-                .map(line -> line.split("\\|", -1))
-                .filter(cells -> cells.length == 8)
-                .toList();
-        for (final Parameter parameter : Parameter.values()) {
-            assertEquals(
-                    1,
-                    rows.stream()
-                            .filter(cells -> cells[2].contains("`" + parameter.text() + "`")
-                                    && cells[3].contains("`quorate." + parameter.text() + "`"))
-                            .count(),
-                    parameter.text());
+    void shouldNameTheParameterOnceWhenAUrlCanSetAnOption() throws IOException {
+        final List<String> cells = new ArrayList<>(firstCells(CLIENT_OPTIONS));
+        cells.addAll(firstCells("### Options of the transports"));
+        final List<String> parameters = new ArrayList<>();
+        final List<String> onlyInJava = new ArrayList<>();
+        for (final String cell : cells) {
+            final List<String> named = matches(PARAMETER, cell);
+            if (named.isEmpty()) {
+                onlyInJava.addAll(matches(METHOD, cell));
+            }
+            parameters.addAll(named);
         }
         assertEquals(
-                List.of("`closeTransport(close)`", "`listener(listener)`", "`env(env)`"),
-                rows.stream()
-                        .filter(cells -> cells[2].isBlank())
-                        .map(cells -> cells[1].strip())
-                        .toList());
+                Arrays.stream(Parameter.values()).map(Parameter::text).sorted().toList(),
+                parameters.stream().sorted().toList());
+        assertEquals(List.of("target", "seeds", "transport", "closeTransport", "listener", "env"), onlyInJava);
     }
 
     @Test
@@ -66,6 +77,24 @@ class OptionTablesTest {
                 .filter(method -> method.getReturnType() == builder)
                 .map(Method::getName)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static List<String> firstCells(final String heading) throws IOException {
+        return Files.readAllLines(Project.file("docs/client.md")).stream()
+                .dropWhile(line -> !line.equals(heading))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("#"))
+                .filter(line -> line.startsWith("| `"))
+                .map(line -> line.substring(1, line.indexOf('|', 1)))
+                .toList();
+    }
+
+    private static List<String> matches(final Pattern pattern, final String text) {
+        return pattern.matcher(text).results().map(found -> found.group(1)).toList();
+    }
+
+    private static String camelCase(final String parameter) {
+        return HYPHEN.matcher(parameter).replaceAll(found -> found.group(1).toUpperCase(Locale.ROOT));
     }
 
     private static Set<String> rows(final String page) throws IOException {
