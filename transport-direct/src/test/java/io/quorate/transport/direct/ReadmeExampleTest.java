@@ -60,8 +60,9 @@ class ReadmeExampleTest {
         final Matcher example = EXAMPLE.matcher(Files.readString(Path.of("..", "README.md"), StandardCharsets.UTF_8));
         assertTrue(example.find(), "the README has no Java example");
         final String first = example.group(1);
+        example.reset(Files.readString(Path.of("..", "docs", "client.md"), StandardCharsets.UTF_8));
         do {
-            assertTrue(example.find(), "the README has no example of callbacks");
+            assertTrue(example.find(), "docs/client.md has no example of callbacks");
         } while (!example.group(1).contains("callbacks()"));
         final String both = first.replace(LAST_STATEMENT, example.group(1) + LAST_STATEMENT);
         assertTrue(both.length() > first.length(), "the first example has no " + LAST_STATEMENT.strip());
