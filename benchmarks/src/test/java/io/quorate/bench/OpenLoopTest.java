@@ -24,8 +24,7 @@ class OpenLoopTest {
     void shouldBeginEveryOperationWhenEachEndsAtOnce() {
         final OpenLoop.Result result =
                 run(new Fake(4, Behaviour.WELL), Schedule.constant(RATE).arrivals());
-        // Fewer than 240 by one gap, since the first one comes after a gap.
-        assertEquals(239, result.startedCount());
+        assertEquals(240, result.startedCount());
         assertEquals(0, result.failedCount() + result.unfinishedCount() + result.skippedCount());
         assertEquals(result.response().getTotalCount(), result.delay().getTotalCount());
         assertTrue(
@@ -47,7 +46,7 @@ class OpenLoopTest {
     void shouldCountFailuresWhenOperationsFail() {
         final OpenLoop.Result result =
                 run(new Fake(1_000, Behaviour.FAILS), Schedule.constant(RATE).arrivals());
-        assertEquals(239, result.failedCount());
+        assertEquals(240, result.failedCount());
         assertEquals(0, result.unfinishedCount());
         assertNotNull(result.failure());
     }
@@ -58,7 +57,7 @@ class OpenLoopTest {
                 run(new Fake(3, Behaviour.SILENT), Schedule.constant(RATE).arrivals());
         assertEquals(3, result.startedCount());
         assertEquals(3, result.unfinishedCount());
-        assertEquals(236, result.skippedCount());
+        assertEquals(237, result.skippedCount());
     }
 
     @Test

@@ -134,6 +134,8 @@ public final class Figures implements Callable<Integer> {
                     measured.about("commit", commit);
                     if (!isSmoke && Pages.parts().contains(part)) {
                         Evidence.check(part, measured.toRow());
+                    } else if (isSmoke && !measured.isComplete()) {
+                        throw new IOException("some measurements failed");
                     }
                     measured.write(part.file(results));
                     if (!measured.isComplete()) {

@@ -141,7 +141,7 @@ final class PeerServers implements AutoCloseable {
             peers.add(new Peer(
                     side,
                     "",
-                    List.of("--target=" + (side.equals(DIRECT) ? "quorate://" : "quorate+grpc://") + seeds),
+                    List.of("--target=" + seeds, "--transport=" + (side.equals(DIRECT) ? "direct" : "grpc")),
                     "memory of 2 of 3 nodes",
                     "the newest put, and nothing older than an earlier get"));
             victims.put(side, new Kill.Victim(() -> (ServerProcess) nodes.member(0), node -> awaitHealthy(seeds)));
