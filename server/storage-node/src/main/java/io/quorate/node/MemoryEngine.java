@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryEngine implements StorageEngine {
     /** Overhead per key, in bytes: its objects and its slots in table and index. */
-    public static final int ENTRY_OVERHEAD_BYTES = 128;
+    public static final int ENTRY_OVERHEAD_BYTES = MemoryEntry.OVERHEAD_BYTES;
 
     /*
      * Point lookups use striped open-addressing tables. They need no key object, and their hash is keyed with random

@@ -55,7 +55,7 @@ public final class StorageNode implements AutoCloseable {
     private final NodeRing ring;
     private final LocalStore store;
     private volatile @Nullable AnswerListener listener;
-    private volatile @Nullable StoreSync sync;
+    private volatile @Nullable PeerProtocol sync;
     private volatile @Nullable String whyNoAtomicKeys;
 
     /** Without a {@link StoreSync} no older release copies its records, so nothing speaks against them. */
@@ -225,7 +225,7 @@ public final class StorageNode implements AutoCloseable {
      * @throws IllegalStateException if the node has no {@link StoreSync}, or is closed
      */
     public PeerAnswer answer(final PeerCall call) {
-        final StoreSync current = sync;
+        final PeerProtocol current = sync;
         if (current == null || store.isClosed()) {
             throw new IllegalStateException("node " + config.selfName() + " does not answer other members");
         }
@@ -240,7 +240,7 @@ public final class StorageNode implements AutoCloseable {
      * @throws IllegalStateException if the node cannot repair now, with the reason
      */
     public RepairState repair(final @Nullable RepairScope scope) {
-        final StoreSync current = sync;
+        final PeerProtocol current = sync;
         if (current == null || store.isClosed()) {
             throw new IllegalStateException("does not talk to other members");
         }
@@ -378,7 +378,7 @@ public final class StorageNode implements AutoCloseable {
     @Override
     public void close() {
         store.markClosed();
-        final StoreSync current = sync;
+        final PeerProtocol current = sync;
         if (current != null) {
             current.close();
         }
@@ -388,7 +388,7 @@ public final class StorageNode implements AutoCloseable {
     // ---- for the other classes of this package
 
     /** Sets who answers other members. */
-    void attach(final StoreSync newSync) {
+    void attach(final PeerProtocol newSync) {
         sync = newSync;
     }
 

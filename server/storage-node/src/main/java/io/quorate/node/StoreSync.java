@@ -75,7 +75,7 @@ public final class StoreSync {
         this.machine = new SyncMachine(store, ring, options, roster, history, peers, lineage, source);
         ring.revokeAcceptance();
         ring.onLaterRing(machine::onLaterRing);
-        node.attach(this);
+        node.attach(new Attached());
         roster.setProgress("starts");
     }
 
@@ -127,7 +127,21 @@ public final class StoreSync {
         return handler.answer(call);
     }
 
-    RepairState repair(final @Nullable RepairScope scope) {
-        return machine.repair(scope);
+    /** A class of its own, so that {@code repair} does not become public API. */
+    private final class Attached implements PeerProtocol {
+        @Override
+        public PeerAnswer answer(final PeerCall call) {
+            return handler.answer(call);
+        }
+
+        @Override
+        public RepairState repair(final @Nullable RepairScope scope) {
+            return machine.repair(scope);
+        }
+
+        @Override
+        public void close() {
+            machine.close();
+        }
     }
 }

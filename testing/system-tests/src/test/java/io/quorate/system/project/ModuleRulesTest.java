@@ -94,6 +94,14 @@ class ModuleRulesTest {
             join(NODE_VIEW_OF_CORE, "org.agrona..", "org.jspecify..", "org.slf4j.."));
 
     @ArchTest
+    static final ArchRule THE_NODE_DOES_NOT_KNOW_ITS_SYNC = noClasses()
+            .that()
+            .haveNameMatching("io\\.quorate\\.node\\.(?!StoreSync).*")
+            .should()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("io.quorate.node.StoreSync");
+
+    @ArchTest
     static final ArchRule NODE_REQUESTS_KNOWS_CORE_NODE_AND_NETTY = onlyKnow(
             new String[] {SERVING + ".."},
             join(CORE, "io.quorate.node", FILES, "io.grpc.netty.shaded.io.netty..", "org.jspecify..", "org.slf4j.."));

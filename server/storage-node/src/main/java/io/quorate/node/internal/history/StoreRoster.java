@@ -2,7 +2,6 @@ package io.quorate.node.internal.history;
 
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StoreFacts;
-import io.quorate.node.StoreSync;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
@@ -117,7 +116,7 @@ public final class StoreRoster {
         return (words.length - 2) % RECORD_FIELDS == 0 ? 0 : Long.parseLong(words[words.length - 1]);
     }
 
-    /** Reads facts without changing them; null if no {@link StoreSync} has ever run on the store. */
+    /** Reads facts without changing them; null if no {@code StoreSync} has ever run on the store. */
     public static @Nullable Summary summaryOf(final StoreFacts facts) {
         final String known = facts.recall(FACT);
         final String[] words = known == null ? null : known.split(SEPARATOR, -1);

@@ -1,11 +1,10 @@
 package io.quorate.node.internal.memory;
 
-import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeReply;
 import io.quorate.transport.ReplicaListener;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Tracks the size of a {@link MemoryEngine} and enforces its limits. Only writes that change the size use it. */
+/** Tracks the size of a {@code MemoryEngine} and enforces its limits. Only writes that change the size use it. */
 public final class Capacity {
     private final long maxEntriesCount;
     private final long maxBytes;

@@ -1,6 +1,5 @@
 package io.quorate.node.internal.memory;
 
-import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.RingPlace;
 import java.lang.invoke.MethodHandles;
@@ -8,7 +7,7 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stripe of a {@link MemoryEngine}: a hash table with linear probing.
+ * One stripe of a {@code MemoryEngine}: a hash table with linear probing.
  *
  * <p><b>Threads.</b> {@link #find} is lock-free on any thread; call the other methods under this table's monitor.
  */

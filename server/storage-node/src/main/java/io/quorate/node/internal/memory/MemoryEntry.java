@@ -1,6 +1,5 @@
 package io.quorate.node.internal.memory;
 
-import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeReply;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
@@ -13,12 +12,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of a {@link MemoryEngine} with its highest version.
+ * One key of a {@code MemoryEngine} with its highest version.
  *
  * <p><b>Threads.</b> {@link #read} is lock-free on any thread; {@link #store} holds the entry's monitor, which excludes
  * other writes of this key.
  */
 public final class MemoryEntry {
+    public static final int OVERHEAD_BYTES = 128;
+
     /*
      * A sequence lock. A writer makes the sequence odd, writes, and makes it even again. A reader copies, and accepts
      * its copy if the sequence was even before and is the same after. The fence after the odd sequence keeps the writes
@@ -132,7 +133,7 @@ public final class MemoryEntry {
 
     /** The space that the entry takes. Call it on a new entry, or under the monitor. */
     public long usedBytes() {
-        long bytes = (long) MemoryEngine.ENTRY_OVERHEAD_BYTES + place.length - Long.BYTES + value.length;
+        long bytes = (long) OVERHEAD_BYTES + place.length - Long.BYTES + value.length;
         for (Purged at = purged; at != null; at = at.earlier()) {
             bytes += PURGED_BYTES;
         }

@@ -2,10 +2,8 @@ package io.quorate.node.internal.ring;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.ServedEpoch;
-import io.quorate.node.StorageNode;
 import io.quorate.node.StoreFacts;
 import io.quorate.node.StoreOrigin;
-import io.quorate.node.StoreSync;
 import io.quorate.node.internal.history.BackupMark;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.ring.ClusterFacts;
@@ -32,7 +30,7 @@ public final class NodeRing {
     private volatile ServedRing ring;
 
     private Consumer<Standing> onStanding = standing -> {};
-    /** Null for a node without a {@link StoreSync}. */
+    /** Null for a node without a {@code StoreSync}. */
     private @Nullable Runnable onLaterRing;
     /** Whether the store is known to belong to the ring. Only then does it remember the rings that the node gets. */
     private boolean isAccepted;
@@ -91,7 +89,7 @@ public final class NodeRing {
 
     // ---- the vote
 
-    /** See {@link StorageNode#onStanding}. */
+    /** See {@code StorageNode.onStanding}. */
     public synchronized void onStanding(final Consumer<Standing> listener) {
         onStanding = listener;
         listener.accept(standing());
@@ -159,7 +157,7 @@ public final class NodeRing {
         onLaterRing = listener;
     }
 
-    /** See {@link StorageNode#updateRing}. */
+    /** See {@code StorageNode.updateRing}. */
     public synchronized void update(final RingState next) {
         ring.checkSuccessor(next);
         if (isAccepted) {
@@ -173,7 +171,7 @@ public final class NodeRing {
         }
     }
 
-    /** See {@link StorageNode#followRing}. */
+    /** See {@code StorageNode.followRing}. */
     public synchronized void follow(final RingState next) {
         ring.checkSuccessor(next);
         if (onLaterRing != null && isAccepted && !hasKeysFor(next)) {

@@ -6,7 +6,6 @@ import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
-import io.quorate.node.StorageNode;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -78,7 +77,7 @@ public final class LocalStore {
 
     // ---- reads
 
-    /** See {@link StorageNode#scan}. */
+    /** See {@code StorageNode.scan}. */
     public byte @Nullable [] scan(
             final byte[] start,
             final byte[] end,

@@ -1,13 +1,12 @@
 package io.quorate.node.internal.store;
 
-import io.quorate.node.HashTree;
 import io.quorate.node.RangeDigests;
 import io.quorate.node.RingPlace;
 import io.quorate.node.internal.ring.Range;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Which leaves of a {@link HashTree} cover which tokens. */
+/** Which leaves of a {@code HashTree} cover which tokens. */
 public final class TreeLeaves {
 
     /** Three levels of {@link RangeDigests#MAX_PARTS}. */
