@@ -40,11 +40,6 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-storage-node</artifactId>
     </dependency>
-    <!-- For the certificates of local nodes. -->
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-testkit</artifactId>
-    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-transport-inprocess</artifactId>

@@ -1,7 +1,6 @@
 package io.quorate.load.cli.session;
 
-import io.quorate.testkit.server.TestAuthority;
-import io.quorate.testkit.server.TestCertificate;
+import io.quorate.internal.tls.TrialAuthority;
 import io.quorate.transport.grpc.GrpcTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,8 +21,8 @@ final class LocalCertificates implements AutoCloseable {
         this.folder = Files.createTempDirectory("quorate-certificates");
         boolean isMade = false;
         try {
-            final TestAuthority authority = TestAuthority.in(folder);
-            final TestCertificate certificate = authority.issue(VALIDITY, "127.0.0.1");
+            final TrialAuthority authority = TrialAuthority.in(folder);
+            final TrialAuthority.Issued certificate = authority.issue(VALIDITY, "127.0.0.1");
             this.files = new GrpcTls(authority.certificate(), certificate.certificate(), certificate.key());
             isMade = true;
         } finally {

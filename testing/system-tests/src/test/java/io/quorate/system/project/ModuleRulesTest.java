@@ -152,10 +152,21 @@ class ModuleRulesTest {
                     CORE,
                     "io.quorate.node..",
                     "io.quorate.target..",
+                    FILES,
                     "com.google.gson..",
                     "org.junit.jupiter.api..",
                     "org.jspecify..",
                     "org.slf4j.."));
+
+    /** By module, since other commands share its packages. */
+    @ArchTest
+    static final ArchRule LOAD_GENERATOR_NEEDS_NO_TESTKIT = noClasses()
+            .that(DescribedPredicate.<JavaClass>describe("are of load-generator", type -> type.getSource()
+                    .filter(source -> source.getUri().toString().contains("load-generator/"))
+                    .isPresent()))
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.quorate.testkit..");
 
     @ArchTest
     static final ArchRule TESTKIT_NEEDS_JUNIT_ONLY_FOR_THE_CONTRACT = noClasses()

@@ -1,5 +1,6 @@
 package io.quorate.testkit.server;
 
+import io.quorate.internal.tls.TrialAuthority;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ public record TestCertificate(Path certificate, Path key) {
             store.setKeyEntry("key", secret, password.toCharArray(), new Certificate[] {leaf});
             final ByteArrayOutputStream content = new ByteArrayOutputStream();
             store.store(content, password.toCharArray());
-            TestAuthority.readableByOwner(Files.write(file, new byte[0]));
+            TrialAuthority.readableByOwner(Files.write(file, new byte[0]));
             return Files.write(file, content.toByteArray());
         } catch (final GeneralSecurityException e) {
             throw new IOException("the certificate in " + certificate + " cannot be written as PKCS #12", e);
