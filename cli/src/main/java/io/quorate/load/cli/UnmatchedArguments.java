@@ -1,6 +1,6 @@
 package io.quorate.load.cli;
 
-import io.quorate.load.config.Nearest;
+import io.quorate.url.internal.NearNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +23,7 @@ final class UnmatchedArguments {
         final String name = command.getCommandSpec().qualifiedName();
         if (argument.startsWith("-")) {
             final String option = argument.replaceFirst("=.*", "");
-            final List<String> near = option.startsWith("--") ? Nearest.to(option, options(command)) : List.of();
+            final List<String> near = option.startsWith("--") ? NearNames.to(option, options(command)) : List.of();
             return "there is no option " + option + " of " + name
                     + (near.isEmpty()
                             ? command.getCommandSpec().positionalParameters().isEmpty()
@@ -36,7 +36,7 @@ final class UnmatchedArguments {
         }
         final Set<String> commands = new TreeSet<>(command.getSubcommands().keySet());
         commands.removeAll(NOT_OFFERED);
-        final List<String> near = Nearest.to(argument, commands);
+        final List<String> near = NearNames.to(argument, commands);
         return "there is no command " + argument + ": "
                 + (near.isEmpty()
                         ? "use " + String.join(", ", commands)

@@ -2,15 +2,12 @@ package io.quorate.url.internal;
 
 import io.quorate.ring.Seeds;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -63,8 +60,8 @@ public final class ClientUrl {
         ClientUrl parsed = new ClientUrl(
                 scheme, servers(scheme, query < 0 ? rest : rest.substring(0, query)), new EnumMap<>(Parameter.class));
         if (query >= 0) {
-            for (final String pair : rest.substring(query + 1).split("&", -1)) {
-                parsed = pair.isEmpty() ? parsed : parsed.withPair(pair);
+            for (final UrlQuery.Pair pair : UrlQuery.pairs(rest.substring(query + 1))) {
+                parsed = pair.text().isEmpty() ? parsed : parsed.withPair(pair);
             }
         }
         return parsed;
@@ -89,9 +86,8 @@ public final class ClientUrl {
         return List.copyOf(Seeds.parse(list));
     }
 
-    private ClientUrl withPair(final String pair) {
-        final int equals = pair.indexOf('=');
-        final String name = equals < 0 ? pair : pair.substring(0, equals);
+    private ClientUrl withPair(final UrlQuery.Pair pair) {
+        final String name = pair.name();
         final Parameter parameter = Parameter.named(name);
         if (parameter == null) {
             throw unknown(name);
@@ -99,34 +95,8 @@ public final class ClientUrl {
         if (parameters.containsKey(parameter)) {
             throw new IllegalArgumentException("the URL has " + name + " twice: remove one");
         }
-        if (equals < 0) {
-            return with(parameter, parameter.form().kind() == Form.Kind.FLAG ? "true" : "");
-        }
-        try {
-            return with(parameter, decode(pair.substring(equals + 1)));
-        } catch (final CharacterCodingException e) {
-            throw new IllegalArgumentException(
-                    name + " has a % that is not part of an escaped character in UTF-8: write %25 for a %", e);
-        }
-    }
-
-    /** Unlike the JDK's decoder, it leaves a + as it is, and refuses bytes that are not UTF-8. */
-    private static String decode(final String value) throws CharacterCodingException {
-        if (value.indexOf('%') < 0) {
-            return value;
-        }
-        final byte[] in = value.getBytes(StandardCharsets.UTF_8);
-        final ByteBuffer out = ByteBuffer.allocate(in.length);
-        for (int i = 0; i < in.length; i += in[i] == '%' ? 3 : 1) {
-            if (in[i] != '%') {
-                out.put(in[i]);
-            } else if (i + 2 < in.length && HexFormat.isHexDigit(in[i + 1]) && HexFormat.isHexDigit(in[i + 2])) {
-                out.put((byte) (HexFormat.fromHexDigit(in[i + 1]) << 4 | HexFormat.fromHexDigit(in[i + 2])));
-            } else {
-                throw new CharacterCodingException();
-            }
-        }
-        return StandardCharsets.UTF_8.newDecoder().decode(out.flip()).toString();
+        final boolean isBareFlag = !pair.hasValue() && parameter.form().kind() == Form.Kind.FLAG;
+        return with(parameter, isBareFlag ? "true" : pair.value());
     }
 
     private IllegalArgumentException unknown(final String name) {

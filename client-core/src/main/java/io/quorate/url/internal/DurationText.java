@@ -9,13 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Durations as URLs and the command line write them: {@code 500ms}, {@code 2s}, {@code 1.5m}. */
 public final class DurationText {
+    /** What {@link #parse} accepts, for messages. */
+    public static final String ADVICE = "a number followed by us, ms, s, m or h";
 
     private static final Pattern FORM = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)(us|ms|s|m|h)");
     private static final int NS_DIGITS = 9;
 
     private DurationText() {}
 
-    /** Null if the text has another form. */
+    /** Null if the text has another form. Rounds down to nanoseconds, of which it has at most {@link Long#MAX_VALUE}. */
     public static @Nullable Duration parse(final String text) {
         final Matcher form = FORM.matcher(text);
         if (!form.matches()) {

@@ -1,5 +1,6 @@
 package io.quorate.load.config;
 
+import io.quorate.url.internal.NearNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -178,7 +179,7 @@ public final class ConfigFile {
         }
         final Set<String> names = new TreeSet<>(known);
         names.addAll(GROUPS.keySet());
-        final List<String> near = Nearest.to(option, names);
+        final List<String> near = NearNames.to(option, names);
         return near.isEmpty()
                 ? ": use the options that --help shows, without the hyphens before them"
                 : ": did you mean " + String.join(" or ", near) + "?";

@@ -1,11 +1,11 @@
 package io.quorate.load.plugin;
 
-import io.quorate.load.config.Nearest;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetOption;
 import io.quorate.target.TargetProvider;
+import io.quorate.url.internal.NearNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class PluginName {
                 .map(TargetOption::name)
                 .toList();
         if (!known.contains(option)) {
-            final List<String> near = Nearest.to(option, known);
+            final List<String> near = NearNames.to(option, known);
             throw new IllegalArgumentException("there is no option " + option + " of " + url.scheme() + "://: "
                     + (near.isEmpty()
                             ? "use " + String.join(", ", known)

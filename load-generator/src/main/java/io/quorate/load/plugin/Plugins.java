@@ -1,7 +1,7 @@
 package io.quorate.load.plugin;
 
-import io.quorate.load.config.Nearest;
 import io.quorate.target.TargetProvider;
+import io.quorate.url.internal.NearNames;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,7 +87,7 @@ public final class Plugins {
                 schemes.addAll(provider.schemes());
             }
         }
-        final List<String> near = Nearest.to(scheme, schemes);
+        final List<String> near = NearNames.to(scheme, schemes);
         final StringBuilder message = new StringBuilder("there is no target " + scheme + "://: ");
         if (!near.isEmpty()) {
             message.append("did you mean ").append(String.join(":// or ", near)).append("://?");

@@ -2,8 +2,9 @@ package io.quorate.load.plugin;
 
 import io.quorate.internal.files.Secrets;
 import io.quorate.ring.HostPort;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import io.quorate.url.internal.UrlQuery;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CodingErrorAction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,13 +134,12 @@ record TargetUrl(
 
     private static Map<String, String> options(final String query) {
         final Map<String, String> options = new LinkedHashMap<>();
-        for (final String part : query.split("&", -1)) {
-            final int equals = part.indexOf('=');
-            if (equals < 1) {
-                throw new IllegalArgumentException("option \"" + part + "\" must be name=value");
+        for (final UrlQuery.Pair pair : UrlQuery.pairs(query)) {
+            if (!pair.hasValue() || pair.name().isEmpty()) {
+                throw new IllegalArgumentException("option \"" + pair.text() + "\" must be name=value");
             }
-            final String name = decoded(part.substring(0, equals));
-            if (options.put(name, decoded(part.substring(equals + 1))) != null) {
+            final String name = decoded(pair.name());
+            if (options.put(name, decoded(pair.rawValue())) != null) {
                 throw new IllegalArgumentException("option " + name + " is given twice: remove one");
             }
         }
@@ -157,9 +157,9 @@ record TargetUrl(
 
     private static String decoded(final String text) {
         try {
-            // A plus is a plus: only forms write spaces that way.
-            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (final IllegalArgumentException e) {
+            // Releases accept escapes that are not UTF-8 here.
+            return UrlQuery.decode(text, CodingErrorAction.REPLACE);
+        } catch (final CharacterCodingException e) {
             throw new IllegalArgumentException("\"" + text + "\" cannot be decoded: write % as %25", e);
         }
     }

@@ -2,7 +2,9 @@ package io.quorate.load.slo;
 
 import io.quorate.internal.files.Units;
 import io.quorate.load.workload.OperationType;
+import io.quorate.url.internal.DurationText;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +17,6 @@ final class ObjectiveParser {
 
     private static final Pattern FORM = Pattern.compile("(?:([^:<>]*):)?([^:<>]*)([<>])([^:<>]*)");
     private static final Pattern PERCENTILE = Pattern.compile("p([0-9]{1,3}(?:\\.[0-9]{1,6})?)");
-    private static final Pattern TIME = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)(us|ms|s|m)");
     private static final Pattern SHARE = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,9})?)%");
     private static final Pattern RATE = Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,9})?)([kM]?)");
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
@@ -140,15 +141,15 @@ final class ObjectiveParser {
     }
 
     private long timeNs(final String limit) {
-        final Matcher time = TIME.matcher(limit);
-        if (!time.matches()) {
-            throw malformed("\"" + limit + "\" is not a time: use a number and us, ms, s or m, for example 10ms");
+        final Duration time = DurationText.parse(limit);
+        if (time == null) {
+            throw malformed("\"" + limit + "\" is not a time: use " + DurationText.ADVICE + ", for example 10ms");
         }
-        final BigDecimal ns = Units.ns(time);
-        if (ns.compareTo(BigDecimal.ONE) < 0 || ns.compareTo(BigDecimal.valueOf(MOST_NS)) > 0) {
+        final long ns = time.toNanos();
+        if (ns < 1 || ns > MOST_NS) {
             throw malformed(limit + " must be from 1 ns to 24 hours");
         }
-        return ns.longValue();
+        return ns;
     }
 
     private static String timeText(final long ns) {

@@ -1,13 +1,12 @@
 package io.quorate.load.target;
 
-import io.quorate.internal.files.Units;
+import io.quorate.url.internal.DurationText;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * What a simulated server does with an operation.
@@ -27,7 +26,7 @@ public record SimulatedService(
     /** What its texts begin with. */
     public static final String PREFIX = "sim:";
 
-    private static final Pattern TIME = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,6})?)(us|ms|s)");
+    private static final long MAX_SERVICE_S = 1_000_000_000;
     private static final int MOST_SERVERS = 10_000;
     private static final double MOST_SIGMA = 5;
     private static final int US_DIGITS = 3;
@@ -110,11 +109,14 @@ public record SimulatedService(
     }
 
     private static long timeNs(final String value) {
-        final Matcher time = TIME.matcher(value);
-        if (!time.matches()) {
-            throw malformed("service=" + value + " is not a time: use a number and us, ms or s");
+        final Duration time = DurationText.parse(value);
+        if (time == null) {
+            throw malformed("service=" + value + " is not a time: use " + DurationText.ADVICE);
         }
-        return Units.ns(time).longValue();
+        if (time.toSeconds() >= MAX_SERVICE_S) {
+            throw malformed("service=" + value + " must be below " + MAX_SERVICE_S + "s");
+        }
+        return time.toNanos();
     }
 
     private static Distribution distribution(final String value) {

@@ -1,7 +1,9 @@
 package io.quorate.load.workload;
 
 import io.quorate.internal.files.Units;
+import io.quorate.url.internal.DurationText;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,8 +17,6 @@ import java.util.regex.Pattern;
 record SpecText(String option, String text, String fix) {
 
     private static final Pattern NUMBER = Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,12})?)([kM]?)");
-    private static final Pattern TIME = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)(us|ms|s|m|h)");
-    private static final int NANO_DIGITS = 9;
 
     IllegalArgumentException wrong(final String problem) {
         return new IllegalArgumentException(option + "=" + text + ": " + problem + "; " + fix);
@@ -45,11 +45,11 @@ record SpecText(String option, String text, String fix) {
 
     /** A time in nanoseconds. */
     long ns(final String what, final String time) {
-        final Matcher matcher = TIME.matcher(time.strip());
-        if (!matcher.matches()) {
-            throw wrong(what + ", \"" + time + "\", is not a time: write a number and us, ms, s, m or h");
+        final Duration duration = DurationText.parse(time.strip());
+        if (duration == null) {
+            throw wrong(what + ", \"" + time + "\", is not a time: write " + DurationText.ADVICE);
         }
-        return Units.ns(matcher).longValue();
+        return duration.toNanos();
     }
 
     /** A number without an exponent and without idle zeros. */
@@ -63,6 +63,6 @@ record SpecText(String option, String text, String fix) {
 
     /** A time as {@link #ns} reads it. */
     static String time(final long ns) {
-        return plain(BigDecimal.valueOf(ns, NANO_DIGITS)) + "s";
+        return DurationText.of(Duration.ofNanos(ns));
     }
 }

@@ -1,10 +1,9 @@
 package io.quorate.internal.files;
 
 import java.math.BigDecimal;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 
-/** Applies the unit that users write behind a number, for example in {@code 2.5k} and {@code 500ms}. */
+/** Applies the unit that users write behind a number, for example in {@code 2.5k}. */
 public final class Units {
 
     private static final int KILO_DIGITS = 3;
@@ -26,23 +25,5 @@ public final class Units {
                     default -> 0;
                 };
         return new BigDecimal(form.group(1)).scaleByPowerOfTen(shift);
-    }
-
-    /**
-     * Reads a duration in us, ms, s, m or h.
-     *
-     * @param form a match whose groups are the number and the unit
-     * @return nanoseconds, perhaps with a fraction
-     */
-    public static BigDecimal ns(final Matcher form) {
-        final TimeUnit unit =
-                switch (form.group(2)) {
-                    case "us" -> TimeUnit.MICROSECONDS;
-                    case "ms" -> TimeUnit.MILLISECONDS;
-                    case "s" -> TimeUnit.SECONDS;
-                    case "m" -> TimeUnit.MINUTES;
-                    default -> TimeUnit.HOURS;
-                };
-        return new BigDecimal(form.group(1)).multiply(BigDecimal.valueOf(unit.toNanos(1)));
     }
 }

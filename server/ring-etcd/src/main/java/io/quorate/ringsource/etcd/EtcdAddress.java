@@ -3,6 +3,7 @@ package io.quorate.ringsource.etcd;
 import io.quorate.etcd.EtcdOptions;
 import io.quorate.internal.files.Secrets;
 import io.quorate.ring.Seeds;
+import io.quorate.url.internal.UrlQuery;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>{@code ca=FILE} encrypts, and trusts the certificates in this PEM file; {@code certificate=FILE} and {@code key=FILE} identify this process.
+ * <li>{@code tls-ca}, {@code tls-cert} and {@code tls-key} mean the same, and are written as in a client's URL, with escapes.
  * <li>{@code user=NAME} and {@code password-file=FILE} log in.
  * </ul>
  *
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 record EtcdAddress(EtcdOptions etcd, String key) {
 
     private static final List<String> OPTIONS = List.of("ca", "certificate", "key", "user", "password-file");
+    private static final Map<String, String> CLIENT_NAMES =
+            Map.of("tls-ca", "ca", "tls-cert", "certificate", "tls-key", "key");
     private static final String FORM = "write etcd://host:port,.../prefix";
 
     /** Throws an {@link IllegalArgumentException} that shows no password, however the address is malformed. */
@@ -74,14 +78,14 @@ record EtcdAddress(EtcdOptions etcd, String key) {
 
     private static Map<String, String> options(final String text) {
         final Map<String, String> options = new TreeMap<>();
-        for (final String option : text.split("&", -1)) {
-            final int equals = option.indexOf('=');
-            final String name = equals < 0 ? option : option.substring(0, equals);
-            if (equals < 0 || !OPTIONS.contains(name)) {
-                throw new IllegalArgumentException(
-                        "the address of etcd has no option \"" + name + "\": use " + String.join("=, ", OPTIONS) + "=");
+        for (final UrlQuery.Pair pair : UrlQuery.pairs(text)) {
+            final String name = CLIENT_NAMES.getOrDefault(pair.name(), pair.name());
+            if (!pair.hasValue() || !OPTIONS.contains(name)) {
+                throw new IllegalArgumentException("the address of etcd has no option \"" + pair.name() + "\": use "
+                        + String.join("=, ", OPTIONS) + "=");
             }
-            options.put(name, option.substring(equals + 1));
+            // Releases take their own options literally, so a % in one of those is part of the value.
+            options.put(name, CLIENT_NAMES.containsKey(pair.name()) ? pair.value() : pair.rawValue());
         }
         return options;
     }

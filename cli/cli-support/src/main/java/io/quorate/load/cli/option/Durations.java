@@ -12,8 +12,8 @@ public final class Durations implements ITypeConverter<Duration> {
     public Duration convert(final String text) {
         final Duration duration = DurationText.parse(text);
         if (duration == null) {
-            throw new TypeConversionException("\"" + text
-                    + "\" is not a duration: use a number followed by us, ms, s, m or h, for example 500ms or 2s");
+            throw new TypeConversionException(
+                    "\"" + text + "\" is not a duration: use " + DurationText.ADVICE + ", for example 500ms or 2s");
         }
         return duration;
     }
