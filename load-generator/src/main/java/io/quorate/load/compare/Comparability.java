@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.quorate.load.config.LaterOptions;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +79,8 @@ public final class Comparability {
         for (final RecordedRun other : runs.subList(1, runs.size())) {
             // Runs of earlier versions have none.
             if (first.json().has(TARGET) && other.json().has(TARGET)) {
-                final JsonObject facts = object(object(first.json(), TARGET), "facts");
-                final JsonObject otherFacts = object(object(other.json(), TARGET), "facts");
+                final JsonObject facts = Members.object(Members.object(first.json(), TARGET), "facts");
+                final JsonObject otherFacts = Members.object(Members.object(other.json(), TARGET), "facts");
                 final SortedSet<String> names = new TreeSet<>(facts.keySet());
                 names.addAll(otherFacts.keySet());
                 for (final String name : names) {
@@ -94,7 +95,7 @@ public final class Comparability {
             }
         }
         for (final RecordedRun run : runs) {
-            final JsonObject config = object(run.json(), "config");
+            final JsonObject config = run.config();
             if (OptionsInForce.isTrace(config) && !config.has(LaterOptions.TRACE_DIGEST)) {
                 changes.add(
                         run.folder() + " did not record what its trace file held, so a change of it goes unnoticed");
@@ -104,7 +105,7 @@ public final class Comparability {
     }
 
     private static void defects(final RecordedRun run, final List<String> objections) {
-        final String state = text(run.json(), "state");
+        final String state = run.state();
         if (!run.isComplete()) {
             objections.add(run.folder() + " is incomplete: it was killed, or is still running");
         } else if (!state.equals("finished")) {
@@ -112,7 +113,7 @@ public final class Comparability {
         }
         final JsonElement verdict = run.json().get("verdict");
         if (verdict != null && verdict.isJsonObject()) {
-            final String status = text(verdict.getAsJsonObject(), "status");
+            final String status = Members.text(verdict.getAsJsonObject(), "status");
             if (status.equals("INVALID")) {
                 objections.add(run.folder()
                         + " is INVALID: its times say more about the load generator than about the cluster");
@@ -131,8 +132,8 @@ public final class Comparability {
             difference(one, other, label, shown(one, config, name), shown(other, otherConfig, name), objections);
         }
         difference(one, other, "servers", servers(one.json()), servers(other.json()), objections);
-        final JsonObject machine = object(one.json(), "environment");
-        final JsonObject otherMachine = object(other.json(), "environment");
+        final JsonObject machine = Members.object(one.json(), "environment");
+        final JsonObject otherMachine = Members.object(other.json(), "environment");
         for (final String name : MACHINE) {
             difference(one, other, name, shown(machine.get(name)), shown(otherMachine.get(name)), objections);
         }
@@ -163,10 +164,11 @@ public final class Comparability {
 
     /** Three nodes on this machine are not three elsewhere, and none in this program. */
     private static String servers(final JsonObject run) {
-        final JsonObject config = object(run, "config");
+        final JsonObject config = Members.object(run, "config");
         final String target = config.has(TARGET) ? shown(config.get(TARGET)) : "";
         // One of a cluster's nodes is enough for --target.
-        final JsonElement nodes = object(object(run, TARGET), "facts").get("nodes");
+        final JsonElement nodes =
+                Members.object(Members.object(run, TARGET), "facts").get("nodes");
         final Matcher servers = SERVERS.matcher(target);
         return servers.matches()
                 ? String.join(
@@ -190,19 +192,9 @@ public final class Comparability {
                                 .isEmpty());
     }
 
-    private static JsonObject object(final JsonObject parent, final String name) {
-        final JsonElement member = parent.get(name);
-        return member != null && member.isJsonObject() ? member.getAsJsonObject() : new JsonObject();
-    }
-
-    private static String text(final JsonObject parent, final String name) {
-        final JsonElement member = parent.get(name);
-        return member != null && member.isJsonPrimitive() ? member.getAsString() : "";
-    }
-
     /** An option's value in force, or as the run has recorded it if it has no effect. */
     private static String shown(final RecordedRun run, final JsonObject inForce, final String name) {
-        final JsonObject recorded = object(run.json(), "config");
+        final JsonObject recorded = run.config();
         final String implied = LaterOptions.implied(name);
         // A plugin's run lacks the options of Quorate's client, and implies nothing about them.
         if (implied != null && !recorded.has(name) && recorded.has("replication-factor")) {

@@ -1,8 +1,8 @@
 package io.quorate.load.compare;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.quorate.load.config.LaterOptions;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.workload.KeyChoice;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.Preset;
@@ -39,18 +39,18 @@ final class OptionsInForce {
         if (config.has("steps")) {
             config.remove("rate");
         }
-        if (text(config, "loaded", "").equals("true")) {
+        if (Members.text(config, "loaded", "").equals("true")) {
             config.remove("no-preload");
         }
         if (config.has(WARMUP)) {
-            config.addProperty(WARMUP, LaterOptions.plannedWarmup(text(config, WARMUP, "")));
+            config.addProperty(WARMUP, LaterOptions.plannedWarmup(Members.text(config, WARMUP, "")));
         }
         spellOutWorkload(config);
         if (!config.has(CHECK) && run.get(CHECK) instanceof JsonObject check && check.has("mode")) {
             config.add(CHECK, check.get("mode"));
         }
         // A run without a check has no result of one, whether or not it recorded the option.
-        if (text(config, CHECK, "").equals("off")) {
+        if (Members.text(config, CHECK, "").equals("off")) {
             config.remove(CHECK);
         }
         return config;
@@ -58,12 +58,12 @@ final class OptionsInForce {
 
     private static void spellOutWorkload(final JsonObject config) {
         try {
-            final Preset preset = Preset.parse(text(config, WORKLOAD, UNRECORDED_WORKLOAD));
-            final Mix mix = config.has(MIX) ? Mix.parse(text(config, MIX, "")) : preset.mix();
+            final Preset preset = Preset.parse(Members.text(config, WORKLOAD, UNRECORDED_WORKLOAD));
+            final Mix mix = config.has(MIX) ? Mix.parse(Members.text(config, MIX, "")) : preset.mix();
             final String ofPreset = Objects.requireNonNullElse(
                     LaterOptions.unrecordedKeyDist(preset.name()),
                     preset.keyChoice().toString());
-            final String keys = text(config, KEY_DIST, ofPreset);
+            final String keys = Members.text(config, KEY_DIST, ofPreset);
             config.addProperty(MIX, mix.toString());
             // What a trace file holds by now says nothing about the run.
             config.addProperty(
@@ -74,11 +74,6 @@ final class OptionsInForce {
     }
 
     static boolean isTrace(final JsonObject config) {
-        return text(config, KEY_DIST, "").startsWith("trace:");
-    }
-
-    private static String text(final JsonObject config, final String name, final String otherwise) {
-        final JsonElement value = config.get(name);
-        return value != null && value.isJsonPrimitive() ? value.getAsString() : otherwise;
+        return Members.text(config, KEY_DIST, "").startsWith("trace:");
     }
 }

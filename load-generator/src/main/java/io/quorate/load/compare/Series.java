@@ -1,15 +1,14 @@
 package io.quorate.load.compare;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.quorate.load.record.Histograms;
 import io.quorate.load.recorded.Interval;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.target.Outcome;
+import io.quorate.url.internal.DurationText;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -83,17 +82,10 @@ record Series(List<Second> seconds, Histogram total) {
 
     /** After the warm-up if the run says how long that was, else when the first operation ended. */
     private static long loadStartMs(final RecordedRun run) {
-        final JsonElement startedAt = run.json().get("startedAt");
-        final JsonObject config = run.json().getAsJsonObject("config");
-        final JsonElement warmup = config == null ? null : config.get("warmup");
+        final Instant startedAt = run.startedAt();
+        final Duration warmup = DurationText.parse(Members.text(run.config(), "warmup"));
         if (startedAt != null && warmup != null) {
-            try {
-                return Instant.parse(startedAt.getAsString())
-                        .plus(Duration.parse("PT" + warmup.getAsString()))
-                        .toEpochMilli();
-            } catch (final DateTimeParseException e) {
-                // Written by hand, perhaps; the first interval says nearly the same.
-            }
+            return startedAt.plus(warmup).toEpochMilli();
         }
         return run.intervals().isEmpty() ? 0 : run.intervals().get(0).startMs();
     }
@@ -111,16 +103,8 @@ record Series(List<Second> seconds, Histogram total) {
     }
 
     private static long succeededInLoad(final RecordedRun run, final String type) {
-        final JsonArray operations = run.json().getAsJsonArray("operations");
-        if (operations != null) {
-            for (final JsonElement operation : operations) {
-                final JsonObject members = operation.getAsJsonObject();
-                if (members.get("type").getAsString().equals(type)) {
-                    return members.get("succeededInWindow").getAsLong();
-                }
-            }
-        }
-        return 0;
+        final JsonObject summary = run.summaryOf(type);
+        return summary.isEmpty() ? 0 : summary.get("succeededInWindow").getAsLong();
     }
 
     /** Returns the outcome in a tag such as {@code rt.get.ok}; unknown names count as failures. */

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.report.CounterText;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class Consistency {
      * figures.
      */
     static void add(final JsonObject run, final JsonObject data) {
-        final JsonObject check = Members.object(run, "check");
+        final JsonObject check = run.get("check") instanceof JsonObject found ? found : null;
         final JsonObject counters = Members.object(run, CounterText.MEMBER);
         final JsonArray facts = new JsonArray();
         long violations = 0;
@@ -46,8 +47,8 @@ final class Consistency {
             facts.addAll(labelled(check, ""));
             violations += violationsOf(check);
         }
-        final boolean hasCheckedCounters = counters != null && counters.has(VIOLATIONS);
-        if (counters != null && hasCheckedCounters) {
+        final boolean hasCheckedCounters = counters.has(VIOLATIONS);
+        if (hasCheckedCounters) {
             facts.addAll(labelled(counters, "counters: "));
             violations += violationsOf(counters);
         }
@@ -71,7 +72,7 @@ final class Consistency {
     private static JsonArray labelled(final JsonObject check, final String prefix) {
         final JsonObject named = new JsonObject();
         check.asMap().forEach((name, value) -> named.add(prefix + LABELS.getOrDefault(name, name), grouped(value)));
-        return Members.pairs(named);
+        return MemberText.pairs(named);
     }
 
     /** Adds thousands separators to whole numbers; leaves other values unchanged. */

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.quorate.load.recorded.Members;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ final class JsonLines {
             if (object != null) {
                 count++;
                 if (shown.size() < maxShown) {
-                    shown.add(Members.pairs(object));
+                    shown.add(MemberText.pairs(object));
                 }
             }
         }
@@ -59,7 +60,7 @@ final class JsonLines {
         final JsonObject event = new JsonObject();
         event.addProperty("t", time.doubleValue());
         for (final String name : List.of("event", "node")) {
-            final String text = Members.text(read, name);
+            final String text = MemberText.of(read, name);
             if (text != null) {
                 event.addProperty(name, text);
             }
@@ -68,7 +69,7 @@ final class JsonLines {
         read.remove(TIME);
         // This only repeats the event's time.
         read.remove("epochMs");
-        event.add("more", Members.pairs(read));
+        event.add("more", MemberText.pairs(read));
         return event;
     }
 

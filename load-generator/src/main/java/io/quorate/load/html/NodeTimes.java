@@ -3,6 +3,7 @@ package io.quorate.load.html;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.quorate.load.recorded.Interval;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +112,7 @@ final class NodeTimes {
         final JsonArray facts = new JsonArray();
         final JsonObject replicas = Members.object(run, "replicas");
         for (final JsonObject node : Members.objects(replicas, "nodes")) {
-            final String name = Members.text(node, "name");
+            final String name = MemberText.of(node, "name");
             if (name != null) {
                 final JsonObject counters = new JsonObject();
                 counters.addProperty("name", name);

@@ -2,6 +2,7 @@ package io.quorate.load.html;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.workload.OperationType;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ final class Objectives {
     static JsonArray of(final JsonObject run) {
         final JsonArray objectives = new JsonArray();
         for (final JsonObject recorded : Members.objects(run, "objectives")) {
-            final String text = Members.text(recorded, "text");
+            final String text = MemberText.of(recorded, "text");
             if (text != null) {
                 objectives.add(objective(recorded, text));
             }
@@ -25,11 +26,11 @@ final class Objectives {
     private static JsonObject objective(final JsonObject recorded, final String text) {
         final JsonObject objective = new JsonObject();
         objective.addProperty("text", text);
-        objective.addProperty("passed", "true".equals(Members.text(recorded, "passed")));
-        if ("0".equals(Members.text(recorded, "total"))) {
+        objective.addProperty("passed", "true".equals(MemberText.of(recorded, "passed")));
+        if ("0".equals(MemberText.of(recorded, "total"))) {
             objective.addProperty("judged", false);
         }
-        final String measured = Members.text(recorded, "measured");
+        final String measured = MemberText.of(recorded, "measured");
         if (measured != null) {
             objective.addProperty("measured", measured);
         }

@@ -3,15 +3,14 @@ package io.quorate.load.html;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.quorate.load.recorded.Interval;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The data of the report, as JSON. All times come from the histograms in {@code hist.hlog}, at full resolution;
@@ -38,15 +37,14 @@ final class ReportData {
                 "title", "Quorate run " + folder.toAbsolutePath().normalize().getFileName());
         data.addProperty("folder", folder.toString());
         for (final String name : new String[] {"schema", "state", "version", "startedAt", "endedAt"}) {
-            final String text = Members.text(json, name);
+            final String text = MemberText.of(json, name);
             if (text != null) {
                 data.addProperty(name, text);
             }
         }
         for (final String name :
                 new String[] {"verdict", "load", "generator", "keySkew", "warmup", "failover", "trace"}) {
-            final JsonObject member = Members.object(json, name);
-            if (member != null) {
+            if (json.get(name) instanceof JsonObject member) {
                 data.add(name, member);
             }
         }
@@ -58,31 +56,31 @@ final class ReportData {
                 "quorate run --config " + quoted(folder.resolve("run.json").toString()));
         data.add("objectives", Objectives.of(json));
         Consistency.add(json, data);
-        data.add("violations", JsonLines.firstObjects(files.lines("violations.jsonl"), MAX_VIOLATIONS));
+        data.add("violations", JsonLines.firstObjects(run.lines("violations.jsonl"), MAX_VIOLATIONS));
         data.add("problems", Members.array(json, "problems"));
-        data.add("config", Members.pairs(Members.object(json, "config")));
+        data.add("config", MemberText.pairs(Members.object(json, "config")));
         operations(run, data);
         data.add("course", OverTime.of(run.intervals()).json(originMs));
-        data.add("timeline", TimelineFile.read(files.lines("timeline.csv")));
-        data.add("events", JsonLines.events(files.lines("events.jsonl")));
+        data.add("timeline", TimelineChart.of(run.timeline()));
+        data.add("events", JsonLines.events(run.lines("events.jsonl")));
         data.add("nodes", NodeTimes.of(run, originMs));
-        data.add("target", Members.pairs(Members.object(json, "target")));
-        data.add("environment", Members.pairs(environment(json, files)));
-        data.add("client", Members.pairs(Members.object(json, "client")));
+        data.add("target", MemberText.pairs(Members.object(json, "target")));
+        data.add("environment", MemberText.pairs(environment(run)));
+        data.add("client", MemberText.pairs(Members.object(json, "client")));
         data.add("files", files.json(Members.object(json, "files")));
         return data;
     }
 
     /** Returns the environment from {@code env.json}, which has more details. */
-    private static @Nullable JsonObject environment(final JsonObject run, final RunFiles files) throws IOException {
-        final JsonObject file = JsonLines.object(String.join("\n", files.lines("env.json")));
-        return file == null ? Members.object(run, "environment") : file;
+    private static JsonObject environment(final RecordedRun run) throws IOException {
+        final JsonObject file = JsonLines.object(String.join("\n", run.lines("env.json")));
+        return file == null ? Members.object(run.json(), "environment") : file;
     }
 
     private static JsonObject loop(final JsonObject run) {
         final JsonObject config = Members.object(run, "config");
         final JsonObject loop = new JsonObject();
-        final String closed = Members.text(config, "closed");
+        final String closed = MemberText.of(config, "closed");
         loop.addProperty("closed", closed != null && !OPEN_LOOP.contains(closed));
         return loop;
     }
@@ -97,7 +95,7 @@ final class ReportData {
         final JsonArray operations = new JsonArray();
         for (final String type : types(run)) {
             final OperationTimes times = OperationTimes.of(run, type);
-            operations.add(operation(run.json(), times));
+            operations.add(operation(run, times));
             curves.add(type, "response", times.response());
             curves.add(type, "service", times.service());
         }
@@ -109,7 +107,7 @@ final class ReportData {
     private static Set<String> types(final RecordedRun run) {
         final Set<String> types = new LinkedHashSet<>();
         for (final JsonObject operation : Members.objects(run.json(), "operations")) {
-            final String type = Members.text(operation, "type");
+            final String type = MemberText.of(operation, "type");
             if (type != null) {
                 types.add(type);
             }
@@ -123,7 +121,7 @@ final class ReportData {
         return types;
     }
 
-    private static JsonObject operation(final JsonObject run, final OperationTimes times) {
+    private static JsonObject operation(final RecordedRun run, final OperationTimes times) {
         final JsonObject operation = new JsonObject();
         operation.addProperty("type", times.type());
         operation.addProperty("succeeded", times.succeeded());
@@ -131,7 +129,7 @@ final class ReportData {
         operation.addProperty("unsent", times.unsent());
         operation.add("response", TimesJson.of(times.response(), times.shortestOpenNs()));
         operation.add("service", TimesJson.of(times.service(), times.shortestOpenServiceNs()));
-        final JsonObject summary = summaryOf(run, times.type());
+        final JsonObject summary = run.summaryOf(times.type());
         for (final String name : new String[] {"ratePerSecond", "absent"}) {
             final Number number = Members.number(summary, name);
             if (number != null) {
@@ -144,8 +142,8 @@ final class ReportData {
             failure.addProperty("cause", cause);
             failure.add("response", TimesJson.of(failed, Long.MAX_VALUE));
             for (final JsonObject each : Members.objects(summary, "failures")) {
-                final String example = Members.text(each, "example");
-                if (cause.equals(Members.text(each, "cause")) && example != null) {
+                final String example = MemberText.of(each, "example");
+                if (cause.equals(MemberText.of(each, "cause")) && example != null) {
                     failure.addProperty("example", example);
                 }
             }
@@ -155,26 +153,11 @@ final class ReportData {
         return operation;
     }
 
-    /** Returns the summary of an operation type from run.json; empty if the run was killed. */
-    private static JsonObject summaryOf(final JsonObject run, final String type) {
-        for (final JsonObject operation : Members.objects(run, "operations")) {
-            if (type.equals(Members.text(operation, "type"))) {
-                return operation;
-            }
-        }
-        return new JsonObject();
-    }
-
     /** Returns the start of the run, or of its first interval if the start cannot be parsed. */
     private static long originMs(final RecordedRun run) {
-        final String startedAt = Members.text(run.json(), "startedAt");
-        if (startedAt != null) {
-            try {
-                return Instant.parse(startedAt).toEpochMilli();
-            } catch (final DateTimeException e) {
-                // Fall back to the intervals.
-            }
-        }
-        return run.intervals().stream().mapToLong(Interval::startMs).min().orElse(0);
+        final Instant startedAt = run.startedAt();
+        return startedAt != null
+                ? startedAt.toEpochMilli()
+                : run.intervals().stream().mapToLong(Interval::startMs).min().orElse(0);
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.load.html;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.quorate.load.file.Lines;
+import io.quorate.load.recorded.Members;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,9 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The files of a run folder. Older or interrupted runs may lack some. */
+/** The report's list of the files in a run folder. */
 final class RunFiles {
 
     private static final String HASH = "sha256";
@@ -23,22 +22,11 @@ final class RunFiles {
         this.folder = folder;
     }
 
-    /** Returns the lines of a text file, or none if it does not exist. */
-    List<String> lines(final String name) throws IOException {
-        final Path file = folder.resolve(name);
-        if (!Files.isRegularFile(file)) {
-            return List.of();
-        }
-        try (Lines in = Lines.ofRun(file)) {
-            return in.rest();
-        }
-    }
-
     /**
      * Lists the folder's files by name, without the report itself. Subfolders show their total size; files known to the
      * run also show their hash.
      */
-    JsonArray json(final @Nullable JsonObject digests) throws IOException {
+    JsonArray json(final JsonObject digests) throws IOException {
         final JsonArray files = new JsonArray();
         for (final Path path : sorted(folder)) {
             final String name = path.getFileName().toString();
@@ -58,7 +46,7 @@ final class RunFiles {
             } else {
                 file.addProperty("name", name);
                 file.addProperty("bytes", Files.size(path));
-                final String hash = Members.text(Members.object(digests, name), HASH);
+                final String hash = MemberText.of(Members.object(digests, name), HASH);
                 if (hash != null) {
                     file.addProperty(HASH, hash);
                 }

@@ -1,5 +1,6 @@
 package io.quorate.load.merge;
 
+import io.quorate.load.recorded.Members;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

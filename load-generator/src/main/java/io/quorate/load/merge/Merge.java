@@ -2,6 +2,7 @@ package io.quorate.load.merge;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.load.report.HistogramLog;
 import io.quorate.load.report.JsonText;

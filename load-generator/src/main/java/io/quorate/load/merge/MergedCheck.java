@@ -3,6 +3,7 @@ package io.quorate.load.merge;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.quorate.load.check.Gap;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.report.CheckText;
 import io.quorate.load.report.CounterText;
 import java.util.ArrayList;
@@ -26,8 +27,8 @@ final class MergedCheck {
         final JsonObject merged = new JsonObject();
         for (final Shard shard : shards) {
             final JsonObject own = Members.object(shard.json(), CheckText.MEMBER);
-            Members.addNumbers(merged, own);
-            Members.addWords(merged, own);
+            Sums.addNumbers(merged, own);
+            Sums.addWords(merged, own);
         }
         // Shares and percentiles do not add up.
         merged.keySet().retainAll(Set.of(MODE, READS, VIOLATIONS, "stale"));

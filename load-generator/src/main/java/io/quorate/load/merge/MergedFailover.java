@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.quorate.load.check.LostWrites;
 import io.quorate.load.failover.Failover;
+import io.quorate.load.recorded.Members;
 import java.util.Collection;
 import java.util.List;
 
@@ -35,8 +36,8 @@ final class MergedFailover {
             if (own.isEmpty()) {
                 continue;
             }
-            Members.addNumbers(merged, own);
-            Members.addNumbers(lost, Members.object(own, Failover.LOST_WRITES));
+            Sums.addNumbers(merged, own);
+            Sums.addNumbers(lost, Members.object(own, Failover.LOST_WRITES));
             for (final String list : List.of("commands", "outages")) {
                 final JsonArray all = Members.array(merged, list);
                 for (final JsonElement item : Members.array(own, list)) {

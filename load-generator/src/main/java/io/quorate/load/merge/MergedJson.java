@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.quorate.load.check.Gap;
 import io.quorate.load.failover.Failover;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import io.quorate.load.report.CheckText;
 import io.quorate.load.report.CounterText;
@@ -103,7 +104,7 @@ final class MergedJson {
             run.put(Failover.MEMBER, failover);
         }
         final JsonObject client = new JsonObject();
-        shards.forEach(shard -> Members.addNumbers(client, Members.object(shard.json(), "client")));
+        shards.forEach(shard -> Sums.addNumbers(client, Members.object(shard.json(), "client")));
         run.put("client", client);
         run.put(Shard.LIST, shards.stream().map(MergedJson::shard).toList());
         run.put("files", files);
@@ -116,7 +117,7 @@ final class MergedJson {
     /** The sums of the shards' numbers about their counters; empty if the mix has none. */
     static JsonObject counters(final Collection<Shard> shards) {
         final JsonObject sums = new JsonObject();
-        shards.forEach(shard -> Members.addNumbers(sums, Members.object(shard.json(), CounterText.MEMBER)));
+        shards.forEach(shard -> Sums.addNumbers(sums, Members.object(shard.json(), CounterText.MEMBER)));
         return sums;
     }
 
@@ -169,8 +170,8 @@ final class MergedJson {
         final List<JsonObject> latenesses = new ArrayList<>();
         for (final Shard shard : shards) {
             final JsonObject load = Members.object(shard.json(), "load");
-            Members.addNumbers(sums, load);
-            Members.addWords(sums, load);
+            Sums.addNumbers(sums, load);
+            Sums.addWords(sums, load);
             latenesses.add(Members.object(load, "lateness"));
         }
         sums.remove(RUN_NUMBER);

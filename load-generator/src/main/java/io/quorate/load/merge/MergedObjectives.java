@@ -3,6 +3,7 @@ package io.quorate.load.merge;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.report.OperationSummary;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;

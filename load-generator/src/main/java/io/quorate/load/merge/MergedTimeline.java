@@ -1,10 +1,15 @@
 package io.quorate.load.merge;
 
 import io.quorate.load.engine.LoadProgress;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.recorded.RecordedTimeline;
 import io.quorate.load.report.HistogramLog;
 import io.quorate.load.report.TimelineLog;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedSet;
@@ -36,12 +41,41 @@ final class MergedTimeline {
     static MergedTimeline of(final List<RecordedRun> runs) throws IOException {
         final MergedTimeline merged = new MergedTimeline();
         for (final RecordedRun run : runs) {
-            final TimelineReader reader = TimelineReader.read(run);
-            merged.startMs = Math.min(merged.startMs, reader.startMs());
-            reader.bySecond().forEach((second, row) -> merged.bySecond.merge(second, row, TimelineRow::plus));
+            merged.add(run);
         }
         merged.bySecond.forEach(merged::mark);
         return merged;
+    }
+
+    private void add(final RecordedRun run) throws IOException {
+        final Path file = run.folder().resolve(TimelineLog.FILE);
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("the run in " + run.folder() + " has lost its " + TimelineLog.FILE
+                    + ": restore it, or the merged run would show too little load");
+        }
+        final Instant startedAt = run.startedAt();
+        if (startedAt == null) {
+            throw new IOException(
+                    "run.json in " + run.folder() + " has startedAt=\"" + Members.text(run.json(), "startedAt")
+                            + "\", which is not a time such as 2026-01-02T03:04:05Z: it is damaged");
+        }
+        long beforeMs = startedAt.toEpochMilli();
+        startMs = Math.min(startMs, beforeMs);
+        final NavigableMap<Long, TimelineRow> ofRun = new TreeMap<>();
+        for (final RecordedTimeline.Row row : run.timeline().rows()) {
+            try {
+                final long endMs = row.whole("epoch_ms");
+                final long second = Seconds.of(Shard.isMerged(run) ? endMs - 1 : beforeMs, endMs);
+                ofRun.merge(second, TimelineRow.of(row), TimelineRow::then);
+                beforeMs = endMs;
+            } catch (final IllegalArgumentException e) {
+                throw new IOException(
+                        file + ", line " + row.lineNumber() + ": " + e.getMessage()
+                                + "; the file is damaged, or another program wrote it",
+                        e);
+            }
+        }
+        ofRun.forEach((second, row) -> bySecond.merge(second, row, TimelineRow::plus));
     }
 
     private void mark(final long second, final TimelineRow row) {

@@ -1,6 +1,7 @@
 package io.quorate.load.merge;
 
 import com.google.gson.JsonObject;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.report.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,6 +2,7 @@ package io.quorate.load.merge;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ record Shard(String label, int number, int of, String folder, JsonObject json) {
             json.remove("version");
             json.remove("config");
             json.remove("tags");
-            final String label = Members.text(Members.object(run.json(), "config"), MEMBER);
+            final String label = Members.text(run.config(), MEMBER);
             shards.add(of(label, run.folder().toString(), json));
         }
         return shards;

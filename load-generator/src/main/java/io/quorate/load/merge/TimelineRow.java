@@ -1,6 +1,9 @@
 package io.quorate.load.merge;
 
 import io.quorate.load.engine.LoadProgress;
+import io.quorate.load.recorded.RecordedTimeline;
+import io.quorate.load.report.TimelineLog;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,6 +22,23 @@ record TimelineRow(
 
     /** No generator did anything. */
     static final TimelineRow NOTHING = new TimelineRow(LoadProgress.Phase.DRAIN, 0, 0, 0, false, Map.of());
+
+    /** Throws an {@link IllegalArgumentException} if the row is damaged. */
+    static TimelineRow of(final RecordedTimeline.Row row) {
+        final Map<String, Double> generator = new TreeMap<>();
+        for (final String column : TimelineLog.generatorColumns()) {
+            if (row.columns().contains(column) && !row.text(column).isEmpty()) {
+                generator.put(column, Double.valueOf(row.text(column)));
+            }
+        }
+        return new TimelineRow(
+                LoadProgress.Phase.valueOf(row.text("phase").toUpperCase(Locale.ROOT)),
+                row.whole("offered"),
+                row.whole("sent"),
+                Integer.parseInt(row.text("in_flight")),
+                Boolean.parseBoolean(row.text("at_cap")),
+                generator);
+    }
 
     /** Of other generators, in the same second. */
     TimelineRow plus(final TimelineRow other) {

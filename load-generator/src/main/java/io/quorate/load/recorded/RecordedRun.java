@@ -1,13 +1,15 @@
 package io.quorate.load.recorded;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import io.quorate.load.file.JsonFile;
+import io.quorate.load.file.Lines;
 import io.quorate.load.record.Histograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,9 +18,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A run read from its folder: {@code run.json} and {@code hist.hlog}.
+ * A run read from its folder: {@code run.json} and {@code hist.hlog} at once, and the other files on demand.
  *
  * <p><b>Threads.</b> Any, as long as nobody changes what {@link #json} gives. <b>Units.</b> Nanoseconds in histograms.
  *
@@ -30,6 +33,7 @@ public final class RecordedRun {
     private static final String SCHEMA = "quorate-run/1";
     private static final String JSON = "run.json";
     private static final String LOG = "hist.hlog";
+    private static final String TIMELINE = "timeline.csv";
     private static final long INTERVAL_MS = 1_000;
     private static final long LONGEST_RUN_S = 10_000_000;
 
@@ -58,7 +62,8 @@ public final class RecordedRun {
             throw new IOException("there is no run in " + folder + ", because it has no " + JSON
                     + ": use a folder that 'quorate run' wrote");
         }
-        final JsonObject json = json(folder.resolve(JSON));
+        final JsonObject json = readJson(folder);
+        requireSchema(folder.resolve(JSON), Members.text(json, "schema"));
         final Path log = folder.resolve(LOG);
         if (!Files.isRegularFile(log)) {
             throw new IOException("the run in " + folder + " has lost its " + LOG + ", and cannot be read without it");
@@ -69,22 +74,24 @@ public final class RecordedRun {
         return new RecordedRun(folder, json, intervals);
     }
 
-    private static JsonObject json(final Path file) throws IOException {
-        final JsonElement json;
+    /** Reads {@code run.json} alone, and checks only that it is JSON. It is empty unless it is an object. */
+    public static JsonObject readJson(final Path folder) throws IOException {
+        final Path file = folder.resolve(JSON);
         try {
-            json = JsonFile.read(file);
+            return JsonFile.read(file) instanceof JsonObject json ? json : new JsonObject();
         } catch (final JsonParseException e) {
             throw new IOException(file + " is not JSON: it is damaged, or another program wrote it", e);
         }
-        final JsonElement schema = json.isJsonObject() ? json.getAsJsonObject().get("schema") : null;
-        if (schema == null || !schema.isJsonPrimitive()) {
+    }
+
+    private static void requireSchema(final Path file, final String schema) throws IOException {
+        if (schema.isEmpty()) {
             throw new IOException(file + " has no schema, so 'quorate run' did not write it");
         }
-        if (!schema.getAsString().equals(SCHEMA)) {
-            throw new IOException(file + " has schema " + schema.getAsString()
-                    + ", but this version of quorate reads only " + SCHEMA + ": use the version that wrote it");
+        if (!schema.equals(SCHEMA)) {
+            throw new IOException(file + " has schema " + schema + ", but this version of quorate reads only " + SCHEMA
+                    + ": use the version that wrote it");
         }
-        return json.getAsJsonObject();
     }
 
     /**
@@ -136,8 +143,55 @@ public final class RecordedRun {
 
     /** {@return whether the run has ended by itself or was stopped; false if it was killed or is still running} */
     public boolean isComplete() {
-        final JsonElement state = json.get("state");
-        return state != null && state.isJsonPrimitive() && !state.getAsString().equals("running");
+        return !state().isEmpty() && !state().equals("running");
+    }
+
+    /** {@return running, interrupted or finished; empty if the run does not say} */
+    public String state() {
+        return Members.text(json, "state");
+    }
+
+    /** {@return the options of the run by name; read only} */
+    public JsonObject config() {
+        return Members.object(json, "config");
+    }
+
+    /** {@return when the warm-up began; null if the run has no readable time} */
+    public @Nullable Instant startedAt() {
+        try {
+            return Instant.parse(Members.text(json, "startedAt"));
+        } catch (final DateTimeException e) {
+            return null;
+        }
+    }
+
+    /** {@return the summary of an operation type, such as get; empty if the run had none, or was killed} */
+    public JsonObject summaryOf(final String type) {
+        return Members.objects(json, "operations").stream()
+                .filter(operation -> Members.text(operation, "type").equals(type))
+                .findFirst()
+                .orElseGet(JsonObject::new);
+    }
+
+    /** Reads the timeline, without a last row that was cut off. It is empty if the file is missing. */
+    public RecordedTimeline timeline() throws IOException {
+        return RecordedTimeline.parse(lines(TIMELINE, true));
+    }
+
+    /** Reads a text file of the folder. A missing one has no lines. */
+    public List<String> lines(final String name) throws IOException {
+        return lines(name, false);
+    }
+
+    private List<String> lines(final String name, final boolean onlyWhole) throws IOException {
+        final Path file = folder.resolve(name);
+        if (!Files.isRegularFile(file)) {
+            return List.of();
+        }
+        try (Lines in = Lines.ofRun(file)) {
+            final List<String> lines = in.rest();
+            return onlyWhole && !in.isEnded() && !lines.isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
+        }
     }
 
     /** {@return the tags with recorded times} */

@@ -156,6 +156,18 @@ class RecordedRunTest {
         assertProblem("run.json is not JSON", folder);
     }
 
+    @Test
+    void shouldLeaveOutTheLastRowOfTheTimelineWhenItWasCutOff() throws IOException {
+        final RecordedRun run = RecordedRun.read(new RecordedFolders().write(temp.resolve("cut"), List.of(), 1));
+        Files.writeString(run.folder().resolve("timeline.csv"), "elapsed_s,sent\r\n1.5, 1000\r\n2.5,10");
+
+        final List<RecordedTimeline.Row> rows = run.timeline().rows();
+
+        assertEquals(1, rows.size());
+        assertEquals(1.5, rows.get(0).number("elapsed_s"));
+        assertEquals(1_000, rows.get(0).whole("sent"));
+    }
+
     private static void assertProblem(final String message, final Path folder) {
         final IOException error = assertThrows(IOException.class, () -> RecordedRun.read(folder));
         assertTrue(String.valueOf(error.getMessage()).contains(message), error.getMessage());

@@ -2,11 +2,10 @@ package io.quorate.load.cli.report;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
-import io.quorate.load.file.JsonFile;
 import io.quorate.load.recorded.FileDigest;
+import io.quorate.load.recorded.RecordedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,18 +35,14 @@ final class SavedRun {
     static SavedRun read(final CommandSpec spec, final Path folder) {
         final Path file = folder.resolve(JSON);
         try {
-            final JsonElement root = JsonFile.read(file);
-            final JsonElement config =
-                    root.isJsonObject() ? root.getAsJsonObject().get("config") : null;
-            if (config == null || !config.isJsonObject()) {
+            final JsonObject root = RecordedRun.readJson(folder);
+            if (!(root.get("config") instanceof JsonObject config)) {
                 throw new UsageError(spec, file + " does not describe a run: it has no member config");
             }
-            FileDigest.requireUnchanged(folder, root.getAsJsonObject());
-            return new SavedRun(folder, config.getAsJsonObject());
+            FileDigest.requireUnchanged(folder, root);
+            return new SavedRun(folder, config);
         } catch (final IOException e) {
             throw new UsageError(spec, folder + " cannot be used as the run folder: " + FileErrors.of(e), e);
-        } catch (final JsonParseException e) {
-            throw new UsageError(spec, file + " is not JSON: " + e.getMessage(), e);
         }
     }
 

@@ -7,38 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads optional members of JSON objects; a member of an unexpected type counts as missing. */
-final class Members {
+/** Formats members of JSON objects for people. */
+final class MemberText {
 
-    private Members() {}
+    private MemberText() {}
 
-    static @Nullable JsonObject object(final @Nullable JsonObject parent, final String name) {
-        final JsonElement member = parent == null ? null : parent.get(name);
-        return member != null && member.isJsonObject() ? member.getAsJsonObject() : null;
-    }
-
-    static JsonArray array(final @Nullable JsonObject parent, final String name) {
-        final JsonElement member = parent == null ? null : parent.get(name);
-        return member != null && member.isJsonArray() ? member.getAsJsonArray() : new JsonArray();
-    }
-
-    static List<JsonObject> objects(final @Nullable JsonObject parent, final String name) {
-        final List<JsonObject> objects = new ArrayList<>();
-        for (final JsonElement item : array(parent, name)) {
-            if (item.isJsonObject()) {
-                objects.add(item.getAsJsonObject());
-            }
-        }
-        return objects;
-    }
-
-    static @Nullable String text(final @Nullable JsonObject parent, final String name) {
-        final JsonElement member = parent == null ? null : parent.get(name);
+    static @Nullable String of(final JsonObject parent, final String name) {
+        final JsonElement member = parent.get(name);
         return member == null ? null : text(member);
     }
 
     /** Formats a value as text: numbers as written, and the items of lists and objects separated by commas. */
-    static @Nullable String text(final JsonElement value) {
+    private static @Nullable String text(final JsonElement value) {
         if (value.isJsonNull()) {
             return null;
         }
@@ -57,15 +37,6 @@ final class Members {
         final List<String> members = new ArrayList<>();
         value.getAsJsonObject().asMap().forEach((name, member) -> members.add(name + " " + text(member)));
         return String.join(", ", members);
-    }
-
-    static @Nullable Number number(final @Nullable JsonObject parent, final String name) {
-        final JsonElement member = parent == null ? null : parent.get(name);
-        return member != null
-                        && member.isJsonPrimitive()
-                        && member.getAsJsonPrimitive().isNumber()
-                ? member.getAsNumber()
-                : null;
     }
 
     private static boolean isEmpty(final JsonElement value) {

@@ -4,15 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.gson.JsonObject;
+import io.quorate.load.recorded.RecordedTimeline;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TimelineFileTest {
+class TimelineChartTest {
 
     @Test
     void shouldReadColumnsByTheirNames() {
-        final JsonObject timeline = TimelineFile.read(List.of(
+        final JsonObject timeline = chartOf(List.of(
                 "phase,elapsed_s,queue,offered,get_rt_p99_ms,epoch_ms,cpu_share",
                 "warmup,1,0,10,1.5,1,0.25",
                 "load,2,3,12,1.5,2,"));
@@ -26,8 +27,8 @@ class TimelineFileTest {
 
     @Test
     void shouldLeaveOutWhatCannotBeRead() {
-        final JsonObject timeline = TimelineFile.read(
-                List.of("elapsed_s,queue", "1,2", "", "three,4", "2,NaN", "3,Infinity", "4", "5,6,7"));
+        final JsonObject timeline =
+                chartOf(List.of("elapsed_s,queue", "1,2", "", "three,4", "2,NaN", "3,Infinity", "4", "5,6,7"));
 
         assertEquals("[1.0,2.0,3.0,4.0,5.0]", timeline.get("elapsed").toString());
         assertEquals(
@@ -40,7 +41,7 @@ class TimelineFileTest {
         for (int second = 1; second <= 1_199; second++) {
             lines.add(second + ",10," + second % 2);
         }
-        final JsonObject timeline = TimelineFile.read(lines);
+        final JsonObject timeline = chartOf(lines);
 
         assertEquals(600, timeline.getAsJsonArray("elapsed").size());
         assertEquals(2, timeline.getAsJsonArray("elapsed").get(0).getAsInt());
@@ -52,9 +53,13 @@ class TimelineFileTest {
 
     @Test
     void shouldBeEmptyWhenThereIsNoFile() {
-        final JsonObject timeline = TimelineFile.read(List.of());
+        final JsonObject timeline = chartOf(List.of());
 
         assertEquals(0, timeline.getAsJsonArray("elapsed").size());
         assertFalse(timeline.getAsJsonObject("columns").has("offered"));
+    }
+
+    private static JsonObject chartOf(final List<String> lines) {
+        return TimelineChart.of(RecordedTimeline.parse(lines));
     }
 }
