@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ final class ClassArchive {
         try (FileChannel lock =
                 FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             assertTrue(
-                    Program.eventually(PATIENCE_S, () -> assertDoesNotThrow(() -> lock.tryLock() != null)),
+                    Poll.withinSeconds(PATIENCE_S, () -> assertDoesNotThrow(() -> lock.tryLock() != null)),
                     "another test holds the lock in " + folder);
             if (!Files.exists(archive)
                     || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(jar)) < 0) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.load.Json;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.Signals;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.io.IOException;
@@ -189,7 +190,7 @@ class ExitCodesTest {
 
     private static void interrupt(final Path started) {
         try {
-            if (Program.eventually(PATIENCE_S, () -> size(started) > 0)) {
+            if (Poll.withinSeconds(PATIENCE_S, () -> size(started) > 0)) {
                 Program.signal(ProcessHandle.current().pid(), Signals.TERMINATE);
             }
         } catch (final IOException e) {

@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.testkit.internal.Jvm;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,29 +45,10 @@ class LocaleTest {
     }
 
     private Cli.Result run(final Path folder, final String... args) throws IOException, InterruptedException {
-        final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Quorate.class.getName()));
-        command.addAll(List.of(args));
-        final Path out = temp.resolve("out");
-        final Path err = temp.resolve("err");
-        final ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
-        builder.environment().put("LC_ALL", "C");
-        final Process process = builder.start();
-        try {
-            assertTrue(process.waitFor(60, TimeUnit.SECONDS), "still runs");
-        } finally {
-            process.destroyForcibly();
-        }
-        return new Cli.Result(
-                process.exitValue(),
-                Files.readString(out, StandardCharsets.UTF_8),
-                Files.readString(err, StandardCharsets.UTF_8));
+        final ProcessBuilder program = new ProcessBuilder(Jvm.command(List.of(Jvm.SHORT_LIVED), Quorate.class, args))
+                .directory(folder.toFile());
+        program.environment().put("LC_ALL", "C");
+        final Jvm.Result result = Jvm.run(program, temp, Duration.ofMinutes(1));
+        return new Cli.Result(result.exitCode(), result.out(), result.err());
     }
 }

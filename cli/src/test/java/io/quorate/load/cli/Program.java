@@ -2,6 +2,8 @@ package io.quorate.load.cli;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.testkit.internal.Jvm;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,11 +12,9 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
@@ -26,6 +26,9 @@ public final class Program implements AutoCloseable {
     private static final long LONG_S = 120;
     private static final int SIGINT = 2;
     private static final int FIRST_JDK_THAT_WARNS_OF_UNSAFE = 23;
+    private static final List<String> QUIET = Runtime.version().feature() >= FIRST_JDK_THAT_WARNS_OF_UNSAFE
+            ? List.of("--sun-misc-unsafe-memory-access=allow")
+            : List.of();
 
     private final Process process;
     private final Path out;
@@ -57,7 +60,7 @@ public final class Program implements AutoCloseable {
         final List<String> command = java();
         command.add(jvmOption);
         // Most of these programs end within a second, which the better of the two compilers would use for itself.
-        command.add("-XX:TieredStopAtLevel=1");
+        command.add(Jvm.SHORT_LIVED);
         command.add("-jar");
         command.add(System.getProperty("quorate.jar"));
         command.addAll(List.of(args));
@@ -75,7 +78,7 @@ public final class Program implements AutoCloseable {
             return start(folder, args);
         }
         final List<String> command = java();
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
+        command.addAll(List.of(Jvm.SHORT_LIVED, "-jar", jar.toString()));
         command.addAll(List.of(args));
         return start(folder, args[0], command, Map.of());
     }
@@ -103,22 +106,13 @@ public final class Program implements AutoCloseable {
             final Class<?> program,
             final String... args)
             throws IOException {
-        final List<String> command = java();
-        command.add(jvmOption);
-        command.add("-cp");
-        command.add(System.getProperty("java.class.path"));
-        command.add(program.getName());
-        command.addAll(List.of(args));
+        final List<String> command = Jvm.command(QUIET, program, args);
+        command.add(1, jvmOption);
         return start(folder, program.getSimpleName(), command, environment);
     }
 
     private static List<String> java() {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        if (Runtime.version().feature() >= FIRST_JDK_THAT_WARNS_OF_UNSAFE) {
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
-        return command;
+        return Jvm.command(QUIET.toArray(String[]::new));
     }
 
     /** Any command line. */
@@ -184,7 +178,7 @@ public final class Program implements AutoCloseable {
     private Matcher await(final Path file, final String pattern, final long limitS) throws InterruptedException {
         final Matcher[] found = new Matcher[1];
         final Pattern compiled = Pattern.compile(pattern);
-        final boolean isThere = eventually(limitS, () -> {
+        final boolean isThere = Poll.withinSeconds(limitS, () -> {
             found[0] = compiled.matcher(readable(file));
             return found[0].find() || !process.isAlive();
         });
@@ -276,18 +270,6 @@ public final class Program implements AutoCloseable {
 
     public static boolean isAlive(final long pid) {
         return ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
-    }
-
-    /** Waits for a condition; false if it does not come true in time. */
-    public static boolean eventually(final long limitS, final BooleanSupplier condition) throws InterruptedException {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(limitS)) {
-                return false;
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
-        return true;
     }
 
     private static String readable(final Path file) {

@@ -1,7 +1,6 @@
 package io.quorate.etcd;
 
 import static io.quorate.etcd.EtcdCalls.LIMIT;
-import static io.quorate.etcd.EtcdCalls.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.quorate.internal.net.Hosts;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,7 +49,7 @@ class EtcdAddressesTest {
         final InetAddress current = address("127.0.0.1");
         final Hosts hosts = new Hosts(name -> List.of(name.equals("member_1") ? old : current));
         try (EtcdClient client = client("member_1:" + serve("127.0.0.1"), hosts)) {
-            await("not found", () -> {
+            Poll.until("the member is found", () -> {
                 try {
                     client.connect(LIMIT);
                     return true;

@@ -1,17 +1,13 @@
 package io.quorate.etcd;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.google.protobuf.ByteString;
 import io.quorate.etcd.rpc.KVGrpc;
 import io.quorate.etcd.rpc.PutRequest;
 import io.quorate.etcd.rpc.PutResponse;
 import io.quorate.etcd.rpc.RangeRequest;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** What the tests do with a client, all with one key. */
 final class EtcdCalls {
@@ -63,14 +59,6 @@ final class EtcdCalls {
             }
         });
         return end.get(2 * LIMIT.toSeconds(), TimeUnit.SECONDS);
-    }
-
-    static void await(final String what, final Callable<Boolean> condition) throws Exception {
-        final long startNs = System.nanoTime();
-        while (!condition.call()) {
-            assertTrue(System.nanoTime() - startNs < LIMIT.toNanos(), what);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
     }
 
     private static PutRequest putOf(final String value) {

@@ -2,7 +2,6 @@ package io.quorate.etcd;
 
 import static io.quorate.etcd.EtcdCalls.LIMIT;
 import static io.quorate.etcd.EtcdCalls.OK;
-import static io.quorate.etcd.EtcdCalls.await;
 import static io.quorate.etcd.EtcdCalls.connect;
 import static io.quorate.etcd.EtcdCalls.get;
 import static io.quorate.etcd.EtcdCalls.put;
@@ -16,6 +15,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.etcd.rpc.KVGrpc;
 import io.quorate.etcd.rpc.RangeRequest;
 import io.quorate.internal.net.Hosts;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class EtcdLoginTest {
 
             EtcdServers.requirePassword(address, PASSWORD);
             assertEquals("first", get(client));
-            await("no login", () -> send(load, LIMIT).equals(OK));
+            Poll.until("it logs in", () -> send(load, LIMIT).equals(OK));
 
             final String token = EtcdServers.call(
                             address, "auth/authenticate", "{\"name\":\"root\",\"password\":\"" + PASSWORD + "\"}", "")
@@ -65,7 +65,7 @@ class EtcdLoginTest {
 
             Files.writeString(file, "n3w\n");
             assertEquals("sent", get(client));
-            await("no new login", () -> send(load, LIMIT).equals(OK));
+            Poll.until("it logs in again", () -> send(load, LIMIT).equals(OK));
         }
     }
 
@@ -85,7 +85,7 @@ class EtcdLoginTest {
                 servers.restart();
                 EtcdServers.requirePassword(address, PASSWORD);
 
-                await("not connected", () -> {
+                Poll.until("it connects", () -> {
                     try {
                         return put(client, "new") > 0;
                     } catch (final EtcdException e) {
@@ -114,7 +114,8 @@ class EtcdLoginTest {
                 final long lifeMs = Jwt.lifeMs(first, System.currentTimeMillis());
                 assertTrue(lifeMs <= TimeUnit.SECONDS.toMillis(5), lifeMs + " ms");
 
-                await("no new token", () -> !first.equals(login.token().text()));
+                Poll.until(
+                        "it has a new token", () -> !first.equals(login.token().text()));
             } finally {
                 members.close();
                 login.close();

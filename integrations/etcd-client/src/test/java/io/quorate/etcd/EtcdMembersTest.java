@@ -2,7 +2,6 @@ package io.quorate.etcd;
 
 import static io.quorate.etcd.EtcdCalls.LIMIT;
 import static io.quorate.etcd.EtcdCalls.OK;
-import static io.quorate.etcd.EtcdCalls.await;
 import static io.quorate.etcd.EtcdCalls.connect;
 import static io.quorate.etcd.EtcdCalls.get;
 import static io.quorate.etcd.EtcdCalls.put;
@@ -12,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ class EtcdMembersTest {
                     EtcdClient load = connect(both)) {
                 put(alone, "before");
                 pair.member(1).kill();
-                await("it still has a leader", () -> send(alone, Duration.ofMillis(200))
+                Poll.until("it has no leader", () -> send(alone, Duration.ofMillis(200))
                         .endsWith("no leader"));
 
                 put(writer, "after");
@@ -67,8 +67,8 @@ class EtcdMembersTest {
 
                 pair.member(1).restart();
                 put(alone, "untouched");
-                await(
-                        "it stays avoided",
+                Poll.until(
+                        "the member is used again",
                         () -> send(load, LIMIT).equals(OK) && get(alone).equals("sent"));
             }
         }

@@ -2,6 +2,7 @@ package io.quorate.redis;
 
 import io.netty.buffer.Unpooled;
 import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.RedisServers;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Assumptions;
  */
 public final class TestRedis implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int TRIES = 5;
     private static final int MAX_REPLY_BYTES = 64 << 20;
 
@@ -100,13 +99,7 @@ public final class TestRedis implements AutoCloseable {
 
     /** It takes connections before it has read its files. */
     private void awaitAnswer() {
-        final long startNs = System.nanoTime();
-        while (run("PING").startsWith("LOADING")) {
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
-                throw new IllegalStateException("redis-server is still reading its files");
-            }
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        Poll.until("redis-server has read its files", () -> !run("PING").startsWith("LOADING"));
     }
 
     /** {@return the TCP port} */

@@ -23,6 +23,7 @@ import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeStartException.Step;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
@@ -40,7 +41,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -152,16 +152,13 @@ class NodeServerTest {
     }
 
     private static void awaitRecords(final NodeServer node, final int count) {
-        final long startNs = System.nanoTime();
-        while (true) {
-            final List<byte[]> names = new ArrayList<>();
+        final List<byte[]> names = new ArrayList<>();
+        final boolean isReached = Poll.within(LONG.multipliedBy(2), () -> {
+            names.clear();
             node.node().scan(new byte[0], new byte[0], 10, false, (name, entry) -> names.add(name));
-            if (names.size() == count) {
-                return;
-            }
-            assertTrue(System.nanoTime() - startNs < 2 * LONG.toNanos(), names.size() + " records");
-            LockSupport.parkNanos(1_000_000);
-        }
+            return names.size() == count;
+        });
+        assertTrue(isReached, names.size() + " records");
     }
 
     @Test

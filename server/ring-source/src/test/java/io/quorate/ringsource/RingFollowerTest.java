@@ -11,6 +11,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingState;
 import io.quorate.testkit.FakeEnv;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -133,10 +134,8 @@ class RingFollowerTest {
     }
 
     private static void awaitEpoch(final StorageNode node, final long epoch) throws InterruptedException {
-        final long startNs = System.nanoTime();
-        while (node.ringState().epoch() != epoch) {
-            assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(LIMIT_S), "still " + node.ringState());
-            TimeUnit.MILLISECONDS.sleep(2);
-        }
+        Poll.until(
+                () -> "the epoch is " + epoch + ": " + node.ringState(),
+                () -> node.ringState().epoch() == epoch);
     }
 }

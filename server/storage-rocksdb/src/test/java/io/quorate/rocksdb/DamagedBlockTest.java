@@ -12,6 +12,7 @@ import io.quorate.node.RingPlace;
 import io.quorate.node.StoreReader;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,9 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,20 +100,12 @@ class DamagedBlockTest {
         return Stores.CONFIG.placement().hash().hash(key, 0, key.length);
     }
 
-    private static void await(final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadlineNs, "not within a minute");
-            LockSupport.parkNanos(1_000_000);
-        }
-    }
-
     @Test
     void shouldKeepTakingWritesWhenItHasMetDamageAtItsStart() throws Exception {
         flipTheMiddle();
         for (int start = 0; start < 2; start++) {
             try (Stores store = Stores.open(data)) {
-                await(new DamageMark(data)::isSet);
+                Poll.until("the damage is marked", new DamageMark(data)::isSet);
 
                 assertEquals(LARGE_WRITES, writeMuch(store, outerKeys(), 10 + start * 1_000L));
 
@@ -129,9 +119,9 @@ class DamagedBlockTest {
     void shouldKeepRunningAfterOneMoreStartWhenACompactionMeetsTheDamageFirst() throws Exception {
         final Path restarted = temp.resolve("restarted");
         try (Stores store = Stores.open(data)) {
-            await(() -> store.engine.hashTree() != null);
+            Poll.until("the tree is built", () -> store.engine.hashTree() != null);
             // RocksDB rewrites the file when the tree's snapshot ends. Damage to the old one might never be met.
-            await(() -> !Files.exists(sorted));
+            Poll.until("the file is rewritten", () -> !Files.exists(sorted));
             sorted = Stores.newest(data, ".sst");
             flipTheMiddle();
 
@@ -161,15 +151,15 @@ class DamagedBlockTest {
     void shouldCompactAgainWhenTheDamageIsGone() throws Exception {
         flipTheMiddle();
         try (Stores store = Stores.open(data)) {
-            await(new DamageMark(data)::isSet);
+            Poll.until("the damage is marked", new DamageMark(data)::isSet);
             assertNull(store.engine.hashTree());
         }
         flipTheMiddle();
 
         try (Stores store = Stores.open(data)) {
-            await(() -> !new DamageMark(data).isSet());
+            Poll.until("the mark is gone", () -> !new DamageMark(data).isSet());
             writeMuch(store, outerKeys(), 10);
-            await(() -> !Files.exists(sorted));
+            Poll.until("the file is rewritten", () -> !Files.exists(sorted));
         }
     }
 

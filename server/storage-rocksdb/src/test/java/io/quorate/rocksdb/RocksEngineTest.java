@@ -11,6 +11,7 @@ import io.quorate.node.StoreRefusedException;
 import io.quorate.node.SyncMode;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.math.BigInteger;
@@ -22,8 +23,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,7 +112,7 @@ class RocksEngineTest {
                         Integer.MAX_VALUE,
                         false,
                         scanned.adder(Stores.CONFIG.placement().hash()));
-                await(() -> store.engine.hashTree() != null);
+                Poll.until("the tree is built", () -> store.engine.hashTree() != null);
 
                 assertNotEquals(0, scanned.root());
                 assertEquals(
@@ -141,7 +140,7 @@ class RocksEngineTest {
             }
         }
         try (Stores store = Stores.open(data)) {
-            await(() -> store.engine.usedBytes() < fullBytes / 10);
+            Poll.until("the space is free", () -> store.engine.usedBytes() < fullBytes / 10);
             assertEquals(1, store.engine.entryCount());
         }
     }
@@ -154,13 +153,5 @@ class RocksEngineTest {
         }
         Stores.contentOf(data)
                 .forEach((name, content) -> assertTrue(!name.endsWith(".log") || content.isEmpty(), name));
-    }
-
-    private static void await(final BooleanSupplier condition) {
-        final long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - endNs < 0, "the store's upkeep does not get there");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
     }
 }

@@ -2,13 +2,13 @@ package io.quorate.transport.direct;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.RecordingListener;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
@@ -17,9 +17,6 @@ import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** One connection of a transport of its own, and what it has been told. */
@@ -58,18 +55,9 @@ final class Caller implements AutoCloseable {
         return TestRequest.store(key.getBytes(StandardCharsets.US_ASCII), value, new Version(timestamp, 1));
     }
 
-    /** Waits for what nothing announces. */
-    static void until(final String what, final BooleanSupplier condition) {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - startNs < PATIENCE_NS, () -> "waited in vain until " + what);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
-    }
-
     Caller dial() {
         connection.connect();
-        until("a state is told", () -> !listener.states().isEmpty());
+        Poll.until("a state is told", () -> !listener.states().isEmpty());
         assertEquals(List.of(ReplicaListener.CONNECTED), listener.states(), listener.details()::toString);
         return this;
     }

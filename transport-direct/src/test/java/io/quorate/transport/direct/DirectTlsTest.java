@@ -10,6 +10,7 @@ import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.contract.NodeBehaviour;
 import io.quorate.testkit.contract.ReplicaHarness;
 import io.quorate.testkit.contract.ReplicaTransportContract;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.IdleStrategy;
@@ -146,7 +147,7 @@ class DirectTlsTest extends ReplicaTransportContract {
                         .dial()) {
             node.engine.behave(NodeBehaviour.SILENT);
             final long held = caller.post(Caller.read("k"));
-            Caller.until("there is a second connection", () -> node.server.connectionCount() > 1);
+            Poll.until("there is a second connection", () -> node.server.connectionCount() > 1);
             node.engine.behave(NodeBehaviour.NORMAL);
             caller.reply(held);
             final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
@@ -154,7 +155,7 @@ class DirectTlsTest extends ReplicaTransportContract {
                 caller.ask(Caller.store("k", new byte[i % 8 == 0 ? 100_000 : 1], i));
             }
 
-            Caller.until("the old connections are closed", () -> node.server.connectionCount() == 1);
+            Poll.until("the old connections are closed", () -> node.server.connectionCount() == 1);
             assertEquals(List.of(ReplicaListener.CONNECTED), caller.listener.states());
         }
     }
@@ -178,7 +179,7 @@ class DirectTlsTest extends ReplicaTransportContract {
             caller.assertFails(caller.post(store), ReplicaListener.REFUSED, ReplicaListener.CODE_PERMISSION_DENIED);
 
             Files.writeString(token, TOKEN + "2");
-            Caller.until(
+            Poll.until(
                     "the new token counts",
                     () -> caller.await(caller.post(store)).reply() != null);
         }
@@ -193,7 +194,7 @@ class DirectTlsTest extends ReplicaTransportContract {
                 Caller caller = new Caller(node.address(), options -> options.tls(client(user)))) {
             assertTrue(client.store(node.server.port(), "before"));
             Files.write(trusted, Files.readAllBytes(ca));
-            Caller.until("the node trusts the other authority", () -> {
+            Poll.until("the node trusts the other authority", () -> {
                 caller.connection.connect();
                 return caller.listener.pollState(ReplicaListener.CONNECTED, TimeUnit.MILLISECONDS.toNanos(200));
             });

@@ -9,6 +9,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.contract.NodeBehaviour;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
@@ -143,7 +144,7 @@ class RealNodeTest {
                         ReplicaListener.CODE_OVERLOADED);
                 caller.ask(Caller.read("small"));
             }
-            Caller.until(
+            Poll.until(
                     "the memory is free",
                     () -> caller.await(caller.post(Caller.read("large"))).reply() != null);
         }
@@ -162,7 +163,7 @@ class RealNodeTest {
                     Packets.LARGE,
                     Packets.allocate(Packets.LARGE_BYTES).putInt(MIB).array());
 
-            Caller.until("both are closed", () -> {
+            Poll.until("both are closed", () -> {
                 for (final RawPeer client : List.of(reader, writer)) {
                     try {
                         client.write(Packets.PONG, new byte[0]);
@@ -205,7 +206,7 @@ class RealNodeTest {
                 Caller caller = new Caller(node.address()).dial()) {
             node.engine.behave(NodeBehaviour.SILENT);
             final long id = caller.post(Caller.store("k", new byte[1], 1));
-            Caller.until("the node has the request", () -> node.engine.heldCount() == 1);
+            Poll.until("the node has the request", () -> node.engine.heldCount() == 1);
 
             final CompletableFuture<Boolean> stopped =
                     CompletableFuture.supplyAsync(() -> node.server.stop(Caller.PATIENCE));

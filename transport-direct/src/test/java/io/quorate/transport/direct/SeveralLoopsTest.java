@@ -16,6 +16,7 @@ import io.quorate.metrics.Gauges;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.RecordingListener;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -69,7 +70,7 @@ class SeveralLoopsTest {
                 caller.awaitDisconnected();
                 nodes.restart(node);
                 caller.connection.connect();
-                Caller.until("it is connected", () -> caller.connection.capabilities() != 0);
+                Poll.until("it is connected", () -> caller.connection.capabilities() != 0);
 
                 awaitOwnConnections(transport, caller);
                 assertEquals(
@@ -102,7 +103,7 @@ class SeveralLoopsTest {
             listener.awaitState(ReplicaListener.CONNECTED, Caller.PATIENCE_NS);
 
             for (final boolean isConnected : new boolean[] {true, false}) {
-                Caller.until("the stranger is " + (isConnected ? "dialled" : "dropped"), () -> {
+                Poll.until("the stranger is " + (isConnected ? "dialled" : "dropped"), () -> {
                     assertFalse(isAnsweredOn(loops.get(1), connection, listener));
                     return (secondary.join().capabilities() != 0) == isConnected;
                 });
@@ -144,7 +145,7 @@ class SeveralLoopsTest {
 
     private static void awaitOwnConnections(final Transport transport, final Caller caller) {
         for (final LentLoop loop : LentLoop.of(transport)) {
-            Caller.until("the loop gets its own answers", () -> isAnsweredOn(loop, caller.connection, caller.listener));
+            Poll.until("the loop gets its own answers", () -> isAnsweredOn(loop, caller.connection, caller.listener));
         }
     }
 
@@ -201,17 +202,17 @@ class SeveralLoopsTest {
 
         void awaitProgress() {
             final long wanted = successes.get() + 50 * CHAINS;
-            Caller.until("gets succeed", () -> successes.get() >= wanted || !errors.isEmpty());
+            Poll.until("gets succeed", () -> successes.get() >= wanted || !errors.isEmpty());
             assertEquals(List.of(), errors);
         }
 
         @Override
         public void close() {
             client.close(Duration.ZERO);
-            Caller.until("every chain has ended once", () -> errors.size() == CHAINS);
+            Poll.until("every chain has ended once", () -> errors.size() == CHAINS);
             errors.forEach(error -> assertInstanceOf(ClientClosedException.class, error));
             final Gauges gauges = client.metrics().gauges();
-            Caller.until("nothing is in flight", () -> gauges.inFlight() + gauges.lingering() == 0);
+            Poll.until("nothing is in flight", () -> gauges.inFlight() + gauges.lingering() == 0);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.transport.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaListener;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,7 +108,7 @@ class BlackHoleTest {
 
             hole.swallows = true;
 
-            Waiting.until("it is closed", () -> node.server().connectionCount() == 0);
+            Poll.until("it is closed", () -> node.server().connectionCount() == 0);
         }
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.QuorateClient;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.RecordingListener;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import java.io.DataInputStream;
@@ -219,10 +220,7 @@ class DialFailureTest {
             assertEquals(List.of(ReplicaListener.DISCONNECTED), wire.listener().states());
 
             wire.connection().connect();
-            while (server.acceptedCount() < 2) {
-                assertTrue(System.nanoTime() - startNs < Wire.PATIENCE_NS, "no second dial");
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-            }
+            Poll.until("it dials again", () -> server.acceptedCount() >= 2);
         }
     }
 

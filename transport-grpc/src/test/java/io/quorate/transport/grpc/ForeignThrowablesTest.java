@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.RecordingListener;
 import io.quorate.testkit.ThrowingListener;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.grpc.internal.client.channel.AddressLookup;
@@ -37,7 +38,7 @@ class ForeignThrowablesTest {
             }
 
             assertEquals(List.of(ReplicaListener.CONNECTED), told.states());
-            Waiting.until("nothing is in flight", () -> transport.inFlight() == 0);
+            Poll.until("nothing is in flight", () -> transport.inFlight() == 0);
         }
     }
 

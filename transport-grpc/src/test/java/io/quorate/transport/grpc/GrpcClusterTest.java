@@ -10,6 +10,7 @@ import io.quorate.engine.NodeStatus;
 import io.quorate.error.QuorumNotMetException;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.contract.ContractNodes;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ class GrpcClusterTest {
     }
 
     private void awaitConnected(final int count) {
-        Waiting.until(
+        Poll.until(
                 count + " nodes are connected",
                 () -> client.nodes().stream().filter(NodeStatus::connected).count() == count);
     }

@@ -12,6 +12,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.contract.NodeBehaviour;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.grpc.legacy.GetRequest;
 import io.quorate.transport.grpc.legacy.KVStoreGrpc;
@@ -121,7 +122,7 @@ class GrpcNodeServerTest {
             for (int i = 0; i < 2; i++) {
                 open.add(connect(node));
             }
-            Waiting.until("three connections are open", () -> node.server().connectionCount() == 3);
+            Poll.until("three connections are open", () -> node.server().connectionCount() == 3);
 
             for (int i = 0; i < 10; i++) {
                 try (Socket refused = connect(node)) {
@@ -133,7 +134,7 @@ class GrpcNodeServerTest {
             wire.ask(Wire.read("k"));
 
             open.get(0).close();
-            Waiting.until("one has gone", () -> node.server().connectionCount() == 2);
+            Poll.until("one has gone", () -> node.server().connectionCount() == 2);
             new Wire(transport, node.address()).dial().ask(Wire.read("k"));
             open.get(1).close();
         }
@@ -186,7 +187,7 @@ class GrpcNodeServerTest {
             for (int i = 0; i < 6; i++) {
                 sends.add(wire.post(Wire.read("k" + i), Wire.PATIENCE_NS));
             }
-            Waiting.until(
+            Poll.until(
                     "as many as may be under way have arrived",
                     () -> node.engine().heldCount() == 2);
 
@@ -248,7 +249,7 @@ class GrpcNodeServerTest {
             final Wire wire = new Wire(transport, node.address()).dial();
             node.engine().behave(NodeBehaviour.SILENT);
             final long waiting = wire.post(Wire.store("k", "v", 1), Wire.PATIENCE_NS);
-            Waiting.until("the store has arrived", () -> node.engine().lastRequest() != null);
+            Poll.until("the store has arrived", () -> node.engine().lastRequest() != null);
 
             final CompletableFuture<Boolean> stopping =
                     CompletableFuture.supplyAsync(() -> node.server().stop(Duration.ofSeconds(20)));
@@ -269,7 +270,7 @@ class GrpcNodeServerTest {
             final Wire wire = new Wire(transport, node.address()).dial();
             node.engine().behave(NodeBehaviour.SILENT);
             final long waiting = wire.post(Wire.store("k", "v", 1), Wire.PATIENCE_NS);
-            Waiting.until("the store has arrived", () -> node.engine().lastRequest() != null);
+            Poll.until("the store has arrived", () -> node.engine().lastRequest() != null);
             final long startNs = System.nanoTime();
 
             final boolean finished = node.server().stop(Duration.ofMillis(200));
@@ -291,7 +292,7 @@ class GrpcNodeServerTest {
         }
         node.close();
 
-        Waiting.until("all threads have ended", () -> Thread.getAllStackTraces().keySet().stream()
+        Poll.until("all threads have ended", () -> Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getName().startsWith("quorate-")));
     }
 }

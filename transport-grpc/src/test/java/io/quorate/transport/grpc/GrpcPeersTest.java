@@ -20,6 +20,7 @@ import io.quorate.node.SyncOptions;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.time.SystemEnv;
@@ -76,7 +77,7 @@ class GrpcPeersTest {
     @Test
     void shouldPullValuesLargerThanTheUsualLimitOfMessages() throws IOException {
         try (Member a = new Member(A, B, NOBODY, 0)) {
-            Waiting.until("the first node votes", () -> a.node.standing() == Standing.VOTES);
+            Poll.until("the first node votes", () -> a.node.standing() == Standing.VOTES);
             final ReplySink ignored = new ReplySink() {
                 @Override
                 public void onReply(final NodeReply reply) {}
@@ -93,7 +94,7 @@ class GrpcPeersTest {
             assertEquals(1, a.node.entryCount());
 
             try (Member b = new Member(B, A, "127.0.0.1:" + a.server.port(), SyncOptions.NEVER)) {
-                Waiting.until("the second node has its data", () -> b.node.standing() == Standing.VOTES);
+                Poll.until("the second node has its data", () -> b.node.standing() == Standing.VOTES);
                 assertEquals(1, b.node.entryCount());
             }
         }
@@ -103,7 +104,7 @@ class GrpcPeersTest {
     void shouldTellTheHealthServiceWhenANodeHasNoVote() throws IOException {
         try (Member waiting = new Member(A, B, NOBODY, SyncOptions.NEVER);
                 Member voting = new Member(A, B, NOBODY, 0)) {
-            Waiting.until("the node votes", () -> voteOf(voting) == ServingStatus.SERVING);
+            Poll.until("the node votes", () -> voteOf(voting) == ServingStatus.SERVING);
             assertEquals(ServingStatus.NOT_SERVING, voteOf(waiting));
         }
     }

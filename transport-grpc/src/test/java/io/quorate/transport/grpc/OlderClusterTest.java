@@ -12,6 +12,7 @@ import io.quorate.QuorateClientBuilder;
 import io.quorate.engine.NodeStatus;
 import io.quorate.error.UnsupportedException;
 import io.quorate.error.ValidationException;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.grpc.legacy.PutRequest;
 import io.quorate.version.Version;
 import java.time.Duration;
@@ -70,11 +71,11 @@ class OlderClusterTest {
 
     /** A client starts when one server answers; these tests count what reaches each of them. */
     private void awaitAllHold(final String key) {
-        Waiting.until("all three hold " + key, () -> servers.stream().allMatch(server -> server.stored(key) != null));
+        Poll.until("all three hold " + key, () -> servers.stream().allMatch(server -> server.stored(key) != null));
     }
 
     private void awaitAllConnected() {
-        Waiting.until(
+        Poll.until(
                 "all servers are connected",
                 () -> client.nodes().stream().filter(NodeStatus::connected).count() == NODES);
         assertTrue(client.nodes().stream().allMatch(NodeStatus::olderServer));
@@ -140,7 +141,7 @@ class OlderClusterTest {
         final OlderServer.Stored fresh = servers.get(0).stored("k");
         servers.get(2).plant("k", "stale", 5);
 
-        Waiting.until("the stale server has been repaired", () -> {
+        Poll.until("the stale server has been repaired", () -> {
             assertEquals("fresh", client.get("k").text());
             return fresh.equals(servers.get(2).stored("k"));
         });

@@ -13,6 +13,7 @@ import io.quorate.proto.kvstore.GetRequest;
 import io.quorate.proto.kvstore.GetResponse;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.testkit.contract.NodeBehaviour;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import java.io.IOException;
@@ -146,7 +147,7 @@ class QuietLibraryTest {
             }
             node.engine().behave(NodeBehaviour.NORMAL);
             wire.listener().awaitState(ReplicaListener.CLOSED, Wire.PATIENCE_NS);
-            Waiting.until("the connections are gone", () -> node.server().connectionCount() == 0);
+            Poll.until("the connections are gone", () -> node.server().connectionCount() == 0);
         }
     }
 
@@ -189,7 +190,7 @@ class QuietLibraryTest {
                     socket.getInputStream().readAllBytes();
                 }
             }
-            Waiting.until("the connections are gone", () -> node.server().connectionCount() == 0);
+            Poll.until("the connections are gone", () -> node.server().connectionCount() == 0);
         }
     }
 
@@ -217,13 +218,13 @@ class QuietLibraryTest {
                     new Metadata());
             call.sendMessage(GetRequest.newBuilder().setKey("k").build());
             call.halfClose();
-            Waiting.until("the answer begins", answered::get);
+            Poll.until("the answer begins", answered::get);
 
             call.cancel("nobody waits", null);
             channel.shutdown();
 
-            Waiting.until("the channel has ended", channel::isTerminated);
-            Waiting.until("only the other client is left", () -> node.server().connectionCount() == 1);
+            Poll.until("the channel has ended", channel::isTerminated);
+            Poll.until("only the other client is left", () -> node.server().connectionCount() == 1);
         }
     }
 }

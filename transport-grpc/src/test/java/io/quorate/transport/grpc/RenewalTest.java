@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.testkit.CallEnd;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.ReplicaListener;
@@ -64,7 +65,7 @@ class RenewalTest {
                 }
                 assertEquals(List.of(ReplicaListener.CONNECTED), wire.listener().states());
                 assertTrue(unsent <= REPLACEMENTS, unsent + " of " + sent + " requests were not sent");
-                Waiting.until("old connections are closed", () -> node.server().connectionCount() <= 2);
+                Poll.until("old connections are closed", () -> node.server().connectionCount() <= 2);
             }
         }
     }

@@ -6,6 +6,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.ReplyFrameWriter;
@@ -76,7 +77,7 @@ final class StagedStream {
 
     /** Waits for so many requests, in however many frames. */
     List<Sent> awaitRequests(final int count) {
-        Waiting.until(count + " requests have come", () -> requests().size() >= count);
+        Poll.until(count + " requests have come", () -> requests().size() >= count);
         return requests();
     }
 

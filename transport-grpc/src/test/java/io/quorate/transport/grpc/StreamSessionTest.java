@@ -12,6 +12,7 @@ import io.quorate.proto.kvstore.GetResponse;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
@@ -325,7 +326,7 @@ class StreamSessionTest {
             final String value = "v".repeat(30_000);
             wire.post(Wire.store("first", value, 1), Wire.PATIENCE_NS);
             wire.post(Wire.store("second", value, 1), Wire.PATIENCE_NS);
-            Waiting.until("it is known to be behind", () -> Insides.get(session, "behind")
+            Poll.until("it is known to be behind", () -> Insides.get(session, "behind")
                     .equals(true));
             final int fit = allowed / value.length();
             for (int i = 0; i < 2 * fit; i++) {
@@ -528,7 +529,7 @@ class StreamSessionTest {
 
         wire.connection().send(2, Wire.read("b"), deadlineNs);
         wire.connection().flush();
-        Waiting.until("the second waits for room", () -> Insides.get(Insides.get(session, "openCalls"), "held")
+        Poll.until("the second waits for room", () -> Insides.get(Insides.get(session, "openCalls"), "held")
                 .equals(true));
         refusals.set(1);
         stream.reply(first, FOUND);

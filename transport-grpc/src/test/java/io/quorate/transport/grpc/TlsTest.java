@@ -26,6 +26,8 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.serving.internal.limits.AddressLimits;
 import io.quorate.serving.internal.limits.ConnectionPace;
 import io.quorate.serving.internal.requests.ServerLoops;
+import io.quorate.testkit.internal.Jvm;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.ReplicaReply;
@@ -241,10 +243,10 @@ class TlsTest {
             Files.write(ca, Files.readAllBytes(ofUsers.certificate()));
             assertTrue(ca.toFile().setLastModified(System.currentTimeMillis() + 5_000));
 
-            Waiting.until("the old authority is out", () -> !isServed(contextOf(old, version), node));
+            Poll.until("the old authority is out", () -> !isServed(contextOf(old, version), node));
             assertFalse(isServed(resuming, node), "an old session still lets its client in");
             show(shown, users);
-            Waiting.until("the client shows its new certificate", () -> isServed(resuming, node));
+            Poll.until("the client shows its new certificate", () -> isServed(resuming, node));
         }
     }
 
@@ -324,9 +326,9 @@ class TlsTest {
                     })
                     .build();
             try {
-                Waiting.until("it is connected", () -> channel.getState(true) == ConnectivityState.READY);
+                Poll.until("it is connected", () -> channel.getState(true) == ConnectivityState.READY);
                 assertEquals(2, sockets.size());
-                Waiting.until("both sides drop empty flushes", () -> sockets.stream()
+                Poll.until("both sides drop empty flushes", () -> sockets.stream()
                         .allMatch(socket -> socket.pipeline().get(TlsFlushes.class) != null));
             } finally {
                 channel.shutdownNow();
@@ -352,7 +354,7 @@ class TlsTest {
             assertTrue(certificate.toFile().setLastModified(System.currentTimeMillis() + 5_000));
             assertTrue(key.toFile().setLastModified(System.currentTimeMillis() + 5_000));
 
-            Waiting.until(
+            Poll.until(
                     "the new certificate is used", () -> subjectOf(credentials).equals("CN=127.0.0.1"));
         }
     }
@@ -378,13 +380,13 @@ class TlsTest {
                     changing,
                     Files.readAllBytes(ofUsers.issue(YEAR, "second.example").pkcs12("second")));
             assertTrue(changing.toFile().setLastModified(System.currentTimeMillis() + 5_000));
-            Waiting.until("the new file has been tried", () -> looks.get() > 4);
+            Poll.until("the new file has been tried", () -> looks.get() > 4);
             assertEquals("CN=first.example", subjectOf(credentials));
 
             Files.writeString(password, "second");
             assertTrue(password.toFile().setLastModified(System.currentTimeMillis() + 5_000));
 
-            Waiting.until(
+            Poll.until(
                     "the new certificate is used", () -> subjectOf(credentials).equals("CN=second.example"));
         }
     }
@@ -399,8 +401,7 @@ class TlsTest {
     void shouldRefuseAtTheStartWhenNoPeerCouldVerifyTheKey() throws Exception {
         assumeTrue(OpenSsl.isAvailable(), "needs gRPC's native TLS");
         final Path file = folder.resolve("ed25519.p12");
-        final String keytool =
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        final String keytool = Jvm.tool("keytool");
         final Process making = new ProcessBuilder(
                         keytool,
                         "-genkeypair",
@@ -431,12 +432,12 @@ class TlsTest {
         log.setFilter(line -> !warnings.add(line.getMessage()));
         try (GrpcCredentials credentials = new GrpcCredentials(new GrpcTls(null, certificate, key), 20)) {
             replace(certificate, nodes.certificate());
-            Waiting.until("it warns", () -> !warnings.isEmpty());
+            Poll.until("it warns", () -> !warnings.isEmpty());
             assertEquals("CN=user.example", subjectOf(credentials));
 
             replace(key, nodes.key());
 
-            Waiting.until("the new pair is used", () -> subjectOf(credentials).equals("CN=127.0.0.1"));
+            Poll.until("the new pair is used", () -> subjectOf(credentials).equals("CN=127.0.0.1"));
         } finally {
             log.setFilter(null);
         }

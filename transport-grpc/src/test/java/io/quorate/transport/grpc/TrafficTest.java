@@ -9,6 +9,7 @@ import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.grpc.internal.client.Traffic;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -153,7 +154,7 @@ class TrafficTest {
 
     /** The late answers have come, too. A transport with nothing in flight has given back every place. */
     private void awaitStillness() {
-        Waiting.until("all is still", () -> transport.inFlight() == 0 && allCounted());
+        Poll.until("all is still", () -> transport.inFlight() == 0 && allCounted());
     }
 
     private boolean allCounted() {

@@ -8,6 +8,7 @@ import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.RecordingListener;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -86,7 +87,7 @@ public final class Wire {
     String dialInVainAgain() {
         final int told = listener.states().size();
         connection.connect();
-        Waiting.until("a state is told after connect", () -> listener.states().size() > told);
+        Poll.until("a state is told after connect", () -> listener.states().size() > told);
         return listener.details().get(told);
     }
 

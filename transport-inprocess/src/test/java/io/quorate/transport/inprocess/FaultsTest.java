@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
-import io.quorate.node.StoreFacts;
 import io.quorate.ring.RingConfig;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.FakeEnv;
+import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.TestReply;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
@@ -22,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +43,7 @@ class FaultsTest {
                 .seed(seed)
                 .env(env)
                 .engines((config, nodeEnv) ->
-                        new Logbook(new MemoryEngine(nodeEnv, RingConfig.DEFAULT.hash(), 1_000, 1 << 20), handled))
+                        logbook(new MemoryEngine(nodeEnv, RingConfig.DEFAULT.hash(), 1_000, 1 << 20), handled))
                 .start();
     }
 
@@ -377,58 +376,15 @@ class FaultsTest {
     }
 
     /** Notes the key of each store before it is applied. */
-    private record Logbook(StorageEngine engine, List<String> stores) implements StorageEngine {
-        @Override
-        public long incarnationHigh() {
-            return engine.incarnationHigh();
-        }
-
-        @Override
-        public long incarnationLow() {
-            return engine.incarnationLow();
-        }
-
-        @Override
-        public void read(final ReplicaRequest request, final NodeReply reply) {
-            engine.read(request, reply);
-        }
-
-        @Override
-        public void store(final ReplicaRequest request, final NodeReply reply) {
-            final byte[] key = new byte[request.keyLength()];
-            request.bytes().get(request.keyOffset(), key);
-            stores.add(new String(key, StandardCharsets.UTF_8));
-            engine.store(request, reply);
-        }
-
-        @Override
-        public byte @Nullable [] scan(
-                final byte[] start,
-                final byte[] end,
-                final int limitCount,
-                final boolean wantValues,
-                final Visitor visitor) {
-            return engine.scan(start, end, limitCount, wantValues, visitor);
-        }
-
-        @Override
-        public StoreFacts facts() {
-            return engine.facts();
-        }
-
-        @Override
-        public long entryCount() {
-            return engine.entryCount();
-        }
-
-        @Override
-        public long usedBytes() {
-            return engine.usedBytes();
-        }
-
-        @Override
-        public void close() {
-            engine.close();
-        }
+    private static StorageEngine logbook(final StorageEngine engine, final List<String> stores) {
+        return new ForwardingEngine(engine) {
+            @Override
+            public void store(final ReplicaRequest request, final NodeReply reply) {
+                final byte[] key = new byte[request.keyLength()];
+                request.bytes().get(request.keyOffset(), key);
+                stores.add(new String(key, StandardCharsets.UTF_8));
+                super.store(request, reply);
+            }
+        };
     }
 }

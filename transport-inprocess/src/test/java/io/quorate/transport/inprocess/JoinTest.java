@@ -20,10 +20,10 @@ import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.Standing;
 import io.quorate.testkit.FakeEnv;
+import io.quorate.testkit.ForwardingEngine;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -272,17 +272,16 @@ class JoinTest {
         return EmbeddedCluster.builder().engines((config, env) -> {
             final StorageEngine engine =
                     new MemoryEngine(env, config.placement().hash(), maxEntriesCount, Long.MAX_VALUE);
-            return (StorageEngine) Proxy.newProxyInstance(
-                    StorageEngine.class.getClassLoader(),
-                    new Class<?>[] {StorageEngine.class},
-                    (proxy, method, args) -> {
-                        // Unlike a client's repair, a pulled record has no epoch.
-                        final boolean isPulled = method.getName().equals("store")
-                                && args[0] instanceof ReplicaRequest request
-                                && request.kind() == ReplicaRequest.REPAIR
-                                && request.ringEpoch() == 0;
-                        return isPulled && !onPulledRecord.getAsBoolean() ? null : method.invoke(engine, args);
-                    });
+            return new ForwardingEngine(engine) {
+                @Override
+                public void store(final ReplicaRequest request, final NodeReply reply) {
+                    // Unlike a client's repair, a pulled record has no epoch.
+                    final boolean isPulled = request.kind() == ReplicaRequest.REPAIR && request.ringEpoch() == 0;
+                    if (!isPulled || onPulledRecord.getAsBoolean()) {
+                        super.store(request, reply);
+                    }
+                }
+            };
         });
     }
 }

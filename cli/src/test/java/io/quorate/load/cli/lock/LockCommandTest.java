@@ -10,6 +10,7 @@ import io.quorate.load.cli.Program;
 import io.quorate.load.cli.Quorate;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -324,7 +325,7 @@ class LockCommandTest {
                 holder.kill();
             }
 
-            assertTrue(Program.eventually(60, () -> !ProcessTree.isRunning(command)));
+            assertTrue(Poll.withinSeconds(60, () -> !ProcessTree.isRunning(command)));
         }
     }
 }

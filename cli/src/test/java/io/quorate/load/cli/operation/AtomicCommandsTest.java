@@ -10,7 +10,6 @@ import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
 import io.quorate.error.InDoubtException;
 import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
@@ -18,6 +17,8 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
 import io.quorate.ring.AtomicNames;
+import io.quorate.testkit.ForwardingEngine;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTransport;
@@ -25,8 +26,6 @@ import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -70,28 +69,35 @@ class AtomicCommandsTest {
     }
 
     private static StorageEngine unreliable(final StorageEngine engine) {
-        final InvocationHandler calls = (proxy, method, arguments) -> {
-            final boolean fails =
-                    switch (DISK.get()) {
-                        case WORKS ->
-                            method.getName().equals("store")
-                                    && arguments[0] instanceof ReplicaRequest request
-                                    && LOST.contains(new Version(request.timestamp(), request.writerId()));
-                        case DENIES_SUCCESS ->
-                            method.getName().equals("read")
-                                    && ((ReplicaRequest) arguments[0]).kind() == ReplicaRequest.READ_VERSION;
-                        case LOSES ->
-                            method.getName().equals("store") && ((ReplicaRequest) arguments[0]).valueLength() > 0;
-                    };
-            if (!fails) {
-                return method.invoke(engine, arguments);
+        return new ForwardingEngine(engine) {
+            @Override
+            public void read(final ReplicaRequest request, final NodeReply reply) {
+                if (DISK.get() == Disk.DENIES_SUCCESS && request.kind() == ReplicaRequest.READ_VERSION) {
+                    failInDoubt(reply);
+                } else {
+                    super.read(request, reply);
+                }
             }
-            ((NodeReply) arguments[1])
-                    .fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the disk is odd");
-            return null;
+
+            @Override
+            public void store(final ReplicaRequest request, final NodeReply reply) {
+                final boolean fails =
+                        switch (DISK.get()) {
+                            case WORKS -> LOST.contains(new Version(request.timestamp(), request.writerId()));
+                            case DENIES_SUCCESS -> false;
+                            case LOSES -> request.valueLength() > 0;
+                        };
+                if (fails) {
+                    failInDoubt(reply);
+                } else {
+                    super.store(request, reply);
+                }
+            }
         };
-        return (StorageEngine) Proxy.newProxyInstance(
-                StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class}, calls);
+    }
+
+    private static void failInDoubt(final NodeReply reply) {
+        reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the disk is odd");
     }
 
     private static Cli.Result run(final String... args) {
@@ -120,7 +126,7 @@ class AtomicCommandsTest {
         succeed("atomic", "increment", "--initial-ttl=1ms", "kept");
         succeed("atomic", "increment", "--initial-ttl=1ms", "window");
 
-        assertTrue(Program.eventually(60, () -> run("atomic", "get", "window").exitCode() == ExitCode.FAILED));
+        assertTrue(Poll.withinSeconds(60, () -> run("atomic", "get", "window").exitCode() == ExitCode.FAILED));
         assertEquals("2", succeed("atomic", "get", "kept").strip());
     }
 
@@ -162,7 +168,7 @@ class AtomicCommandsTest {
         succeed("atomic", "put", "--ttl=1h", "long", "v");
         succeed("atomic", "put", "--ttl=1ms", "short", "v");
         assertTrue(
-                Program.eventually(60, () -> run("atomic", "get", "short").err().contains("is absent")));
+                Poll.withinSeconds(60, () -> run("atomic", "get", "short").err().contains("is absent")));
         assertEquals("v\n", succeed("atomic", "get", "long"));
     }
 

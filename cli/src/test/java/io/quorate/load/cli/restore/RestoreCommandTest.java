@@ -22,11 +22,11 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
+import io.quorate.testkit.ForwardingEngine;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.grpc.GrpcTransport;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -430,8 +430,8 @@ class RestoreCommandTest {
         final AtomicBoolean isFirst = new AtomicBoolean(true);
         final UnaryOperator<StorageEngine> firstIsDamaged = engine -> !isFirst.getAndSet(false)
                 ? engine
-                : withScan(engine, args -> {
-                    if ((int) args[2] > 1) {
+                : withScan(engine, (start, limitCount, visitor) -> {
+                    if (limitCount > 1) {
                         throw new IllegalStateException("the scan meets a damaged record");
                     }
                     return null;
@@ -473,33 +473,38 @@ class RestoreCommandTest {
     }
 
     private interface Scan {
-        byte @Nullable [] run(Object[] arguments);
+        byte @Nullable [] run(byte[] start, int limitCount, StorageEngine.Visitor visitor);
     }
 
     /** An engine with another scan. */
     private static StorageEngine withScan(final StorageEngine engine, final Scan scan) {
-        return (StorageEngine) Proxy.newProxyInstance(
-                StorageEngine.class.getClassLoader(),
-                new Class<?>[] {StorageEngine.class},
-                (proxy, method, args) ->
-                        method.getName().equals("scan") ? scan.run(args) : method.invoke(engine, args));
+        return new ForwardingEngine(engine) {
+            @Override
+            public byte @Nullable [] scan(
+                    final byte[] start,
+                    final byte[] end,
+                    final int limitCount,
+                    final boolean wantValues,
+                    final Visitor visitor) {
+                return scan.run(start, limitCount, visitor);
+            }
+        };
     }
 
     /** The scan of the first release: by key, and pages begin at keys. */
     private static StorageEngine inKeyOrder(final StorageEngine engine) {
-        return withScan(engine, args -> {
+        return withScan(engine, (start, limitCount, visitor) -> {
             final TreeMap<byte[], byte[]> places = new TreeMap<>(Arrays::compareUnsigned);
             engine.scan(new byte[0], new byte[0], Integer.MAX_VALUE, false, (key, entry) -> {
                 final long token = KeyHash.XXH3_64.hash(key, 0, key.length);
                 return places.put(key.clone(), Order.RING.positionOf(token, key)) == null;
             });
-            int left = Math.min((int) args[2], 100);
-            for (final Map.Entry<byte[], byte[]> at :
-                    places.tailMap((byte[]) args[0]).entrySet()) {
+            int left = Math.min(limitCount, 100);
+            for (final Map.Entry<byte[], byte[]> at : places.tailMap(start).entrySet()) {
                 if (left-- == 0) {
                     return at.getKey();
                 }
-                engine.scan(at.getValue(), new byte[0], 1, true, (StorageEngine.Visitor) args[4]);
+                engine.scan(at.getValue(), new byte[0], 1, true, visitor);
             }
             return null;
         });

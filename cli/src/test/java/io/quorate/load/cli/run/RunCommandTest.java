@@ -10,6 +10,7 @@ import io.quorate.load.Json;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +169,7 @@ class RunCommandTest {
     void shouldFailWhenOperationsFail() throws IOException {
         try (TestNodes nodes = TestNodes.start(3)) {
             final Thread killer = new Thread(() -> {
-                awaitFile(temp.resolve("run/hist.hlog"));
+                Poll.until("the load begins", () -> Files.exists(temp.resolve("run/hist.hlog")));
                 nodes.stop(0);
                 nodes.stop(1);
             });
@@ -222,12 +223,5 @@ class RunCommandTest {
         final Cli.Result result = Cli.run(args);
         assertTrue(RAN.contains(result.exitCode()), result.toString());
         return Json.object(Files.readString(temp.resolve(name).resolve("run.json")));
-    }
-
-    private static void awaitFile(final Path path) {
-        final long deadlineNs = System.nanoTime() + 60_000_000_000L;
-        while (!Files.exists(path) && System.nanoTime() - deadlineNs < 0) {
-            Thread.onSpinWait();
-        }
     }
 }

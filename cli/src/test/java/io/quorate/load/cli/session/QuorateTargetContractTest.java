@@ -1,5 +1,6 @@
 package io.quorate.load.cli.session;
 
+import io.quorate.load.cli.Quorate;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.target.QuorateTarget;
 import io.quorate.target.Capabilities;
@@ -11,6 +12,7 @@ import io.quorate.target.TargetProvider;
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetContract;
 import io.quorate.testkit.contract.target.TargetServer;
+import io.quorate.testkit.internal.Jvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,11 +46,9 @@ class QuorateTargetContractTest extends TargetContract {
     @Override
     protected TargetServer startServer() throws IOException, InterruptedException {
         final int port = ServerProcess.freePort();
-        final List<String> command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.quorate.load.cli.Quorate",
+        final List<String> command = Jvm.command(
+                List.of(),
+                Quorate.class,
                 "node",
                 "--listen=127.0.0.1:" + port,
                 "--warmup=0s",

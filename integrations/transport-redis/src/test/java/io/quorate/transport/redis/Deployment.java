@@ -11,6 +11,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.redis.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import java.io.IOException;
@@ -23,9 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
@@ -128,7 +126,7 @@ final class Deployment implements AutoCloseable {
     void switchLogOn(final int server) {
         run(server, "CONFIG", "SET", "appendfsync", "always");
         run(server, "CONFIG", "SET", "appendonly", "yes");
-        await("the append-only file is written", () -> {
+        Poll.until("the append-only file is written", () -> {
             final String info = run(server, "INFO", "persistence");
             return info.contains("aof_rewrite_in_progress:0") && info.contains("aof_rewrite_scheduled:0");
         });
@@ -143,14 +141,6 @@ final class Deployment implements AutoCloseable {
     Marker marker(final int server) throws Exception {
         try (Operator operator = new Operator(USUAL)) {
             return new Server(operator.dial(nodes(server).get(0))).marker();
-        }
-    }
-
-    static void await(final String event, final BooleanSupplier hasHappened) {
-        final long startNs = System.nanoTime();
-        while (!hasHappened.getAsBoolean()) {
-            assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), "waited in vain until " + event);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }
     }
 

@@ -2,23 +2,21 @@ package io.quorate.transport.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.RecordingListener;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** A connection to one server, with what it has told. */
 final class Link {
     static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long REDIAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     final RecordingListener listener = new RecordingListener();
@@ -44,11 +42,7 @@ final class Link {
     String failedDial() {
         final int before = listener.details().size();
         connection.connect();
-        final long startNs = System.nanoTime();
-        while (listener.details().size() == before) {
-            assertTrue(System.nanoTime() - startNs < PATIENCE_NS, "the dial does not end");
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        Poll.until("the dial ends", () -> listener.details().size() > before);
         return listener.details().get(before);
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
+import io.quorate.testkit.internal.Poll;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +47,7 @@ class LostKeysTest {
         run(server, "SET cache page EX 1000");
         run(server, "CONFIG SET maxmemory 1");
         run(server, "CONFIG SET maxmemory-policy volatile-lru");
-        Deployment.await("an eviction", () -> run(server, "EXISTS cache").equals("0"));
+        Poll.until("an eviction", () -> run(server, "EXISTS cache").equals("0"));
         run(server, "CONFIG SET maxmemory-policy noeviction");
         run(server, "CONFIG SET maxmemory 0");
     }
@@ -60,7 +61,7 @@ class LostKeysTest {
     private void overfillTheCache() {
         run(0, "SET cache page EX 1000");
         run(0, "SETRANGE cache 20000000 end");
-        Deployment.await("an eviction", () -> run(0, "EXISTS cache").equals("0"));
+        Poll.until("an eviction", () -> run(0, "EXISTS cache").equals("0"));
     }
 
     private void assertAllVote() throws Exception {
@@ -104,7 +105,7 @@ class LostKeysTest {
     }
 
     private void awaitRevocation(final Revocation why) {
-        Deployment.await("the revocation", () -> cluster.run(
+        Poll.until("the revocation", () -> cluster.run(
                         0, "EVAL", "return struct.unpack('>I8', redis.call('GET', 'quorate.id'), 17)", "0")
                 .equals(Long.toString(why.code())));
     }
@@ -183,7 +184,7 @@ class LostKeysTest {
     @Test
     void shouldKeepItsVoteWhenKeysOfAnotherProgramExpire() throws Exception {
         run(0, "SET cache page PX 1");
-        Deployment.await("the expiry", () -> run(0, "EXISTS cache").equals("0"));
+        Poll.until("the expiry", () -> run(0, "EXISTS cache").equals("0"));
         assertFalse(cluster.rebuild().contains("has its vote again"));
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.quorate.QuorateClient;
+import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +89,7 @@ class OldFilesTest {
         try (QuorateClient client = cluster.client(USUAL).connect()) {
             cluster.restart(B);
 
-            Deployment.await(
+            Poll.until(
                     "a is dismissed", () -> String.valueOf(client.ringHealth()).contains("old copy"));
         }
     }
@@ -100,7 +101,7 @@ class OldFilesTest {
             final Path old = cluster.copyOf(cluster.folder(A));
             final List<String> keys = List.of("k", "new");
             keys.forEach(key -> cluster.put(client, key));
-            Deployment.await("b knows of a later mark of a", () -> marksOfASeenByB() > marks);
+            Poll.until("b knows of a later mark of a", () -> marksOfASeenByB() > marks);
 
             cluster.restartOn(A, old);
 

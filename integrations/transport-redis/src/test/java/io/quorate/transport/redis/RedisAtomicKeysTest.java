@@ -16,6 +16,7 @@ import io.quorate.ring.RingConfig;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
@@ -462,13 +463,12 @@ class RedisAtomicKeysTest {
                 last = link.post(prepare(("key-" + i).getBytes(StandardCharsets.US_ASCII), oldBallot(1)));
             }
             link.listener.await(last, Link.PATIENCE_NS);
-            Deployment.await(
-                    "a warning",
-                    () -> String.valueOf(client.ringHealth().warning()).contains("quorate redis sweep"));
+            Poll.until("a warning", () -> String.valueOf(client.ringHealth().warning())
+                    .contains("quorate redis sweep"));
 
             sweep();
 
-            Deployment.await("no warning", () -> client.ringHealth().warning() == null);
+            Poll.until("no warning", () -> client.ringHealth().warning() == null);
         }
     }
 

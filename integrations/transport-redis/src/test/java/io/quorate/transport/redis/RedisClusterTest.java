@@ -10,13 +10,12 @@ import io.quorate.quorum.Consistency;
 import io.quorate.redis.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,13 +57,9 @@ class RedisClusterTest {
     }
 
     private static void awaitConnected(final QuorateClient client, final int count) {
-        final long startNs = System.nanoTime();
-        while (client.nodes().stream().filter(NodeStatus::connected).count() != count) {
-            assertTrue(
-                    System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(20),
-                    () -> "not " + count + " connected: " + client.nodes());
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
+        Poll.until(
+                () -> count + " are connected: " + client.nodes(),
+                () -> client.nodes().stream().filter(NodeStatus::connected).count() == count);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
 import io.quorate.target.TargetProvider;
+import io.quorate.testkit.internal.Poll;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,7 +28,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -245,11 +245,11 @@ class RedisTargetTest {
     void shouldReadFromReplicasWhenAsked() throws Exception {
         try (TestRedis primary = TestRedis.start("--repl-diskless-sync-delay", "0");
                 TestRedis replica = TestRedis.start("--replicaof", "127.0.0.1", "" + primary.port())) {
-            await(() -> primary.run("INFO").contains("state=online"));
+            Poll.until("the replica is online", () -> primary.run("INFO").contains("state=online"));
             final Target target = connect(primary, Map.of("replica-reads", "true"));
             final Operation operation = new Operation(target);
             operation.put(KEY, new byte[] {1});
-            await(() -> !replica.run("DBSIZE").equals("0"));
+            Poll.until("the replica has the key", () -> !replica.run("DBSIZE").equals("0"));
 
             assertArrayEquals(new byte[] {1}, operation.get(KEY).value());
             assertTrue(replica.run("INFO", "commandstats").contains("cmdstat_get:"));
@@ -288,7 +288,8 @@ class RedisTargetTest {
 
             final End down = operation.put(KEY, new byte[] {1});
             server.restart();
-            await(() -> operation.put(KEY, new byte[] {1}).outcome() == Outcome.OK);
+            Poll.until(
+                    "a put succeeds", () -> operation.put(KEY, new byte[] {1}).outcome() == Outcome.OK);
 
             assertEquals(Outcome.NOT_SENT, down.outcome());
             assertTrue(events.toString().contains("disconnected"), events.toString());
@@ -379,18 +380,6 @@ class RedisTargetTest {
     void shouldBeFoundAsAService() {
         assertTrue(ServiceLoader.load(TargetProvider.class).stream()
                 .anyMatch(provider -> provider.get().schemes().contains("valkey")));
-    }
-
-    private interface Condition {
-        boolean holds() throws Exception;
-    }
-
-    private static void await(final Condition condition) throws Exception {
-        final long startNs = System.nanoTime();
-        while (!condition.holds()) {
-            assertTrue(System.nanoTime() - startNs < TIMEOUT.toNanos(), "waited in vain");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
     }
 
     private static void assertInvalid(final String part, final TargetConfig config) {

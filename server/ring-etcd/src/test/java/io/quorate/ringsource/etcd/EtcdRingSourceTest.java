@@ -10,6 +10,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ringsource.RingSource;
 import io.quorate.ringsource.RingSourceContract;
 import io.quorate.ringsource.RingSources;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import io.quorate.testkit.server.TestAuthority;
@@ -23,6 +24,8 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,15 +153,18 @@ class EtcdRingSourceTest extends RingSourceContract {
     }
 
     private static long awaitEpoch(final RingSource source) throws Exception {
-        final long startNs = System.nanoTime();
-        while (true) {
+        final AtomicLong epoch = new AtomicLong();
+        final AtomicReference<IOException> lastError = new AtomicReference<>();
+        Poll.until(() -> "the ring can be read: " + lastError, () -> {
             try {
-                return epochOf(source);
+                epoch.set(epochOf(source));
+                return true;
             } catch (final IOException e) {
-                assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(LIMIT_S), e.getMessage());
-                TimeUnit.MILLISECONDS.sleep(20);
+                lastError.set(e);
+                return false;
             }
-        }
+        });
+        return epoch.get();
     }
 
     @Test

@@ -32,6 +32,7 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
 import io.quorate.testkit.FakeEnv;
+import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.AtomicStates;
@@ -41,7 +42,6 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -184,18 +184,26 @@ final class AtomicScriptsTest {
         private int stepsToGo;
 
         InterruptedNode() {
-            final StorageEngine memory = new MemoryEngine(env);
-            final Object engine = Proxy.newProxyInstance(
-                    StorageEngine.class.getClassLoader(),
-                    new Class<?>[] {StorageEngine.class},
-                    (proxy, method, with) -> {
-                        if (List.of("read", "store").contains(method.getName()) && --stepsToGo == 0) {
-                            between.run();
-                        }
-                        return method.invoke(memory, with);
-                    });
-            node = new StorageNode(
-                    NodeConfig.of("a:1", List.of(NodeDescriptor.of("a:1"))), (StorageEngine) engine, env);
+            final StorageEngine engine = new ForwardingEngine(new MemoryEngine(env)) {
+                @Override
+                public void read(final ReplicaRequest request, final NodeReply reply) {
+                    step();
+                    super.read(request, reply);
+                }
+
+                @Override
+                public void store(final ReplicaRequest request, final NodeReply reply) {
+                    step();
+                    super.store(request, reply);
+                }
+            };
+            node = new StorageNode(NodeConfig.of("a:1", List.of(NodeDescriptor.of("a:1"))), engine, env);
+        }
+
+        private void step() {
+            if (--stepsToGo == 0) {
+                between.run();
+            }
         }
 
         /** Returns null if the request fails. */

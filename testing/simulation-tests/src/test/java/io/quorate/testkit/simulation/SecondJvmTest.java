@@ -1,13 +1,13 @@
 package io.quorate.testkit.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.quorum.Consistency;
+import io.quorate.testkit.internal.Jvm;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.LogManager;
 import java.util.stream.Collectors;
@@ -73,26 +73,17 @@ class SecondJvmTest {
             final long step,
             final Consistency... consistencies)
             throws IOException, InterruptedException {
-        final Path output = directory.resolve("hashes");
-        final Process other = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        // The JVM exits before the optimising compiler would pay off.
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SecondJvmTest.class.getName(),
-                        Long.toString(first),
-                        Long.toString(count),
-                        Long.toString(step),
-                        Stream.of(consistencies).map(Consistency::name).collect(Collectors.joining(",")))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertTrue(other.waitFor(longestMinutes, TimeUnit.MINUTES), "the other JVM does not end");
-        } finally {
-            other.destroyForcibly();
-        }
-        return Files.readString(output, StandardCharsets.UTF_8);
+        final List<String> command = Jvm.command(
+                List.of(Jvm.SHORT_LIVED),
+                SecondJvmTest.class,
+                Long.toString(first),
+                Long.toString(count),
+                Long.toString(step),
+                Stream.of(consistencies).map(Consistency::name).collect(Collectors.joining(",")));
+        return Jvm.run(
+                        new ProcessBuilder(command).redirectErrorStream(true),
+                        directory,
+                        Duration.ofMinutes(longestMinutes))
+                .out();
     }
 }

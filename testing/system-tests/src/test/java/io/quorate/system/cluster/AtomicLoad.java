@@ -12,12 +12,12 @@ import io.quorate.QuorateClient;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
-import io.quorate.load.cli.Program;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.check.AtomicChecker;
 import io.quorate.testkit.check.AtomicOperation;
 import io.quorate.testkit.check.AtomicOperation.End;
 import io.quorate.testkit.check.AtomicOperation.Kind;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ final class AtomicLoad implements AutoCloseable {
     /** Waits until some more operations have had a result. */
     void awaitProgress() throws InterruptedException {
         final long enough = resultCount.get() + 50;
-        assertTrue(Program.eventually(PATIENCE_S, () -> resultCount.get() >= enough), "the callers do not go on");
+        assertTrue(Poll.withinSeconds(PATIENCE_S, () -> resultCount.get() >= enough), "the callers do not go on");
     }
 
     private Void work(final AtomicKeys keys, final SeededRandom random) throws InterruptedException {
@@ -190,7 +190,7 @@ final class AtomicLoad implements AutoCloseable {
         for (final String key :
                 history.stream().map(AtomicOperation::key).distinct().toList()) {
             assertTrue(
-                    Program.eventually(
+                    Poll.withinSeconds(
                             PATIENCE_S, () -> call(keys, key, Kind.GET, null, 0).hasResult()),
                     key + " cannot be read");
         }

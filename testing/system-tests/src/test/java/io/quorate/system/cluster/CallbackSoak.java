@@ -4,10 +4,10 @@ import io.quorate.CallOptions;
 import io.quorate.OperationCallback;
 import io.quorate.QuorateClient;
 import io.quorate.engine.OperationView;
-import io.quorate.load.cli.Program;
 import io.quorate.metrics.Gauges;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -88,13 +88,13 @@ final class CallbackSoak {
         stopped = true;
         repair();
         final Gauges gauges = client.metrics().gauges();
-        final boolean idle = Program.eventually(
+        final boolean idle = Poll.withinSeconds(
                 PATIENCE_S,
                 () -> begun.get() == decided.get()
                         && gauges.inFlight() == 0
                         && gauges.inFlightBytes() == 0
                         && gauges.lingering() == 0);
-        final boolean works = Program.eventually(PATIENCE_S, this::works);
+        final boolean works = Poll.withinSeconds(PATIENCE_S, this::works);
         System.out.println("begun " + begun + ", decided " + decided + ", succeeded " + succeeded + ", not begun "
                 + notBegun + ", in flight " + gauges.inFlight() + ", bytes " + gauges.inFlightBytes() + ", lingering "
                 + gauges.lingering() + (works ? ", works" : ", does not work"));

@@ -14,6 +14,7 @@ import io.quorate.testkit.check.History;
 import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import java.io.IOException;
@@ -138,7 +139,7 @@ class ChangingClusterIT {
         cluster.awaitVote(number);
         final Program ending = cluster.begin("add", name);
         final Program twin = cluster.begin("add", name);
-        assertTrue(Program.eventually(PATIENCE_S, () -> cluster.node(0).metric("quorate_node_ring_epoch") == 3));
+        assertTrue(Poll.withinSeconds(PATIENCE_S, () -> cluster.node(0).metric("quorate_node_ring_epoch") == 3));
         ending.kill();
         RingProcesses.succeed(twin);
     }
@@ -148,7 +149,7 @@ class ChangingClusterIT {
         for (final RecordingClient caller : callers) {
             final int enough = caller.successes() + SOME;
             assertTrue(
-                    Program.eventually(
+                    Poll.withinSeconds(
                             PATIENCE_S,
                             () -> caller.successes() >= enough || working.end().getCount() == 0),
                     "the clients do not go on");

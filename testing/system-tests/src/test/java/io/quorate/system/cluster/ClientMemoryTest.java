@@ -3,7 +3,6 @@ package io.quorate.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Program;
 import io.quorate.metrics.ClientListener;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
@@ -11,6 +10,7 @@ import io.quorate.node.StorageNode;
 import io.quorate.redis.TestRedis;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.grpc.GrpcNodeServer;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
@@ -108,7 +108,7 @@ class ClientMemoryTest {
 
     private static void assertCollected(final WeakReference<?> reference) throws Exception {
         assertTrue(
-                Program.eventually(30, () -> {
+                Poll.withinSeconds(30, () -> {
                     System.gc();
                     return reference.refersTo(null);
                 }),

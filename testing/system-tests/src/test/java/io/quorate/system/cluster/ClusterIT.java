@@ -21,6 +21,7 @@ import io.quorate.load.workload.ValueSizes;
 import io.quorate.load.workload.Workload;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.internal.Poll;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,7 +158,7 @@ class ClusterIT {
     /** The first failures may be those of calls that were under way when the nodes died; then it takes less than a second. */
     private static QuorumNotMetException failure(final QuorateClient client) throws InterruptedException {
         final QuorumNotMetException[] last = new QuorumNotMetException[1];
-        final boolean isFast = Program.eventually(60, () -> {
+        final boolean isFast = Poll.withinSeconds(60, () -> {
             final long startNs = System.nanoTime();
             last[0] = assertThrows(QuorumNotMetException.class, () -> client.put("user/3", "gone"));
             return System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(1);
@@ -168,7 +169,7 @@ class ClusterIT {
 
     private static void assertEventuallyPuts(final QuorateClient client) throws InterruptedException {
         assertTrue(
-                Program.eventually(60, () -> {
+                Poll.withinSeconds(60, () -> {
                     try {
                         client.put("user/3", "back");
                         return true;

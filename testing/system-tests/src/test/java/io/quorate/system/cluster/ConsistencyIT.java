@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
-import io.quorate.load.cli.Program;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.system.NodeProcesses;
@@ -17,6 +16,7 @@ import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
 import io.quorate.testkit.check.Staleness;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,7 +117,7 @@ class ConsistencyIT {
             for (final String key : RecordingClient.lastingKeys()) {
                 for (final Kind kind : new Kind[] {Kind.GET, Kind.PUT}) {
                     assertTrue(
-                            Program.eventually(PATIENCE_S, () -> caller.call(kind, key) == End.OK),
+                            Poll.withinSeconds(PATIENCE_S, () -> caller.call(kind, key) == End.OK),
                             kind + " on key " + key + " fails although two nodes run");
                 }
             }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Program;
 import io.quorate.quorum.Consistency;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.SeededRandom;
@@ -12,6 +11,7 @@ import io.quorate.testkit.check.History;
 import io.quorate.testkit.check.LinearizabilityCheck;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
+import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ class CrashIT {
             throws InterruptedException {
         final long wanted = successesOf(callers) + more;
         assertTrue(
-                Program.eventually(PATIENT.toSeconds(), () -> successesOf(callers) >= wanted),
+                Poll.withinSeconds(PATIENT.toSeconds(), () -> successesOf(callers) >= wanted),
                 "the cluster does not work");
     }
 
@@ -164,7 +164,7 @@ class CrashIT {
     private void readAll(final RecordingClient caller) throws InterruptedException {
         for (final String key : history.byKey().keySet()) {
             assertTrue(
-                    Program.eventually(PATIENT.toSeconds(), () -> caller.call(Kind.GET, key) == End.OK),
+                    Poll.withinSeconds(PATIENT.toSeconds(), () -> caller.call(Kind.GET, key) == End.OK),
                     () -> key + " cannot be read");
         }
     }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NumberedKeys;
 import io.quorate.system.RingProcesses;
+import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -58,10 +58,10 @@ class DeletedKeysIT {
                 // A node that pulls keeps its tombstones until the next time.
                 assertTrue(++repairs <= 3, () -> cluster.keyCount(0) + " tombstones stay");
                 cluster.succeed("repair");
-            } while (!Program.eventually(
+            } while (!Poll.withinSeconds(
                     20 + KEYS / 2_500, () -> IntStream.range(0, 3).allMatch(number -> cluster.keyCount(number) == 0)));
             assertTrue(
-                    Program.eventually(60, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + RingProcesses.EMPTY_BYTES),
+                    Poll.withinSeconds(60, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + RingProcesses.EMPTY_BYTES),
                     () -> cluster.bytesOnDisk(3) + " of " + fullBytes + " bytes stay");
             System.out.println(KEYS + " keys: " + fullBytes + " bytes on three disks, " + cluster.bytesOnDisk(3)
                     + " after " + repairs + " repairs and " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - backNs)

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
-import io.quorate.load.cli.Program;
+import io.quorate.testkit.internal.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ final class ExpectedValues {
 
     private static void untilAllSucceed(final Predicate<List<String>> attempt) throws InterruptedException {
         final List<String> left = new ArrayList<>(KEYS);
-        assertTrue(Program.eventually(LIMIT_S, () -> attempt.test(left)), () -> "operations still fail on " + left);
+        assertTrue(Poll.withinSeconds(LIMIT_S, () -> attempt.test(left)), () -> "operations still fail on " + left);
     }
 
     /** Removes the keys that have succeeded, and returns whether all have. */

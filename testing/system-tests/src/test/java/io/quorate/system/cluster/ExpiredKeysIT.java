@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.AsyncAtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
-import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.quorum.Consistency;
 import io.quorate.system.NodeTransport;
 import io.quorate.system.NumberedKeys;
 import io.quorate.system.RingProcesses;
+import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -66,7 +66,7 @@ final class ExpiredKeysIT {
             }
             assertEquals(ExitCode.FAILED, cluster.begin("repair").end(1_200).exitCode(), "one is away");
             // Each node also pulls the other's tombstones, so one of them may have nothing left to free.
-            assertTrue(Program.eventually(60 + KEYS / 2_000, () -> IntStream.range(0, 2)
+            assertTrue(Poll.withinSeconds(60 + KEYS / 2_000, () -> IntStream.range(0, 2)
                     .anyMatch(number -> cluster.node(number).hasSaid("has freed the values of"))));
             for (int number = 0; number < 2; number++) {
                 assertEquals(2L * KEYS, cluster.keyCount(number), "a tombstone and a promise each");
@@ -83,7 +83,7 @@ final class ExpiredKeysIT {
             }
 
             assertTrue(
-                    Program.eventually(180, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + RingProcesses.EMPTY_BYTES),
+                    Poll.withinSeconds(180, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + RingProcesses.EMPTY_BYTES),
                     () -> cluster.bytesOnDisk(3) + " of " + fullBytes + " bytes stay");
             System.out.println(KEYS + " keys: " + fullBytes + " bytes on three disks, " + cluster.bytesOnDisk(3)
                     + " after " + repairs + " more repairs");
@@ -108,7 +108,7 @@ final class ExpiredKeysIT {
     private static boolean awaitNoKeys(final RingProcesses cluster) throws InterruptedException {
         for (long left = recordCount(cluster); left > 0; left = recordCount(cluster)) {
             final long before = left;
-            if (!Program.eventually(10 + KEYS / 25_000, () -> recordCount(cluster) < before - before / 20)) {
+            if (!Poll.withinSeconds(10 + KEYS / 25_000, () -> recordCount(cluster) < before - before / 20)) {
                 return false;
             }
         }

@@ -13,6 +13,7 @@ import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
+import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -120,7 +121,7 @@ class FailingDiskIT {
             nodes.awaitVotes();
             nodes.kill(1);
 
-            assertTrue(Program.eventually(60, () -> isWritten(client)), "the node does not serve again");
+            assertTrue(Poll.withinSeconds(60, () -> isWritten(client)), "the node does not serve again");
             NumberedKeys.check(client, written, NumberedKeys::value);
         }
     }
@@ -200,7 +201,7 @@ class FailingDiskIT {
                     assertEquals("value", client.get("before").text());
                 }
                 disk.freeDisk();
-                assertTrue(Program.eventually(60, () -> isWritten(client)), "the node takes no writes again");
+                assertTrue(Poll.withinSeconds(60, () -> isWritten(client)), "the node takes no writes again");
             }
             node.kill();
         }

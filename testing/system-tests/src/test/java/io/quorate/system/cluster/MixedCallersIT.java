@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
-import io.quorate.load.cli.Program;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Gauges;
 import io.quorate.redis.TestRedis;
@@ -13,6 +12,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.transport.inprocess.EmbeddedCluster;
@@ -119,7 +119,7 @@ class MixedCallersIT {
             assertEquals(counts.size(), client.atomic().get(name).number(), name);
             final Gauges gauges = client.metrics().gauges();
             assertTrue(
-                    Program.eventually(
+                    Poll.withinSeconds(
                             MixedCaller.PATIENCE_S,
                             () -> gauges.inFlight() == 0 && gauges.inFlightBytes() == 0 && gauges.lingering() == 0),
                     () -> name + ": " + client.metrics());

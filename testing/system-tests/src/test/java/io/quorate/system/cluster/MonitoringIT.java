@@ -12,6 +12,7 @@ import io.quorate.load.Json;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.Project;
+import io.quorate.testkit.internal.Jvm;
 import io.quorate.testkit.server.Installed;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -77,10 +78,7 @@ class MonitoringIT {
                         .awaitOut("metrics at http://(\\S+)/metrics")
                         .group(1));
                 // Nodes under so little load collect no garbage by themselves.
-                assertSucceeds(
-                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                        Long.toString(nodes.program(i).pid()),
-                        "GC.run");
+                assertSucceeds(Jvm.tool("jcmd"), Long.toString(nodes.program(i).pid()), "GC.run");
             }
             client.put("k", "v");
             assertEquals("", lint(scraped.get(0)));

@@ -13,12 +13,12 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
-import io.quorate.load.cli.Program;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.opentelemetry.QuorateTracing;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeServer;
 import io.quorate.system.NodeTransport;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,7 +26,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,8 +113,8 @@ class ObservedTransportTest {
     }
 
     /** A node counts a request after it has answered. */
-    private static void await(final NodeServer node, final BooleanSupplier condition) throws InterruptedException {
-        assertTrue(Program.eventually(PATIENT.toSeconds(), condition), () -> scrape(node));
+    private static void await(final NodeServer node, final Poll.Condition<RuntimeException> condition) {
+        assertTrue(Poll.withinSeconds(PATIENT.toSeconds(), condition), () -> scrape(node));
     }
 
     private static String scrape(final NodeServer node) {

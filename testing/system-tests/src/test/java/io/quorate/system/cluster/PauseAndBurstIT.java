@@ -8,10 +8,10 @@ import io.quorate.QuorateClient;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
 import io.quorate.metrics.Counter;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;
+import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +114,7 @@ class PauseAndBurstIT {
                                     ? threads.submit(() -> client.put(key, "v"))
                                     : threads.submit(() -> client.get(key)));
                 }
-                assertTrue(Program.eventually(10, () -> System.nanoTime() - pausedNs >= HALF_THE_TIMEOUT_NS));
+                assertTrue(Poll.withinSeconds(10, () -> System.nanoTime() - pausedNs >= HALF_THE_TIMEOUT_NS));
             } finally {
                 resume.execute();
             }

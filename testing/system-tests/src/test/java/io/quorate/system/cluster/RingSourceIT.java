@@ -13,6 +13,7 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
 import io.quorate.ringsource.RingSource;
 import io.quorate.ringsource.RingSources;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.ServerGroup;
 import java.nio.file.Files;
@@ -78,7 +79,7 @@ class RingSourceIT {
                 source.publish(
                         new RingState(false, 2, null, first.members(), first.fingerprintText(), first.updatedAtMs()));
             }
-            assertTrue(Program.eventually(60, () -> isServedByAll(ring)), () -> "the nodes do not follow: " + names);
+            assertTrue(Poll.withinSeconds(60, () -> isServedByAll(ring)), () -> "the nodes do not follow: " + names);
         } finally {
             nodes.forEach(Program::close);
         }
@@ -156,7 +157,7 @@ class RingSourceIT {
         cluster("init", ring, "--members", name, "--epoch=5");
         try (Program node = Program.start(temp, "node", "--ring", ring, "--listen", name)) {
             node.awaitOut("listening on ");
-            assertTrue(Program.eventually(60, () -> says("use that name", "remove", ring, "localhost:" + port)));
+            assertTrue(Poll.withinSeconds(60, () -> says("use that name", "remove", ring, "localhost:" + port)));
             Files.delete(file);
             cluster("init", ring, "--members", name);
 

@@ -7,6 +7,7 @@ import io.quorate.QuorateClient;
 import io.quorate.load.cli.Program;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.direct.DirectTls;
@@ -123,7 +124,7 @@ class RotationIT {
     /** Both certificates are valid, so operations alone would not tell whether the node has taken the new one. */
     private static void awaitValidDays(final Program node, final int days) throws InterruptedException {
         assertTrue(
-                Program.eventually(
+                Poll.withinSeconds(
                         60,
                         () -> Math.abs(node.metric("quorate_node_certificate_remaining_seconds")
                                         - TimeUnit.DAYS.toSeconds(days))

@@ -11,6 +11,7 @@ import io.quorate.load.cli.Program;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.ringsource.FileRingSource;
 import io.quorate.system.NodeProcesses;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,7 +181,7 @@ final class SlippingCluster implements AutoCloseable {
         for (final int number : numbers) {
             // If all others have refused their folders and ended, it rightly waits for them.
             final String alone = "|waits for (?:\\S+ \\(connection refused\\)(?:, |$)){" + (names.size() - 1) + "}";
-            Program.eventually(LIMIT_S, () -> node(number).hasSaid(VERDICT) || haveOthersEnded(number));
+            Poll.withinSeconds(LIMIT_S, () -> node(number).hasSaid(VERDICT) || haveOthersEnded(number));
             node(number).awaitErr(VERDICT + (haveOthersEnded(number) ? alone : ""), LIMIT_S);
         }
     }
@@ -197,7 +198,7 @@ final class SlippingCluster implements AutoCloseable {
         }
         final StringBuilder last = new StringBuilder();
         assertTrue(
-                Program.eventually(LIMIT_S, () -> {
+                Poll.withinSeconds(LIMIT_S, () -> {
                     try (QuorateClient client = connect()) {
                         last.setLength(0);
                         client.nodes().forEach(node -> last.append(NodeStatuses.text(node))

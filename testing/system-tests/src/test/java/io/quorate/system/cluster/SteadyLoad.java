@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.load.cli.Program;
 import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.SeededRandom;
+import io.quorate.testkit.internal.Poll;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -65,7 +65,7 @@ final class SteadyLoad implements AutoCloseable {
     /** Waits for all that should have started, so that a stall at the end counts. */
     String sinceLast() throws InterruptedException {
         final long dueCount = (System.nanoTime() - firstNs) / PERIOD_NS;
-        assertTrue(Program.eventually(60, () -> endedCount.get() >= dueCount), "the load has stalled");
+        assertTrue(Poll.withinSeconds(60, () -> endedCount.get() >= dueCount), "the load has stalled");
         final Histogram taken = times.getIntervalHistogram();
         return String.format(
                 Locale.ROOT,

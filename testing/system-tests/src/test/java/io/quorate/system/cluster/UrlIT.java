@@ -10,6 +10,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
+import io.quorate.testkit.internal.Poll;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -78,13 +79,13 @@ class UrlIT {
                     Program stray =
                             Program.start(temp, "node", "--listen=" + nodes.address(0), "--replication-factor=1")) {
                 stray.awaitErr(" votes: ");
-                assertTrue(Program.eventually(60, () -> client.replication().readQuorum() == 1));
+                assertTrue(Poll.withinSeconds(60, () -> client.replication().readQuorum() == 1));
                 assertTrue(client.async().put("k", "v").isCompletedExceptionally(), "the stray takes no write");
 
                 nodes.program(1).signal("CONT");
 
                 assertTrue(
-                        Program.eventually(100, () -> client.ringHealth().members() == 3),
+                        Poll.withinSeconds(100, () -> client.ringHealth().members() == 3),
                         client.ringHealth().problem());
                 assertEquals(2, client.replication().ring().replicationFactor());
             }

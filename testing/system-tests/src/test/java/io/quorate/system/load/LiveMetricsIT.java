@@ -7,6 +7,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.plugin.MemoryPlugin;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -40,7 +41,7 @@ class LiveMetricsIT {
                 "--out=" + temp.resolve("run"))) {
             final String address =
                     run.awaitErr("metrics at http://(\\S+)/metrics").group(1);
-            assertTrue(Program.eventually(60, () -> value(scrape(address), SUCCEEDED) > 0));
+            assertTrue(Poll.withinSeconds(60, () -> value(scrape(address), SUCCEEDED) > 0));
 
             final String text = scrape(address);
             final double succeeded = value(text, SUCCEEDED);
@@ -67,7 +68,7 @@ class LiveMetricsIT {
             final String address =
                     run.awaitErr("metrics at http://(\\S+)/metrics").group(1);
 
-            assertTrue(Program.eventually(60, () -> value(scrape(address), "quorate_load_violations_total") > 0));
+            assertTrue(Poll.withinSeconds(60, () -> value(scrape(address), "quorate_load_violations_total") > 0));
         }
     }
 

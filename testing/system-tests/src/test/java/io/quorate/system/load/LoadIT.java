@@ -8,6 +8,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.NodeProcesses;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +107,7 @@ class LoadIT {
 
     private void awaitWrittenBelow(final int least) throws InterruptedException {
         assertTrue(
-                Program.eventually(120, () -> {
+                Poll.withinSeconds(120, () -> {
                     try {
                         return writtenBelow() >= least;
                     } catch (final IOException e) {

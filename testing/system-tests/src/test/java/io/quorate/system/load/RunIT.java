@@ -9,6 +9,7 @@ import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.system.Project;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,7 +187,7 @@ class RunIT {
 
     private static void assertGone(final List<Long> nodes) throws InterruptedException {
         for (final long node : nodes) {
-            assertTrue(Program.eventually(30, () -> !Program.isAlive(node)), "node " + node + " was left behind");
+            assertTrue(Poll.withinSeconds(30, () -> !Program.isAlive(node)), "node " + node + " was left behind");
         }
     }
 

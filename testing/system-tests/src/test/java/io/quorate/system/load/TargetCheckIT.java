@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.load.Json;
-import io.quorate.load.cli.Program;
 import io.quorate.system.Project;
 import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.CassandraServer;
 import io.quorate.testkit.server.EtcdServers;
 import io.quorate.testkit.server.RedisServers;
@@ -69,7 +69,7 @@ class TargetCheckIT {
         assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
         try (ServerProcess primary = RedisServers.start(temp, "--repl-diskless-sync-delay", "0");
                 ServerProcess replica = RedisServers.start(temp, "--replicaof", "127.0.0.1", port(primary))) {
-            assertTrue(Program.eventually(PATIENCE_S, () -> replicates(primary)), "the replica does not connect");
+            assertTrue(Poll.withinSeconds(PATIENCE_S, () -> replicates(primary)), "the replica does not connect");
             try (PluginRun run = PluginRun.start(temp, url(primary) + "?replica-reads=true", "--duration=5s")) {
                 run.awaitSecond(2);
                 RedisServers.call(replica, "REPLICAOF 127.0.0.1 " + ServerProcess.freePort());

@@ -3,11 +3,11 @@ package io.quorate.system.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.load.cli.Program;
 import io.quorate.testkit.check.History;
 import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,12 +111,12 @@ final class MixedLoad implements AutoCloseable {
     /** Waits until every client reaches every node, and has then completed some more operations. */
     void awaitProgress() throws InterruptedException {
         assertTrue(
-                Program.eventually(PATIENCE_S, () -> clients.stream().allMatch(ReleasedClient::reachesAllNodes)),
+                Poll.withinSeconds(PATIENCE_S, () -> clients.stream().allMatch(ReleasedClient::reachesAllNodes)),
                 this::lastErrors);
         final int[] before =
                 IntStream.range(0, clients.size()).map(successes::get).toArray();
         assertTrue(
-                Program.eventually(PATIENCE_S, () -> IntStream.range(0, before.length)
+                Poll.withinSeconds(PATIENCE_S, () -> IntStream.range(0, before.length)
                         .allMatch(i -> successes.get(i) >= before[i] + SUCCESSES_PER_STEP)),
                 this::lastErrors);
     }

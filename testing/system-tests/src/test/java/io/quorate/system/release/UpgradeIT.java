@@ -9,7 +9,6 @@ import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
 import io.quorate.error.UnsupportedException;
 import io.quorate.load.cli.Cli;
-import io.quorate.load.cli.Program;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.quorum.Consistency;
@@ -18,6 +17,7 @@ import io.quorate.ring.AtomicNames;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +168,7 @@ class UpgradeIT {
 
                 restartAll(cluster, today, load);
                 assertTrue(
-                        Program.eventually(PATIENCE_S, () -> Files.exists(temp.resolve("ring.json.history"))),
+                        Poll.withinSeconds(PATIENCE_S, () -> Files.exists(temp.resolve("ring.json.history"))),
                         "the cluster has no history ID");
                 cluster.succeed(second, "cluster status --timeout=60s " + RING);
 
@@ -211,7 +211,7 @@ class UpgradeIT {
                 cluster.start(0, today, peers, "--data=data-0", "--atomic").awaitErr(VOTES);
 
                 assertTrue(
-                        Program.eventually(PATIENCE_S, () -> errorOf(client) == null),
+                        Poll.withinSeconds(PATIENCE_S, () -> errorOf(client) == null),
                         () -> String.valueOf(errorOf(client)));
                 assertTrue(client.atomic().putIfAbsent("key", "atomic").applied());
             }
@@ -298,7 +298,7 @@ class UpgradeIT {
     private static void assertNamesTheStep(final QuorateClient client) throws InterruptedException {
         // The client may still be connecting to nodes that have restarted.
         assertTrue(
-                Program.eventually(
+                Poll.withinSeconds(
                         PATIENCE_S,
                         () -> errorOf(client) instanceof final UnsupportedException refusal
                                 && refusal.getMessage().contains("upgrade all nodes, then restart one with --atomic")),

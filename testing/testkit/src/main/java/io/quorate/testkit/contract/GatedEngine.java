@@ -2,7 +2,7 @@ package io.quorate.testkit.contract;
 
 import io.quorate.node.NodeReply;
 import io.quorate.node.StorageEngine;
-import io.quorate.node.StoreFacts;
+import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaRequest;
 import java.util.ArrayDeque;
@@ -18,11 +18,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantee.</b> Held requests are processed in order of arrival, before later ones. Ring requests never reach an engine, so a silent
  * node still reports its ring.
  */
-public final class GatedEngine implements StorageEngine, NodeGate {
+public final class GatedEngine extends ForwardingEngine implements NodeGate {
 
     private record Held(TestRequest request, NodeReply reply) {}
 
-    private final StorageEngine engine;
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<Held> held = new ArrayDeque<>();
     private NodeBehaviour behaviour = NodeBehaviour.NORMAL;
@@ -34,7 +33,7 @@ public final class GatedEngine implements StorageEngine, NodeGate {
      * @param engine what answers; closed with this one
      */
     public GatedEngine(final StorageEngine engine) {
-        this.engine = engine;
+        super(engine);
     }
 
     @Override
@@ -116,50 +115,15 @@ public final class GatedEngine implements StorageEngine, NodeGate {
         if (how.fate() != 0) {
             reply.fail(how.fate(), how.code(), "the test told this node to be " + how);
         } else if (request.kind() == ReplicaRequest.STORE || request.kind() == ReplicaRequest.REPAIR) {
-            engine.store(request, reply);
+            super.store(request, reply);
         } else {
-            engine.read(request, reply);
+            super.read(request, reply);
         }
-    }
-
-    @Override
-    public byte @Nullable [] scan(
-            final byte[] start,
-            final byte[] end,
-            final int limitCount,
-            final boolean wantValues,
-            final Visitor visitor) {
-        return engine.scan(start, end, limitCount, wantValues, visitor);
-    }
-
-    @Override
-    public long incarnationHigh() {
-        return engine.incarnationHigh();
-    }
-
-    @Override
-    public long incarnationLow() {
-        return engine.incarnationLow();
-    }
-
-    @Override
-    public StoreFacts facts() {
-        return engine.facts();
-    }
-
-    @Override
-    public long entryCount() {
-        return engine.entryCount();
-    }
-
-    @Override
-    public long usedBytes() {
-        return engine.usedBytes();
     }
 
     @Override
     public void close() {
         dropHeld();
-        engine.close();
+        super.close();
     }
 }

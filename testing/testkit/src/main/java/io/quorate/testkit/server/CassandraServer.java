@@ -2,14 +2,16 @@ package io.quorate.testkit.server;
 
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetServer;
+import io.quorate.testkit.internal.Jvm;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -53,7 +55,6 @@ public final class CassandraServer {
     private static final String LOG = "cassandra.log";
     private static final Pattern UP = Pattern.compile("(\\S+) is now UP");
     private static final long START_NS = TimeUnit.SECONDS.toNanos(180);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private CassandraServer() {}
 
@@ -109,17 +110,14 @@ public final class CassandraServer {
     }
 
     private static void awaitOthers(final Path log, final int count) throws IOException {
-        final long startNs = System.nanoTime();
-        while (UP.matcher(Files.readString(log))
+        final Poll.Condition<IOException> areUp = () -> UP.matcher(Files.readString(log))
                         .results()
                         .map(found -> found.group(1))
                         .distinct()
                         .count()
-                < count) {
-            if (System.nanoTime() - startNs > START_NS) {
-                throw new IOException("a node does not find the others, see " + log);
-            }
-            LockSupport.parkNanos(POLL_NS);
+                >= count;
+        if (!Poll.within(Duration.ofNanos(START_NS), areUp)) {
+            throw new IOException("a node does not find the others, see " + log);
         }
     }
 
@@ -140,8 +138,7 @@ public final class CassandraServer {
         final Path config = Files.writeString(
                 folder.resolve("cassandra.yaml"),
                 configuration(folder, ports, seeds) + String.join("\n", settings) + "\n");
-        final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        final List<String> command = Jvm.command(
                 "-Xms256m",
                 "-Xmx512m",
                 "-Djdk.attach.allowAttachSelf=true",
@@ -150,7 +147,7 @@ public final class CassandraServer {
                 "-Dcassandra-foreground=yes",
                 "-Dcassandra.ring_delay_ms=0",
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
-                "-Dcassandra.superuser_setup_delay_ms=0"));
+                "-Dcassandra.superuser_setup_delay_ms=0");
         EXPORTED.forEach(part -> command.add("--add-exports=" + part + "=ALL-UNNAMED"));
         OPENED.forEach(part -> command.add("--add-opens=" + part + "=ALL-UNNAMED"));
         command.addAll(List.of("-cp", classPath, "org.apache.cassandra.service.CassandraDaemon"));

@@ -2,14 +2,16 @@ package io.quorate.testkit.server;
 
 import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetServer;
+import io.quorate.testkit.internal.Jvm;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
@@ -21,7 +23,6 @@ public final class HazelcastServers {
 
     private static final String LOOPBACK = "127.0.0.1:";
     private static final long START_NS = TimeUnit.SECONDS.toNanos(180);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private HazelcastServers() {}
 
@@ -46,8 +47,7 @@ public final class HazelcastServers {
         for (final int port : ports) {
             final Path config = Files.writeString(
                     folder.resolve("hazelcast-" + port + ".xml"), configuration(cluster, port, ports));
-            final List<String> command = List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            final List<String> command = Jvm.command(
                     "-Xmx192m",
                     "-XX:+UseSerialGC",
                     // Hazelcast asks for these to reach its full speed.
@@ -82,12 +82,8 @@ public final class HazelcastServers {
 
     /** Members listen long before they serve. */
     private static void awaitStart(final Path log) throws IOException {
-        final long startNs = System.nanoTime();
-        while (!Files.readString(log).contains(" is STARTED")) {
-            if (System.nanoTime() - startNs > START_NS) {
-                throw new IOException("a member does not start: " + Files.readString(log));
-            }
-            LockSupport.parkNanos(POLL_NS);
+        if (!Poll.within(Duration.ofNanos(START_NS), () -> Files.readString(log).contains(" is STARTED"))) {
+            throw new IOException("a member does not start: " + Files.readString(log));
         }
     }
 

@@ -1,9 +1,11 @@
 package io.quorate.testkit.server;
 
 import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +22,6 @@ public final class RedisCluster implements AutoCloseable {
     public static final int SLOTS = 16_384;
 
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final long POLL_MS = 20;
 
     private final List<ServerProcess> nodes = new ArrayList<>();
     private final List<Integer> busPorts = new ArrayList<>();
@@ -113,14 +114,12 @@ public final class RedisCluster implements AutoCloseable {
      */
     public static void await(final ServerProcess server, final String command, final Predicate<String> isExpected)
             throws IOException, InterruptedException {
-        final long startNs = System.nanoTime();
-        for (String reply = RedisServers.call(server, command);
-                !isExpected.test(reply);
-                reply = RedisServers.call(server, command)) {
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
-                throw new IOException(server.addresses() + " still answers " + command + " with " + reply);
+        if (!Poll.within(Duration.ofNanos(PATIENCE_NS), () -> isExpected.test(RedisServers.call(server, command)))) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            throw new IOException(
+                    server.addresses() + " still answers " + command + " with " + RedisServers.call(server, command));
         }
     }
 

@@ -18,6 +18,7 @@ import io.quorate.serving.internal.limits.AddressLimits;
 import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.contract.NodeBehaviour;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
 import io.quorate.transport.ReplicaListener;
@@ -32,7 +33,6 @@ import io.quorate.transport.grpc.Ipv6Test;
 import io.quorate.transport.grpc.RepairCalls;
 import io.quorate.transport.grpc.TestNode;
 import io.quorate.transport.grpc.Transports;
-import io.quorate.transport.grpc.Waiting;
 import io.quorate.transport.grpc.Wire;
 import io.quorate.version.Version;
 import java.io.IOException;
@@ -234,15 +234,15 @@ class AccessTest {
             report.ask(Wire.read("orders/3"));
 
             Files.writeString(rules, "reports read token=" + hashOf(OTHER_TOKEN));
-            Waiting.until(
+            Poll.until(
                     "the writer is out", () -> write.call(Wire.read("orders/3")).reply() == null);
-            Waiting.until(
+            Poll.until(
                     "the old token is out",
                     () -> report.call(Wire.read("orders/3")).reply() == null);
             assertDenied(write, Wire.store("orders/3", "v", 7), WRITER + " may not put key orders/3");
 
             Files.writeString(rules, RULES.formatted(hashOf(TOKEN)));
-            Waiting.until(
+            Poll.until(
                     "the writer is back",
                     () -> write.call(Wire.read("orders/3")).reply() != null);
             assertEquals(ReplicaReply.VALUE, report.ask(Wire.read("orders/3")).result());
@@ -261,13 +261,13 @@ class AccessTest {
                 for (int i = 0; i < 3; i++) {
                     write.post(Wire.read("orders/" + i), Wire.PATIENCE_NS);
                 }
-                Waiting.until("they are under way", () -> small.engine().heldCount() == 3);
+                Poll.until("they are under way", () -> small.engine().heldCount() == 3);
 
                 assertEquals(0, limitedCount(small));
                 write.assertFails(Wire.read("orders/3"), ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED);
                 assertEquals(1, limitedCount(small));
                 final long other = read.post(Wire.read("orders/3"), Wire.PATIENCE_NS);
-                Waiting.until("the other's is under way", () -> small.engine().heldCount() == 4);
+                Poll.until("the other's is under way", () -> small.engine().heldCount() == 4);
                 small.engine().behave(NodeBehaviour.NORMAL);
                 Wire.replyOf(read.listener().await(other, Wire.PATIENCE_NS));
             }

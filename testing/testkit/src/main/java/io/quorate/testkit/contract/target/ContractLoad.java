@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.target.Outcome;
 import io.quorate.target.Target;
+import io.quorate.testkit.internal.Poll;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -83,11 +84,8 @@ final class ContractLoad {
     private void await(final AtomicLong count, final String problem) {
         // As many as are in flight may have begun before.
         final long enough = count.get() + 2 * IN_FLIGHT;
-        final long startNs = System.nanoTime();
-        while (count.get() < enough) {
-            assertTrue(System.nanoTime() - startNs < RECOVERY_NS, () -> problem + "; " + this);
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        assertTrue(
+                Poll.within(Duration.ofNanos(RECOVERY_NS), () -> count.get() >= enough), () -> problem + "; " + this);
     }
 
     /** Begins nothing more, waits for what is in flight, and checks all. */
@@ -95,13 +93,9 @@ final class ContractLoad {
         stopped = true;
         thread.join(TimeUnit.NANOSECONDS.toMillis(longestNs));
         assertTrue(!thread.isAlive(), "a begin blocks");
-        final long startNs = System.nanoTime();
-        for (final Lane lane : lanes) {
-            while (lane.underWay.get()) {
-                assertTrue(System.nanoTime() - startNs < longestNs, () -> "an operation does not end; " + this);
-                LockSupport.parkNanos(PAUSE_NS);
-            }
-        }
+        assertTrue(
+                Poll.within(Duration.ofNanos(longestNs), () -> lanes.stream().noneMatch(lane -> lane.underWay.get())),
+                () -> "an operation does not end; " + this);
         assertEquals(List.of(), List.copyOf(faults));
     }
 

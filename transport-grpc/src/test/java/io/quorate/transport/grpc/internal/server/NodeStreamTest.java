@@ -14,13 +14,13 @@ import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.contract.NodeBehaviour;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.TestNode;
-import io.quorate.transport.grpc.Waiting;
 import io.quorate.transport.grpc.Wire;
 import io.quorate.transport.grpc.internal.wire.StreamMethod;
 import io.quorate.transport.internal.frame.FrameFormat;
@@ -159,14 +159,14 @@ class NodeStreamTest {
             node.engine().behave(NodeBehaviour.SILENT);
             try (RawClient first = new RawClient(node.address())) {
                 first.send(reads(7));
-                Waiting.until("the first are under way", () -> node.engine().heldCount() == 7);
+                Poll.until("the first are under way", () -> node.engine().heldCount() == 7);
                 second.send(reads(7));
                 second.awaitReplies(4).forEach(NodeStreamTest::assertOverloaded);
                 assertEquals(10, node.engine().heldCount());
             }
 
             // What it has left behind still counts when it connects again.
-            Waiting.until("its connection is closed", () -> node.server().connectionCount() == 1);
+            Poll.until("its connection is closed", () -> node.server().connectionCount() == 1);
             try (RawClient third = new RawClient(node.address())) {
                 third.send(Wire.read("k"));
                 assertOverloaded(third.awaitReplies(1).get(0));
@@ -217,11 +217,11 @@ class NodeStreamTest {
                         false));
                 slow.get(i).send(reads(20));
             }
-            Waiting.until("the node takes no more", () -> fateOfRead(probe) == ReplicaListener.OVERLOADED);
+            Poll.until("the node takes no more", () -> fateOfRead(probe) == ReplicaListener.OVERLOADED);
 
             slow.forEach(RawClient::takeAnswers);
             slow.forEach(client -> client.awaitReplies(20));
-            Waiting.until("the node takes more again", () -> fateOfRead(probe) == 0);
+            Poll.until("the node takes more again", () -> fateOfRead(probe) == 0);
             slow.forEach(RawClient::close);
         }
     }
@@ -293,7 +293,7 @@ class NodeStreamTest {
             client.send(IntStream.range(0, reads)
                     .mapToObj(i -> Wire.read("k").withRequestId(i + 1L))
                     .toArray(TestRequest[]::new));
-            Waiting.until("some reads have come to the node", () -> seenRequestId(node) > 1);
+            Poll.until("some reads have come to the node", () -> seenRequestId(node) > 1);
             client.send(Wire.read("after"));
             assertTrue(seenRequestId(node) < reads / 2, "the node was asked for " + seenRequestId(node));
 
@@ -388,7 +388,7 @@ class NodeStreamTest {
             for (int i = 0; i < 50; i++) {
                 ids.add(wire.post(Wire.store("k" + i, "v", 1), Wire.PATIENCE_NS));
             }
-            Waiting.until("the requests have come", () -> node.engine().lastRequest() != null);
+            Poll.until("the requests have come", () -> node.engine().lastRequest() != null);
 
             final CompletableFuture<Boolean> stopped =
                     CompletableFuture.supplyAsync(() -> node.server().stop(Duration.ofSeconds(15)));
@@ -471,7 +471,7 @@ class NodeStreamTest {
         }
 
         List<Told> awaitReplies(final int count) {
-            Waiting.until(count + " replies have come", () -> replies().size() >= count);
+            Poll.until(count + " replies have come", () -> replies().size() >= count);
             return replies();
         }
 

@@ -11,14 +11,15 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.quorate.node.StorageEngine;
 import io.quorate.proto.v1.ReplicaGrpc;
 import io.quorate.proto.v1.ScanRequest;
+import io.quorate.testkit.ForwardingEngine;
 import io.quorate.transport.grpc.TestNode;
 import io.quorate.transport.grpc.internal.wire.WireFailure;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ScanServiceTest {
@@ -54,13 +55,23 @@ class ScanServiceTest {
 
     /** Scans fail of one fault after the other, and go to the memory when there is none left. */
     private static StorageEngine failingScans(final StorageEngine memory, final BlockingQueue<Throwable> faults) {
-        return (StorageEngine) Proxy.newProxyInstance(
-                StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class}, (proxy, method, args) -> {
-                    final Throwable fault = method.getName().equals("scan") ? faults.poll() : null;
-                    if (fault != null) {
-                        throw fault;
-                    }
-                    return method.invoke(memory, args);
-                });
+        return new ForwardingEngine(memory) {
+            @Override
+            public byte @Nullable [] scan(
+                    final byte[] start,
+                    final byte[] end,
+                    final int limitCount,
+                    final boolean wantValues,
+                    final Visitor visitor) {
+                final Throwable fault = faults.poll();
+                if (fault instanceof Error error) {
+                    throw error;
+                }
+                if (fault != null) {
+                    throw (RuntimeException) fault;
+                }
+                return super.scan(start, end, limitCount, wantValues, visitor);
+            }
+        };
     }
 }
