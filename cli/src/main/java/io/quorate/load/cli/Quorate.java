@@ -58,7 +58,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "Examples:",
             "  quorate run",
             "  quorate node --listen 127.0.0.1:7001 --peers 127.0.0.1:7002,127.0.0.1:7003",
-            "  quorate put --target 127.0.0.1:7001 user/42 Ada"
+            "  quorate put --target quorate://127.0.0.1:7001 user/42 Ada"
         },
         description = "Load-tests, runs and inspects replicated key-value clusters.",
         mixinStandardHelpOptions = true,

@@ -1,12 +1,13 @@
 package io.quorate.load.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -14,6 +15,17 @@ import picocli.CommandLine;
 class CliManualTest {
 
     private static final Path MANUAL = Path.of("..", "docs", "cli.md");
+    private static final String OPENING = """
+            # The command line
+
+            `./quorate` builds the program on first use and after changes, then runs it. This page is generated from the
+            program's help, and describes each option once. `./quorate COMMAND --help` shows all options of one command.
+
+            The general options and the exit codes under [quorate](#quorate) apply to every command. Exit code 70 comes from the
+            launcher: Java or Maven is missing or too old, or the build failed.
+
+            """;
+
     private static final String READING = """
             ## Reading the output
 
@@ -46,46 +58,42 @@ class CliManualTest {
             precisely the load generator starts operations, so look at the service times.
 
             """;
-    private static final Set<String> NOT_SHOWN = Set.of("help", "generate-completion");
+    private static final String GENERATED = manual();
 
     @Test
     void shouldSayWhatTheOptionsSayWhenTheManualIsRead() throws IOException {
-        final String manual = manual();
         if (Boolean.getBoolean("quorate.writeManual")) {
-            Files.writeString(MANUAL, manual, StandardCharsets.UTF_8);
+            Files.writeString(MANUAL, GENERATED, StandardCharsets.UTF_8);
         }
         assertEquals(
-                manual,
+                GENERATED,
                 Files.readString(MANUAL, StandardCharsets.UTF_8),
                 "docs/cli.md is out of date: run this test with -Dquorate.writeManual=true");
     }
 
-    private static String manual() {
-        final CommandLine quorate = Quorate.commandLine();
-        final StringBuilder text = new StringBuilder(16_384);
-        text.append("# The command line\n\n");
-        text.append(
-                "`./quorate` builds the program on first use and after changes, then runs it. This page is generated from the\n");
-        text.append(
-                "program's options; `./quorate COMMAND --help` shows the same text. Exit code 70 comes from the launcher: Java or\n");
-        text.append("Maven is missing or too old, or the build failed.\n\n");
-        section(text, "quorate", quorate);
-        quorate.getSubcommands().forEach((name, command) -> {
-            if (!NOT_SHOWN.contains(name)) {
-                section(text, "quorate " + name, command);
-                command.getSubcommands()
-                        .forEach((below, lower) -> section(text, "quorate " + name + " " + below, lower));
-            }
-        });
-        text.append(READING);
-        text.append("## Shell completion\n\n```bash\nsource <(./quorate generate-completion)\n```\n");
-        return text.toString();
+    @Test
+    void shouldHaveEveryLineOfHelpWhenRepetitionsAreLeftOut() {
+        final String manual = CommandSections.words(GENERATED);
+        for (final CommandLine command : CommandSections.commands(Quorate.commandLine())) {
+            CommandSections.helpOf(command)
+                    .lines()
+                    .map(CommandSections::words)
+                    .forEach(line -> assertTrue(manual.contains(line), line));
+        }
     }
 
-    private static void section(final StringBuilder text, final String name, final CommandLine command) {
-        command.setUsageHelpAutoWidth(false);
-        text.append("## ").append(name).append("\n\n```text\n");
-        text.append(command.getUsageMessage(CommandLine.Help.Ansi.OFF).strip().replace("\r\n", "\n"));
-        text.append("\n```\n\n");
+    @Test
+    void shouldUseAUrlWhenAnExampleNamesServers() {
+        assertEquals(
+                List.of(),
+                GENERATED
+                        .lines()
+                        .filter(line -> line.matches(".*--target [\\w.]+:\\d.*"))
+                        .toList());
+    }
+
+    private static String manual() {
+        return OPENING + new CommandSections(Quorate.commandLine()).text() + READING
+                + "## Shell completion\n\n```bash\nsource <(./quorate generate-completion)\n```\n";
     }
 }

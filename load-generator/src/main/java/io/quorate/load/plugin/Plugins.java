@@ -98,7 +98,7 @@ public final class Plugins {
                     .append(String.join("://, ", schemes))
                     .append("://, or name its jar by --plugin-path.");
         }
-        message.append(" Quorate nodes are named as host:port, without a scheme.");
+        message.append(" Quorate nodes are named as quorate://host:port.");
         problems.forEach(problem -> message.append(' ').append(problem).append('.'));
         throw new IllegalArgumentException(message.toString());
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
             "  quorate certs --out certs 127.0.0.1 app.example",
             "  quorate node --listen 127.0.0.1:7001 --tls-cert certs/127.0.0.1.crt --tls-key certs/127.0.0.1.key"
                     + " --tls-client-ca certs/ca.crt &",
-            "  quorate put --target 127.0.0.1:7001 --tls-ca certs/ca.crt --tls-cert certs/app.example.crt --tls-key"
+            "  quorate put --target quorate://127.0.0.1:7001 --tls-ca certs/ca.crt --tls-cert certs/app.example.crt --tls-key"
                     + " certs/app.example.key greeting hello"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields

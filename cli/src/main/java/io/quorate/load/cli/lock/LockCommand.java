@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example:",
-            "  quorate lock --target 127.0.0.1:7001 --wait 0s nightly-backup -- ./backup.sh --full",
+            "  quorate lock --target quorate://127.0.0.1:7001 --wait 0s nightly-backup -- ./backup.sh --full",
             "",
             "The command gets the environment, descriptors and signals of lock, and the fencing token in "
                     + GuardedProcess.TOKEN_VARIABLE + ". A second TERM kills it.",

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** Operations on atomic keys. */
 @Command(
         name = "atomic",
-        footer = {"Example:", "  quorate atomic increment --target 127.0.0.1:7001 visits"},
+        footer = {"Example:", "  quorate atomic increment --target quorate://127.0.0.1:7001 visits"},
         description = {
             "Reads and changes atomic keys: conditional writes, counters and expiry.",
             "They are a key space of their own. Every operation is linearizable and needs a majority of the replicas,"

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
         footer = {
             "",
             "Example:",
-            "  quorate atomic delete --target 127.0.0.1:7001 session/7",
+            "  quorate atomic delete --target quorate://127.0.0.1:7001 session/7",
             "",
             "If the condition fails, nothing is changed, and delete exits with 1. Without one, deleting an absent key is"
                     + " not an error.",

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Example:",
-            "  quorate atomic get --target 127.0.0.1:7001 --with-version config",
+            "  quorate atomic get --target quorate://127.0.0.1:7001 --with-version config",
             "",
             "If the key is absent, get prints a message on standard error, nothing on standard output, and exits with"
                     + " 1."

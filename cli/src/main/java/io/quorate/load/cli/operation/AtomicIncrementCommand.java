@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Example:",
-            "  quorate atomic increment --target 127.0.0.1:7001 visits",
+            "  quorate atomic increment --target quorate://127.0.0.1:7001 visits",
             "",
             "Without --ttl, the key keeps its expiry. If the replies were lost and others have changed the key since,"
                     + " increment may know that it was applied, but not the number. It then prints none, and exits with 0.",

@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  quorate atomic put --target 127.0.0.1:7001 --if-absent name/ada user/42",
-            "  quorate atomic put --target 127.0.0.1:7001 --ttl 30m session/7 user/42",
+            "  quorate atomic put --target quorate://127.0.0.1:7001 --if-absent name/ada user/42",
+            "  quorate atomic put --target quorate://127.0.0.1:7001 --ttl 30m session/7 user/42",
             "",
             "If the condition fails, nothing is changed, and put exits with 1. Without --ttl, the value never expires.",
             AtomicOperations.HELP_ON_DOUBT

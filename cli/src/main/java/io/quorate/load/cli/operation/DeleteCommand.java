@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         footer = {
             "",
             "Example:",
-            "  quorate delete --target 127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
+            "  quorate delete --target quorate://127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
             "",
             "Deleting an absent key is not an error."
         })

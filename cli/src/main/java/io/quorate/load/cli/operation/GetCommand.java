@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
         footer = {
             "",
             "Example:",
-            "  quorate get --target 127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
+            "  quorate get --target quorate://127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
             "",
             "The value is followed by a newline, unless --raw or --binary is given.",
             "If the key is absent, get prints a message on standard error, nothing on standard output, and exits with"

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Example:",
-            "  quorate purge --target 127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
+            "  quorate purge --target quorate://127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
             "",
             "purge only removes versions more than 10 s ahead of the clocks of this machine and the nodes."
                     + " The value is lost: write the right one afterwards. All nodes that hold the key must be up. If one"

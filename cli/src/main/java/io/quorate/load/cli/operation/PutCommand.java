@@ -11,11 +11,11 @@ import picocli.CommandLine.Command;
         footer = {
             "",
             "Example:",
-            "  quorate put --target 127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42 'Ada Lovelace'",
+            "  quorate put --target quorate://127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42 'Ada Lovelace'",
             "",
             "Binary data, and a value from another program:",
-            "  quorate put --target 127.0.0.1:7001 --binary --key-hex 00ff --value-file image.png",
-            "  date | tr -d '\\n' | quorate put --target 127.0.0.1:7001 now --value-file -",
+            "  quorate put --target quorate://127.0.0.1:7001 --key-hex 00ff --value-file image.png",
+            "  date | tr -d '\\n' | quorate put --target quorate://127.0.0.1:7001 now --value-file -",
             "",
             "Exit code 1 with INDETERMINATE in the message means that the value may or may not have been written."
         })

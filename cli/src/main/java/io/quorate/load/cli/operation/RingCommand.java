@@ -38,9 +38,9 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  quorate ring --target 127.0.0.1:7001",
-            "  quorate ring --target 127.0.0.1:7003,127.0.0.1:7001 user/42",
-            "  quorate ring --target 127.0.0.1:7001 --wait-healthy 5m && restart the next node",
+            "  quorate ring --target quorate://127.0.0.1:7001",
+            "  quorate ring --target quorate://127.0.0.1:7003,127.0.0.1:7001 user/42",
+            "  quorate ring --target quorate://127.0.0.1:7001 --wait-healthy 5m && restart the next node",
             "",
             "Every machine sees the same epoch, hash, token and replicas, whichever servers are listed. A"
                     + " member is shown as down if it has not answered within the dial timeout, or 2 s if that is"

@@ -55,7 +55,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  quorate doctor",
-            "  quorate doctor --target a:7001,b:7001,c:7001",
+            "  quorate doctor --target quorate://a:7001,b:7001,c:7001",
             "  quorate doctor --hiccup 5s --json > doctor.json",
             "",
             "doctor reads keys named quorate-doctor-1, ..., which need not exist, and writes nothing."

@@ -64,8 +64,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example:",
-            "  quorate load --target a:7001,b:7001,c:7001 --keys 10M --seed 42",
-            "  quorate run --target a:7001,b:7001,c:7001 --keys 10M --seed 42 --loaded",
+            "  quorate load --target quorate://a:7001,b:7001,c:7001 --keys 10M --seed 42",
+            "  quorate run --target quorate://a:7001,b:7001,c:7001 --keys 10M --seed 42 --loaded",
             "",
             "Exit codes: 3, keys could not be written; 4, a sampled key is missing or has another value,"
                     + " although R + W > N; 1, sampled keys could not be read, or the folder could not be written; 130,"
@@ -110,7 +110,8 @@ public final class LoadCommand implements Callable<Integer> {
             required = true,
             description =
                     "Servers to connect to, separated by commas. One running Quorate node is enough; older servers"
-                            + " must all be listed. Or the URL of another kind of server, see 'quorate targets'.")
+                            + " must all be listed. Or a URL: quorate://a:7001, or that of another kind of server,"
+                            + " see 'quorate targets'.")
     private String target;
 
     @Mixin

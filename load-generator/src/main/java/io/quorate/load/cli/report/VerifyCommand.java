@@ -55,7 +55,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example:",
-            "  quorate run --target a:7001,b:7001,c:7001 --mix get=50,put=50 --out runs/before",
+            "  quorate run --target quorate://a:7001,b:7001,c:7001 --mix get=50,put=50 --out runs/before",
             "  quorate verify runs/before",
             "",
             "Exit code 4 means that a key has a wrong value; 1 means only that some keys could not be read."

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
             "  quorate run                                   three nodes on this machine, 10 s",
             "  quorate run --target inprocess --rate 20k     no network: look at the service times, since"
                     + " response times mostly show the generator's own timing",
-            "  quorate run --target a:7001,b:7001,c:7001 --workload ycsb-a --rate 5k --slo 'p99<10ms,errors<0.1%%'",
+            "  quorate run --target quorate://a:7001,b:7001,c:7001 --workload ycsb-a --rate 5k --slo 'p99<10ms,errors<0.1%%'",
             "  quorate run --seed 42 --out runs/before       the same arrivals, keys and values every time",
             "  quorate run --config runs/before/run.json     repeats that run",
             "",

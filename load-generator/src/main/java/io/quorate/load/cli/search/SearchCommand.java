@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  quorate search --target a:7001,b:7001,c:7001 --workload ycsb-b --slo 'p99<10ms,errors<0.1%%'",
+            "  quorate search --target quorate://a:7001,b:7001,c:7001 --workload ycsb-b --slo 'p99<10ms,errors<0.1%%'",
             "  quorate search --target sim:servers=1,service=200us --probe 5s --warmup 1s --settle 1s --confirm 3x10s",
             "",
             "Exit code 1 means that no maximum was found: even the lowest rate fails, or the target does not"

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  quorate sweep --target a:7001,b:7001,c:7001 --rates 1k,2k,5k",
+            "  quorate sweep --target quorate://a:7001,b:7001,c:7001 --rates 1k,2k,5k",
             "  quorate sweep --rates 1k..50k/log10 --duration 30s --slo 'p99<10ms'      10 rates, evenly"
                     + " spaced on a logarithmic scale",
             "",

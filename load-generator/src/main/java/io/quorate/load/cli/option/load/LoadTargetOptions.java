@@ -18,12 +18,12 @@ public final class LoadTargetOptions {
             names = "--target",
             paramLabel = "HOST:PORT,...",
             defaultValue = TargetName.LOCAL,
-            description =
-                    "Servers to connect to. Or local: starts three nodes on this machine and stops them afterwards;"
-                            + " inprocess: three nodes inside this process; noop: no server, to measure the load generator"
-                            + " itself; sim:SPEC: a simulated server, for example sim:servers=1,service=200us; a URL:"
-                            + " another kind of server, for example redis://a:6379, see 'quorate targets' (default:"
-                            + " ${DEFAULT-VALUE}).")
+            description = "Servers to connect to, or their URL, such as quorate://a:7001."
+                    + " Or local: starts three nodes on this machine and stops them afterwards;"
+                    + " inprocess: three nodes inside this process; noop: no server, to measure the load generator"
+                    + " itself; sim:SPEC: a simulated server, for example sim:servers=1,service=200us; a URL:"
+                    + " another kind of server, for example redis://a:6379, see 'quorate targets' (default:"
+                    + " ${DEFAULT-VALUE}).")
     private String target;
 
     @Option(

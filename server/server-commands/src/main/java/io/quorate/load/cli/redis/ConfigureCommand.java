@@ -20,9 +20,9 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  quorate redis configure --target a:6379",
-            "  quorate redis configure --target a:6379 --redis-prefix app: --write-quorum 2",
-            "  quorate redis configure --target a:6379 --atomic"
+            "  quorate redis configure --target quorate+redis://a:6379",
+            "  quorate redis configure --target quorate+redis://a:6379 --redis-prefix app: --write-quorum 2",
+            "  quorate redis configure --target quorate+redis://a:6379 --atomic"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class ConfigureCommand implements Callable<Integer> {

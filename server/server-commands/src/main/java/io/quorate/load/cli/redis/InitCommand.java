@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example:",
-            "  quorate redis init --target a:6379,b:6379,c:6379",
-            "  quorate put --transport redis --target a:6379 greeting hello"
+            "  quorate redis init --target quorate+redis://a:6379,b:6379,c:6379",
+            "  quorate put --target quorate+redis://a:6379 greeting hello"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class InitCommand implements Callable<Integer> {

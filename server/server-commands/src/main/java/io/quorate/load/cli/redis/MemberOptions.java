@@ -25,7 +25,7 @@ final class MemberOptions {
             names = "--target",
             paramLabel = "HOST:PORT,...",
             required = true,
-            description = "Redis or Valkey servers, separated by commas.")
+            description = "Redis or Valkey servers, separated by commas, or their quorate+redis:// URL.")
     private String target;
 
     @Mixin

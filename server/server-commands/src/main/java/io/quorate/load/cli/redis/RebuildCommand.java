@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  quorate redis rebuild --target a:6379",
-            "  quorate redis rebuild --target a:6379 --replace c:6379=d:6379"
+            "  quorate redis rebuild --target quorate+redis://a:6379",
+            "  quorate redis rebuild --target quorate+redis://a:6379 --replace c:6379=d:6379"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RebuildCommand implements Callable<Integer> {

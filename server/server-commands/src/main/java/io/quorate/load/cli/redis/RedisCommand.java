@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** Prepares Redis and Valkey servers to be replicas. */
 @Command(
         name = "redis",
-        footer = {"Example:", "  quorate redis init --target a:6379,b:6379,c:6379"},
+        footer = {"Example:", "  quorate redis init --target quorate+redis://a:6379,b:6379,c:6379"},
         description = {
             "Turns Redis or Valkey servers into cluster replicas, and rebuilds those that have lost data.",
             "Loads and single operations can use such servers: add --transport=redis."

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
             "Frees the space of atomic keys that are expired, released or deleted. Works on a live cluster: run it regularly.",
             "A value has expired when the clocks of a majority of its replicas say so. No client sees it, swept or not."
         },
-        footer = {"", "Example:", "  quorate redis sweep --target a:6379"})
+        footer = {"", "Example:", "  quorate redis sweep --target quorate+redis://a:6379"})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class SweepCommand implements Callable<Integer> {
 
