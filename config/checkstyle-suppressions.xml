@@ -7,11 +7,11 @@
   <!-- A benchmark's class says what is measured; its methods are public because JMH wants them so: a sentence each will do. -->
   <suppress checks="JavadocMethod" files="[\\/]benchmarks[\\/]src[\\/].*Benchmark\.java$"/>
 
-  <!-- The packages of the program call only each other: a sentence for each method will do. -->
-  <suppress checks="[.]JavadocMethod" files="[\\/]io[\\/]quorate[\\/]load[\\/]cli[\\/]"/>
+  <!-- These modules have no API. A sentence for each type and method will do, with tags where they say more than a name. -->
+  <suppress checks="[.]Javadoc(Method|Type)" files="[\\/](benchmarks|load-generator|cli|cli-support|server-commands|node-requests|ring-etcd|etcd-client|redis-client|user-files|load-target-(?!api)[a-z]+)[\\/]src[\\/]"/>
 
   <!-- What is public below a module's "internal" is so only for its other packages: comments go where they say something. -->
-  <suppress checks="JavadocMethod|JavadocVariable" files="[\\/]io[\\/]quorate[\\/].+[\\/]internal[\\/]"/>
+  <suppress checks="JavadocMethod|JavadocVariable|[.]JavadocType" files="[\\/]io[\\/]quorate[\\/].+[\\/]internal[\\/]"/>
 
   <!-- The command line talks to a person. -->
   <suppress id="Printing" files="[\\/](benchmarks|load-generator|cli|cli-support|server-commands)[\\/]src[\\/]"/>
