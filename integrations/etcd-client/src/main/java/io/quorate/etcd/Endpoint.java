@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
  *
  * @param given the address as the user wrote it
  * @param host name or address, IPv6 without brackets
- * @param port the TCP port
  */
 record Endpoint(String given, String host, int port) {
     private static final Pattern FORM = Pattern.compile("(?:\\[([\\w:.%-]+)]|([\\w.-]+))(?::([0-9]{1,5}))?");

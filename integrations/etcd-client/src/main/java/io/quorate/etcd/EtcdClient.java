@@ -27,7 +27,6 @@ public final class EtcdClient implements AutoCloseable {
      * Creates a client without connecting it.
      *
      * @param options where the cluster is
-     * @param listener hears of connections
      * @throws IllegalArgumentException if an address is malformed, or the password file or a file for TLS cannot be used
      * @throws IllegalStateException if the application's gRPC or protobuf is too old
      */
@@ -96,12 +95,9 @@ public final class EtcdClient implements AutoCloseable {
      * Sends a request and waits for the response. Goes on to the next member if one has no leader, or is slow to answer a read. Logs in again
      * if etcd does not take the token.
      *
-     * @param method the method
-     * @param request the request
      * @param limit the longest wait
      * @param <Q> the request
      * @param <R> the response
-     * @return the response
      * @throws EtcdException if it fails
      * @throws InterruptedException if the thread is interrupted
      */
@@ -125,7 +121,6 @@ public final class EtcdClient implements AutoCloseable {
      * Watches keys, at the member that answered last.
      *
      * @param request which keys, and from which revision on
-     * @param listener hears of changes
      * @return the watch, to be closed by the caller
      */
     public EtcdWatch watch(final WatchCreateRequest request, final EtcdWatchListener listener) {

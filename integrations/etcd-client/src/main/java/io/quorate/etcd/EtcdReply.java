@@ -9,11 +9,7 @@ package io.quorate.etcd;
  */
 public interface EtcdReply<R> {
 
-    /**
-     * The request succeeded.
-     *
-     * @param response the response
-     */
+    /** The request succeeded. */
     void onReply(R response);
 
     /**

@@ -61,8 +61,6 @@ public abstract class RedisCall {
      * <p>The offsets are values of {@link RespWriter#length()}, taken before and after whole arguments of the last command.
      *
      * @param offered the common command
-     * @param keyStart where the key begins
-     * @param keyEnd where it ends
      * @param argumentsStart where the other arguments for the burst begin
      * @param argumentsEnd where they end; the same as their start if there are none
      */
@@ -114,7 +112,6 @@ public abstract class RedisCall {
     /**
      * Ends the call without its replies, or without the rest of them.
      *
-     * @param failure why
      * @param sent whether the server may have received the command; false promises that it never will
      * @param detail the cause, for people
      */

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
  * @param dialNs longest time from {@link RedisThreads#dial} to the first reply, in nanoseconds
  * @param silenceNs the connection ends if a command waits for its reply and the server has sent nothing for so long, in nanoseconds
  * @param maxOrphans the connection ends if the server owes more replies than this to calls whose deadline has passed
- * @param maxReplyBytes longest reply
  */
 public record RedisLimits(long dialNs, long silenceNs, int maxOrphans, int maxReplyBytes) {
     /** 3 s to dial, 10 s of silence, any number of late replies, replies of 64 MiB. */

@@ -22,7 +22,6 @@ public interface RedisListener {
     /**
      * Called once, last, when the dial has failed or the connection has ended. All its calls have ended then.
      *
-     * @param failure why
      * @param detail the cause and, where there is one, the fix
      */
     void onClosed(RedisFailure failure, String detail);

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable. <b>Guarantee.</b> {@link #toString()} shows neither user nor password.
  *
  * @param host name or address, IPv6 without brackets; resolved again on every dial
- * @param port the TCP port
  * @param user the ACL user, or null for the default user
  * @param password the password, or null for none
  * @param tls how to encrypt, or null for plaintext
@@ -37,7 +36,6 @@ public record RedisServer(
      * Creates a server without a password file.
      *
      * @param host name or address, IPv6 without brackets
-     * @param port the TCP port
      * @param user the ACL user, or null for the default user
      * @param password the password, or null for none
      * @param tls how to encrypt, or null for plaintext

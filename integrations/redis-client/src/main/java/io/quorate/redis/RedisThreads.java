@@ -73,7 +73,6 @@ public final class RedisThreads implements AutoCloseable {
      * Connects to a server, once. Returns at once.
      *
      * @param server where and as whom
-     * @param limits when to give up
      * @param listener receives the connection, and its end
      */
     public void dial(final RedisServer server, final RedisLimits limits, final RedisListener listener) {
@@ -84,7 +83,6 @@ public final class RedisThreads implements AutoCloseable {
      * Connects to a server, once, on the event loop of another connection. Returns at once.
      *
      * @param server where and as whom
-     * @param limits when to give up
      * @param listener receives the connection, and its end
      * @param beside the other connection
      */
@@ -109,7 +107,6 @@ public final class RedisThreads implements AutoCloseable {
      * Runs a task later on an event loop. Does nothing after {@link #close()}.
      *
      * @param task must not block or throw
-     * @param delayNs the delay in nanoseconds
      */
     public void schedule(final Runnable task, final long delayNs) {
         try {

@@ -98,7 +98,6 @@ public final class RespReply {
      * What an element is.
      *
      * @param index 0 to {@link #size()} - 1
-     * @return its kind
      */
     public Kind kind(final int index) {
         return kinds[index];

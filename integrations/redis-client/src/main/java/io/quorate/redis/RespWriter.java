@@ -49,7 +49,6 @@ public final class RespWriter {
      *
      * @param argumentCount number of arguments of the whole command, its name included
      * @param arguments the first of them, ASCII
-     * @return the encoded bytes
      */
     public static byte[] encode(final int argumentCount, final String... arguments) {
         final RespWriter writer = new RespWriter().command(argumentCount);
@@ -65,18 +64,12 @@ public final class RespWriter {
      * Begins a command.
      *
      * @param argumentCount number of its arguments, its name included
-     * @return this
      */
     public RespWriter command(final int argumentCount) {
         return header('*', argumentCount);
     }
 
-    /**
-     * Adds bytes from {@link #encode} as they are.
-     *
-     * @param resp the encoded bytes
-     * @return this
-     */
+    /** Adds bytes from {@link #encode} as they are. */
     public RespWriter encoded(final byte[] resp) {
         return part(resp, 0, resp.length);
     }
@@ -85,7 +78,6 @@ public final class RespWriter {
      * Adds an argument.
      *
      * @param ascii only ASCII characters
-     * @return this
      */
     public RespWriter text(final String ascii) {
         begin(ascii.length());
@@ -100,9 +92,7 @@ public final class RespWriter {
      * Adds an argument.
      *
      * @param source array with the argument
-     * @param offset where it starts
      * @param count its length in bytes
-     * @return this
      */
     public RespWriter argument(final byte[] source, final int offset, final int count) {
         return begin(count).part(source, offset, count).end();
@@ -112,7 +102,6 @@ public final class RespWriter {
      * Adds a number as an argument.
      *
      * @param value 0 or more
-     * @return this
      */
     public RespWriter number(final int value) {
         return begin(digitsOf(value)).digits(value).end();
@@ -122,7 +111,6 @@ public final class RespWriter {
      * Begins an argument that is made of parts. Add exactly {@code count} bytes, then call {@link #end}.
      *
      * @param count length of the argument in bytes
-     * @return this
      */
     public RespWriter begin(final int count) {
         return header('$', count);
@@ -132,9 +120,7 @@ public final class RespWriter {
      * Adds a part of an argument.
      *
      * @param source array with the part
-     * @param offset where it starts
      * @param count its length in bytes
-     * @return this
      */
     public RespWriter part(final byte[] source, final int offset, final int count) {
         room(count);
@@ -147,9 +133,7 @@ public final class RespWriter {
      * Adds a part of an argument.
      *
      * @param source buffer with the part; its position and limit are ignored
-     * @param offset where it starts
      * @param count its length in bytes
-     * @return this
      */
     public RespWriter part(final ByteBuffer source, final int offset, final int count) {
         room(count);
@@ -160,12 +144,7 @@ public final class RespWriter {
         return this;
     }
 
-    /**
-     * Adds 8 bytes to an argument, the highest first.
-     *
-     * @param value the bytes
-     * @return this
-     */
+    /** Adds 8 bytes to an argument, the highest first. */
     public RespWriter int64(final long value) {
         room(Long.BYTES);
         for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
@@ -174,23 +153,14 @@ public final class RespWriter {
         return this;
     }
 
-    /**
-     * Adds a byte to an argument.
-     *
-     * @param value the byte
-     * @return this
-     */
+    /** Adds a byte to an argument. */
     public RespWriter int8(final int value) {
         room(1);
         bytes[length++] = (byte) value;
         return this;
     }
 
-    /**
-     * Ends an argument that {@link #begin} began.
-     *
-     * @return this
-     */
+    /** Ends an argument that {@link #begin} began. */
     public RespWriter end() {
         room(2);
         bytes[length++] = '\r';

@@ -51,7 +51,6 @@ public record CheckSettings(
      * @param run number of the run
      * @param keyCount how many keys the load has
      * @param leastValueBytes length of the shortest value that the load writes
-     * @return the settings
      */
     public static CheckSettings of(
             final CheckMode mode,

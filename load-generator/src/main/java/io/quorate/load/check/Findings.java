@@ -35,7 +35,6 @@ final class Findings {
      * A read has been judged.
      *
      * @param kind what is wrong, null for nothing
-     * @param reading what it found
      * @param isAbsent whether it found nothing
      * @param operation its number, {@link Violation#NONE} for none
      * @param began an instant, {@link Instants#NEVER} if not known

@@ -35,7 +35,6 @@ public final class ReadBack {
      * Opens a saved check.
      *
      * @param file what {@link RegisterCheck#save} wrote
-     * @return what judges by it
      * @throws IOException if there is no such file, or it is damaged; with a message for people
      */
     public static ReadBack open(final Path file) throws IOException {
@@ -80,9 +79,7 @@ public final class ReadBack {
      * A key has a value.
      *
      * @param keyIndex 0 to the number of keys, exclusive
-     * @param key the key
      * @param source holds the value, during the call only
-     * @param offset where it starts
      * @param length how many bytes it has
      */
     public void found(
@@ -97,7 +94,6 @@ public final class ReadBack {
      * A key has no value.
      *
      * @param keyIndex 0 to the number of keys, exclusive
-     * @param key the key
      */
     public void absent(final int keyIndex, final byte[] key) {
         final Reading reading = readings.get();

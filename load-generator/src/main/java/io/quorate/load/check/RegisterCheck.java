@@ -49,7 +49,6 @@ public final class RegisterCheck implements OperationCheck {
     /**
      * Creates a check of a load that has not begun; of {@link CheckMode#OFF} use {@link OperationCheck#NONE} instead.
      *
-     * @param settings what to ask for
      * @param sink told of the first thousand violations
      * @param nowNs time now: nothing happens earlier
      */
@@ -66,7 +65,6 @@ public final class RegisterCheck implements OperationCheck {
      * The first keys have been given their first values by this run, with write id −1−key, and all of that was acknowledged. Before the load.
      *
      * @param keys how many, from the first on
-     * @param nowNs time now
      */
     public void preloaded(final int keys, final long nowNs) {
         loaded(register.settings().run(), keys, nowNs);
@@ -77,8 +75,6 @@ public final class RegisterCheck implements OperationCheck {
      *
      * @param keys how many, from the first on
      * @param lowestTimestamp the lowest timestamp of their versions
-     * @param writerId who wrote them
-     * @param nowNs time now
      */
     public void preloaded(final int keys, final long lowestTimestamp, final long writerId, final long nowNs) {
         register.versions().preloaded(lowestTimestamp, writerId);
@@ -90,7 +86,6 @@ public final class RegisterCheck implements OperationCheck {
      *
      * @param run number of that run; its first values are recognised on further keys too, where they may have been overwritten or removed since
      * @param keys how many keys are known to have them, from the first on
-     * @param nowNs time now
      */
     public void loaded(final int run, final int keys, final long nowNs) {
         if (keys < 0 || keys > register.settings().keyCount()) {
@@ -228,7 +223,6 @@ public final class RegisterCheck implements OperationCheck {
      *
      * @param lastKey as for {@link #save}
      * @param clock that of the load, which tells whether a value can have expired
-     * @return the judge
      */
     public ReadBack readBack(final byte[] lastKey, final NanoClock clock) {
         return new ReadBack(register, findings, lastKey, () -> instants.of(clock.nanoTime()));

@@ -6,7 +6,6 @@ package io.quorate.load.check;
  * <p><b>Threads.</b> Immutable. <b>Units.</b> Nanoseconds since the start of the load, warm-up included; negative before it. {@link #NONE}
  * if there is no value.
  *
- * @param kind what is wrong
  * @param operation which operation of the load the read belongs to; {@link #NONE} if it read back after the load
  * @param keyIndex index of the key that was read
  * @param key the key that was read
@@ -15,7 +14,6 @@ package io.quorate.load.check;
  * @param ackNs by when the write that was returned had been acknowledged; of a read that found nothing, the last delete
  * @param newerNs when the newest write began that was known to be in effect before the read; later than {@code ackNs} if that is what is wrong
  * @param beganNs when the read began
- * @param endedNs when it ended
  */
 public record Violation(
         ViolationKind kind,

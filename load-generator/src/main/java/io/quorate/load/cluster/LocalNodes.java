@@ -37,7 +37,6 @@ public final class LocalNodes implements AutoCloseable {
     /**
      * Starts a cluster.
      *
-     * @param count how many nodes
      * @param nodeOptions options of every node, beside where it listens and who its peers are
      * @param logs folder where what the nodes say goes
      * @param data folder where the nodes keep their data, each under its own port, which it has again in the next cluster; null for memory

@@ -86,7 +86,6 @@ final class Bootstrap {
     /**
      * The interval of a change.
      *
-     * @param metric what changed
      * @param confidence from 0 to 1
      * @param change what it changed by, exactly
      * @return the interval, without numbers if there is too little to tell

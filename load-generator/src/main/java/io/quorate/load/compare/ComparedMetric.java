@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
  * The change of one metric for one operation type.
  *
  * @param type type of operation, for example {@code get}
- * @param metric the metric
  * @param before its value on the base side: nanoseconds, operations per second, or a share
  * @param after its value on the candidate's side
  * @param change what it changed by: a share of the value before, for errors a difference; NaN if there is no value before
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param most its upper end
  * @param tolerance how much worse it may become
  * @param decides whether the outcome of the comparison depends on it
- * @param judgement what the interval says
  * @param need what would make it conclusive, for people; null if it is
  */
 public record ComparedMetric(

@@ -36,9 +36,7 @@ public record Comparison(double confidence, List<Integer> base, List<Integer> ca
      *
      * @param base runs of what is known
      * @param candidate runs of what is new
-     * @param gate what decides
      * @param confidence probability, from 0 to 1, with which each interval shall hold the true change
-     * @return the comparison
      */
     public static Comparison of(
             final List<RecordedRun> base, final List<RecordedRun> candidate, final Gate gate, final double confidence) {
@@ -87,12 +85,7 @@ public record Comparison(double confidence, List<Integer> base, List<Integer> ca
                 .toList();
     }
 
-    /**
-     * How many of the metrics that decide have a judgement.
-     *
-     * @param judgement the judgement
-     * @return count
-     */
+    /** How many of the metrics that decide have a judgement. */
     public long count(final Judgement judgement) {
         return metrics.stream()
                 .filter(metric -> metric.decides() && metric.judgement() == judgement)

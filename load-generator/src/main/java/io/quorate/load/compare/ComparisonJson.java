@@ -17,7 +17,6 @@ public final class ComparisonJson {
     /**
      * The comparison as JSON.
      *
-     * @param comparison what was compared
      * @param base folders of the base side
      * @param candidate folders of the candidate's side
      * @param ignored what was held against the comparison, and overridden

@@ -12,12 +12,7 @@ public final class ComparisonText {
 
     private ComparisonText() {}
 
-    /**
-     * The comparison as a table.
-     *
-     * @param comparison what was compared
-     * @return lines
-     */
+    /** The comparison as a table. */
     public static List<String> lines(final Comparison comparison) {
         final List<String> lines = new ArrayList<>();
         lines.add("base: " + runs(comparison.base()) + "; candidate: " + runs(comparison.candidate()));

@@ -35,7 +35,6 @@ public final class Gate {
      * Reads limits such as {@code rt.p99>10%,get:rt.p50>5%,throughput<-3%}.
      *
      * @param text limits, separated by commas
-     * @return the gate
      * @throws IllegalArgumentException if it is malformed, with a message for people
      */
     public static Gate parse(final String text) {

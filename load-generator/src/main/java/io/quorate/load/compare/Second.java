@@ -32,7 +32,6 @@ final class Second {
      * Takes what is needed of a second.
      *
      * @param response response times of what succeeded or did not end
-     * @param succeeded operations that succeeded
      * @param failed all others
      */
     static Second of(final Histogram response, final long succeeded, final long failed) {

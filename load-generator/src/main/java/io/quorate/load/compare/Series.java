@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Operations that finished after the load count in its last second, but not in the throughput.
  *
- * @param seconds the seconds
  * @param total response times of all of them
  */
 record Series(List<Second> seconds, Histogram total) {

@@ -30,7 +30,6 @@ final class Side {
     /**
      * Prepares a side.
      *
-     * @param runs its runs
      * @param firstBin the lowest bin of both sides
      * @param binCount how many bins from there on both sides have
      */

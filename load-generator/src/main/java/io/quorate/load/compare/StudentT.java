@@ -21,7 +21,6 @@ public final class StudentT {
      *
      * @param confidence from 0 to 1, both excluded
      * @param degrees degrees of freedom, at least 1
-     * @return the quantile
      */
     public static double twoSided(final double confidence, final int degrees) {
         final int atMost = Math.min(degrees, MANY);

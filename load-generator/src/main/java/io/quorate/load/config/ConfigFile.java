@@ -54,10 +54,8 @@ public final class ConfigFile {
     /**
      * Reads a file.
      *
-     * @param file its path
      * @param known names of the options that it may set
      * @param skipped names that it may contain and that mean nothing here
-     * @return what it says
      * @throws ConfigException if it cannot be read, or contains what it must not
      */
     public static ConfigFile read(final String file, final Set<String> known, final Set<String> skipped) {

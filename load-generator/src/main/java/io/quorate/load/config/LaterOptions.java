@@ -36,7 +36,6 @@ public final class LaterOptions {
      *
      * @param name the option, without hyphens
      * @param value its recorded value
-     * @return true if so
      */
     public static boolean isImplied(final String name, final String value) {
         return value.equals(IMPLIED.get(name));

@@ -81,7 +81,6 @@ public final class ResolvedConfig {
      *
      * @param command the command that was parsed
      * @param name the option, without hyphens
-     * @return true if so
      */
     public static boolean isDefaultInFile(final CommandSpec command, final String name) {
         final OptionSpec option = ConfigNames.of(command).get(name);

@@ -5,8 +5,6 @@ import java.util.Locale;
 /**
  * A result that no linearizable counter can give, with the evidence.
  *
- * @param kind what is wrong
- * @param key the counter's key
  * @param number the number that was returned
  * @param detail why it cannot be, for people
  * @param endedNs when it was returned, in nanoseconds since the start of the load; negative before it

@@ -44,7 +44,6 @@ public final class Counters {
     /**
      * Creates counters that are taken to be 0.
      *
-     * @param keyCount how many
      * @param findings takes the violations
      */
     public Counters(final int keyCount, final CounterFindings findings) {
@@ -143,7 +142,6 @@ public final class Counters {
     /**
      * Compares each counter's growth with its changes. Call it once, after the load and the last reads.
      *
-     * @param nowNs time now
      * @return the changes of all counters
      */
     public Changes judgeTotals(final long nowNs) {

@@ -52,11 +52,8 @@ public final class LoadEngine {
     /**
      * Prepares a load. It starts at once, so {@link #run} should follow.
      *
-     * @param plan what load to make
      * @param target what is put under load
      * @param check judges what it answers
-     * @param recorder takes the times
-     * @param clock of all times
      */
     public LoadEngine(
             final LoadPlan plan,
@@ -97,7 +94,6 @@ public final class LoadEngine {
      * Runs the load.
      *
      * @param onSecond told how far it is, at every full second after the warm-up and before, and once at the end
-     * @return what came of it
      */
     public LoadResult run(final Consumer<LoadProgress> onSecond) {
         try (walked) {

@@ -112,7 +112,6 @@ public final class LoadPlan {
     /**
      * Starts to describe a load.
      *
-     * @param workload what each operation does
      * @param schedule when each is due; of a closed loop nothing but its rate, which is the highest that it may reach
      * @return a builder with a default for everything else but the duration
      */
@@ -228,7 +227,6 @@ public final class LoadPlan {
          * Sets the length of the warm-up.
          *
          * @param newWarmupNs at least 0 (default 0)
-         * @return this
          */
         public Builder warmupNs(final long newWarmupNs) {
             warmupNs = newWarmupNs;
@@ -239,7 +237,6 @@ public final class LoadPlan {
          * Sets the length of the measurement.
          *
          * @param newDurationNs more than 0
-         * @return this
          */
         public Builder durationNs(final long newDurationNs) {
             durationNs = newDurationNs;
@@ -250,7 +247,6 @@ public final class LoadPlan {
          * Sets how long to wait, after the last arrival, for operations that are due or in flight.
          *
          * @param newDrainNs at least 0 (default 0)
-         * @return this
          */
         public Builder drainNs(final long newDrainNs) {
             drainNs = newDrainNs;
@@ -261,7 +257,6 @@ public final class LoadPlan {
          * Sets the in-flight cap; a closed loop always has that many in flight.
          *
          * @param newMaxInFlight at least one for each pacer (default 200)
-         * @return this
          */
         public Builder maxInFlight(final int newMaxInFlight) {
             maxInFlight = newMaxInFlight;
@@ -272,7 +267,6 @@ public final class LoadPlan {
          * Sets whether an operation starts when another one completes, instead of when it is due.
          *
          * @param isClosed whether it is a closed loop (default false)
-         * @return this
          */
         public Builder closed(final boolean isClosed) {
             closed = isClosed;
@@ -283,7 +277,6 @@ public final class LoadPlan {
          * Limits the number of measured operations.
          *
          * @param most how many are measured at most, at least 1 (default no limit)
-         * @return this
          */
         public Builder operations(final long most) {
             operations = most;
@@ -294,7 +287,6 @@ public final class LoadPlan {
          * Sets what happens to due operations while the in-flight cap is reached.
          *
          * @param newOverload its fate (default: it waits)
-         * @return this
          */
         public Builder overload(final Overload newOverload) {
             overload = newOverload;
@@ -306,7 +298,6 @@ public final class LoadPlan {
          *
          * @param count how many, at least 1 (default 1)
          * @param newWaiting how they wait (default hybrid)
-         * @return this
          */
         public Builder pacers(final int count, final WaitStrategy newWaiting) {
             pacers = count;
@@ -319,7 +310,6 @@ public final class LoadPlan {
          *
          * @param newShard which one, from 0 (default 0)
          * @param newShards how many there are (default 1)
-         * @return this
          */
         public Builder shard(final int newShard, final int newShards) {
             shard = newShard;

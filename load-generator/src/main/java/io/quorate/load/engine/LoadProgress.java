@@ -3,11 +3,9 @@ package io.quorate.load.engine;
 /**
  * The progress of a load.
  *
- * @param phase what is going on
  * @param elapsedNs time since the start, warm-up included
  * @param due operations that were due by now, warm-up included
  * @param sent operations sent, warm-up included
- * @param inFlight operations in flight
  * @param atCap whether the in-flight cap is reached
  */
 public record LoadProgress(Phase phase, long elapsedNs, long due, long sent, int inFlight, boolean atCap) {

@@ -49,7 +49,6 @@ public interface OperationCheck {
      * @param operation as in {@link #begin}
      * @param token what {@link #begin} returned
      * @param source holds the value, during the call only
-     * @param offset where it starts
      * @param length how many bytes it has
      */
     void onValue(PlannedOperation operation, long token, ByteBuffer source, int offset, int length);
@@ -59,7 +58,6 @@ public interface OperationCheck {
      *
      * @param operation as in {@link #begin}
      * @param timestamp first half of the version
-     * @param writerId who wrote it
      * @param isHidden whether a write lost against another writer's
      */
     default void onVersion(

@@ -51,8 +51,6 @@ public final class Preload {
     /**
      * Prepares a preload.
      *
-     * @param workload whose keys
-     * @param target where they go
      * @param concurrency how many at a time
      * @param longestNs how long one write may take
      */
@@ -69,7 +67,6 @@ public final class Preload {
      *
      * @param ownShard which one, from 0
      * @param allShards how many there are
-     * @return this
      */
     public Preload shard(final int ownShard, final int allShards) {
         shard = ownShard;
@@ -81,7 +78,6 @@ public final class Preload {
      * Leaves out the keys below a number, which an earlier preload of the same workload has written.
      *
      * @param key index of the first key to write
-     * @return this
      */
     public Preload from(final int key) {
         firstKey = key;

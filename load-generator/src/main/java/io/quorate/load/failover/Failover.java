@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param commands what came of the user's commands
  * @param outages when operations failed
  * @param loss what that has cost
- * @param warmupNs length of the warm-up
  * @param failedInWarming operations that failed before the start of the run, in the warming of {@code --warmup auto}
  * @param unanswered measured operations that were never sent or did not finish, which are part of no outage
  */
@@ -123,7 +122,6 @@ public record Failover(
      *
      * @param lost of one run, or of all its shards
      * @param isPartial whether the check has gaps
-     * @return one line
      */
     public static String line(final LostWrites lost, final boolean isPartial) {
         return "acknowledged writes lost: "

@@ -59,7 +59,6 @@ public final class TimedCommands implements AutoCloseable {
      * Starts no more commands, and waits for those that run.
      *
      * @param patience for all together; then they are killed
-     * @return what came of each
      * @throws InterruptedException if the thread is interrupted
      */
     public List<CommandEnd> end(final Duration patience) throws InterruptedException {

@@ -7,7 +7,6 @@ public final class Excerpt {
     /**
      * {@return the start of a text, with a question mark for each control character, and three dots if there is more}
      *
-     * @param text any
      * @param mostChars how many of its characters may be shown
      */
     public static String of(final String text, final int mostChars) {

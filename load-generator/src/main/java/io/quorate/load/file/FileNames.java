@@ -29,7 +29,6 @@ public final class FileNames {
      * The path that a name stands for.
      *
      * @param name as a person wrote it
-     * @return the path
      * @throws IllegalArgumentException if the name can be no file's, or none that Java can write under this locale
      */
     public static Path path(final String name) {

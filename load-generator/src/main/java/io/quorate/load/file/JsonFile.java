@@ -21,8 +21,6 @@ public final class JsonFile {
     /**
      * Reads and parses a file.
      *
-     * @param file the file
-     * @return its content
      * @throws IOException if it cannot be read, or is too large
      * @throws com.google.gson.JsonParseException if it is not JSON
      */
@@ -33,8 +31,6 @@ public final class JsonFile {
     /**
      * Reads a file that the heap has room to parse.
      *
-     * @param file the file
-     * @return its text
      * @throws IOException if it cannot be read, or is too large
      */
     public static String text(final Path file) throws IOException {

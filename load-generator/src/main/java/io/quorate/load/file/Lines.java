@@ -62,9 +62,7 @@ public final class Lines implements Closeable {
     /**
      * Opens a file whose lines are not kept.
      *
-     * @param file the file
      * @param longestLine limit of a line, in characters
-     * @param mostMebibytes limit of the file
      * @return its lines, to be closed
      * @throws IOException if it cannot be read, or is too large
      */
@@ -77,7 +75,6 @@ public final class Lines implements Closeable {
     /**
      * Opens a file of a run, whose lines will be kept in memory. It grows with the run, so its limit is a third of the heap.
      *
-     * @param file the file
      * @return its lines, to be closed
      * @throws IOException if it cannot be read, or is too large
      */

@@ -15,12 +15,7 @@ public record ClockProbe(double costNs, long granularityNs) {
     private static final int BATCHES = 40;
     private static final int LOOKS = 25_000;
 
-    /**
-     * Measures a clock for some tens of milliseconds.
-     *
-     * @param clock the clock
-     * @return what it is worth
-     */
+    /** Measures a clock for some tens of milliseconds. */
     public static ClockProbe of(final NanoClock clock) {
         ClockProbe best = look(clock, LOOKS);
         for (int i = 1; i < BATCHES; i++) {

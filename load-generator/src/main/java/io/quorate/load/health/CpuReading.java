@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Processor times up to an instant.
  *
- * @param atNs the instant
  * @param ownNs what this program has used, below 0 if that is unknown
  * @param processors how many it may use
  * @param machine of the whole machine, null if that is unknown

@@ -82,7 +82,6 @@ public final class HealthJudge {
      * true value of a percentile p lies between the measured ones of p - s and p. It holds if those are within a tenth.
      *
      * @param lateness how late operations started
-     * @param health how the generator fared
      * @param responses the response times of each type of operation
      * @return 50, 90 or 99; empty if not even the median holds, or if a lack of processor time has slowed everything
      */

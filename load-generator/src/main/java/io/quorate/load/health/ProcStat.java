@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param busy in which something ran
  * @param steal in which something could have run, had the hypervisor not run something else
- * @param total of all
  */
 record ProcStat(long busy, long steal, long total) {
 

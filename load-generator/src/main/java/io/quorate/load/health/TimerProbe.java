@@ -47,7 +47,6 @@ public final class TimerProbe {
     /**
      * Creates a probe.
      *
-     * @param clock of all times
      * @param park sleeps about as many nanoseconds as it is given
      * @param spin passes a moment without sleeping
      */
@@ -60,7 +59,6 @@ public final class TimerProbe {
     /**
      * Waits for a number of instants.
      *
-     * @param way how
      * @param instants how many; fewer are waited for where one is missed altogether
      * @return how late the thread was
      */
@@ -100,7 +98,6 @@ public final class TimerProbe {
      * prefers the one that uses the least processor time.
      *
      * @param overshoots of each way
-     * @return the best of them
      */
     public static Way best(final Map<Way, Histogram> overshoots) {
         long leastNs = Long.MAX_VALUE;

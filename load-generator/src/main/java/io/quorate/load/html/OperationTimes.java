@@ -18,7 +18,6 @@ import org.HdrHistogram.Histogram;
  *     there is none
  * @param shortestOpenServiceNs the shortest service time of an unfinished operation, or {@link Long#MAX_VALUE} if there
  *     is none
- * @param succeeded how many succeeded
  * @param unfinished how many were sent and did not finish
  * @param unsent how many were due and never sent
  * @param failures response times of failed operations, by cause

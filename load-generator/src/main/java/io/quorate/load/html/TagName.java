@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  * A parsed histogram tag of operations, for example {@code rt.get.ok}.
  *
  * @param isResponse true for response times, false for service times
- * @param type the name of the operation type
- * @param outcome the name of the outcome
  */
 record TagName(boolean isResponse, String type, String outcome) {
 

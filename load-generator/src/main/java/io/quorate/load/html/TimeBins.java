@@ -8,8 +8,6 @@ import java.util.List;
  *
  * @param startMs the start of the first bin, by the wall clock of the run's machine
  * @param endMs the end of the last bin
- * @param widthMs the width of a bin
- * @param count the number of bins
  */
 record TimeBins(long startMs, long endMs, long widthMs, int count) {
 

@@ -40,7 +40,6 @@ public final class LiveMetrics {
      * Creates the metrics of a load that has not begun.
      *
      * @param recorder the times of its operations
-     * @param mix its types of operations
      */
     public LiveMetrics(final RunRecorder recorder, final Mix mix) {
         this.recorder = recorder;

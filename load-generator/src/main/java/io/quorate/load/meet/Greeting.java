@@ -10,7 +10,6 @@ import java.security.MessageDigest;
  * What a generator says when it comes.
  *
  * @param token shared by all generators of one load; may be empty
- * @param version version of the program
  * @param shard number of the generator, from 1
  * @param shards how many there are
  */

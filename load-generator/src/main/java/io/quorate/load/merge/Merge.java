@@ -199,7 +199,6 @@ public final class Merge {
     /**
      * Writes the merged run; once.
      *
-     * @param folder where to
      * @param version version of the program that merges
      * @throws IOException if a file cannot be written
      */
@@ -244,7 +243,6 @@ public final class Merge {
      * Tells people what came out, after {@link #write}.
      *
      * @param folder where the merged run is
-     * @return lines of text
      */
     public List<String> lines(final Path folder) {
         final List<String> lines = new ArrayList<>();

@@ -58,7 +58,6 @@ final class MergedJson {
      * @param shards all shards, in order
      * @param operations what came of the operations
      * @param totals merged times by tag
-     * @param verdict the merged verdict
      * @param objectives whether the whole met them
      * @param files by what the other files are known again
      */

@@ -21,7 +21,6 @@ final class MergedObjectives {
     /**
      * Parses the objectives of the run.
      *
-     * @param config its options
      * @throws IllegalArgumentException if an objective is none that this version knows; with a message for people
      */
     static List<Objective> of(final JsonObject config) {

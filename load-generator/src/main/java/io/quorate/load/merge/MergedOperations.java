@@ -34,7 +34,6 @@ final class MergedOperations {
     /**
      * The types of the operations, in the order of the shards' own lists; a shard that was cut off has none, but has tags.
      *
-     * @param shards what each told
      * @param tags tags that have times
      */
     static List<OperationType> types(final Collection<Shard> shards, final Collection<String> tags) {
@@ -64,8 +63,6 @@ final class MergedOperations {
     /**
      * Returns the merged results.
      *
-     * @param types which
-     * @param shards what each told
      * @param totals merged times by tag
      */
     static List<OperationSummary> of(
@@ -80,7 +77,6 @@ final class MergedOperations {
     /**
      * The same as objectives see it.
      *
-     * @param shards what each told
      * @param totals merged times by tag
      * @param seconds how long load was measured
      */

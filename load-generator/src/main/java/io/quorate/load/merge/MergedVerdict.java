@@ -10,7 +10,6 @@ import java.util.List;
 /**
  * The worst of the shards' verdicts.
  *
- * @param status the judgement
  * @param reasons why, with the shard that says it
  * @param exitCode the gravest of the shards', but that the objectives are judged of all of them together
  * @param state {@code finished}, {@code interrupted} if a shard was, {@code partial} if one is missing or was cut off

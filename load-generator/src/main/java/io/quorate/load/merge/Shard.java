@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
  * @param label for example {@code 2/3}; empty if the run is no shard
  * @param number from 1, 0 if the run is no shard
  * @param of how many shards the run has, 0 if the run is no shard
- * @param folder where the shard was
  * @param json its {@code run.json}, without what is the same for all
  */
 record Shard(String label, int number, int of, String folder, JsonObject json) {

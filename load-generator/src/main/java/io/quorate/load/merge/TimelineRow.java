@@ -10,9 +10,7 @@ import java.util.TreeMap;
 /**
  * One second of the generators' timeline.
  *
- * @param phase what was going on
  * @param offered operations that were due
- * @param sent operations that were sent
  * @param inFlight operations in flight at its end
  * @param atCap whether the cap was reached
  * @param generator what the generators say of themselves, as far as they do

@@ -46,8 +46,6 @@ public final class PluginName {
      * Reads a URL, and finds who knows its scheme.
      *
      * @param text the URL
-     * @param plugins where to look
-     * @return the target that it names
      * @throws IllegalArgumentException if the URL is malformed, or scheme or option unknown; never shows a password
      */
     public static PluginName of(final String text, final Plugins plugins) {
@@ -80,7 +78,6 @@ public final class PluginName {
      * @param connectTimeout the longest that connecting may take
      * @param maxInFlight the most operations in flight
      * @param events receives what the target notices
-     * @return the target
      * @throws IllegalArgumentException if an option is not valid
      */
     public Target create(

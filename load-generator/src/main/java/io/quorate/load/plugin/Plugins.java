@@ -37,7 +37,6 @@ public final class Plugins {
     /**
      * A provider that was found.
      *
-     * @param provider the provider
      * @param origin where it comes from, for people
      */
     public record Found(TargetProvider provider, String origin) {}

@@ -48,7 +48,6 @@ public final class PluginNodes implements NodeListener {
     /**
      * Takes an event of the target, which may say that a connection came or went.
      *
-     * @param kind what happened
      * @param node to which server
      * @param detail why
      */

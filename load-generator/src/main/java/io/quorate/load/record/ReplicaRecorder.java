@@ -79,7 +79,6 @@ public final class ReplicaRecorder implements Recorded {
      * A node answered.
      *
      * @param node member name
-     * @param request what it was asked
      * @param serviceNs from the send to its reply
      */
     public void reply(final String node, final ReplicaRequestType request, final long serviceNs) {
@@ -123,7 +122,6 @@ public final class ReplicaRecorder implements Recorded {
     /**
      * An operation has succeeded, and its last reply is there.
      *
-     * @param type what it did
      * @param decider member name of the node whose reply decided
      * @param decidedNs from its begin to that reply
      * @param last member name of the node that answered last
@@ -149,7 +147,6 @@ public final class ReplicaRecorder implements Recorded {
      * A look at a node, which says something as long as nothing was heard of its connection.
      *
      * @param node member name
-     * @param connected whether it is connected
      * @param problem why not, if that is known
      */
     public void seen(final String node, final boolean connected, final @Nullable String problem) {

@@ -33,7 +33,6 @@ public record ReplicaTraffic(
      * Returns the increase since an earlier count.
      *
      * @param earlier of the same client
-     * @return the difference
      */
     public ReplicaTraffic since(final ReplicaTraffic earlier) {
         return new ReplicaTraffic(

@@ -50,8 +50,6 @@ public final class RunRecorder implements Recorded {
     /**
      * Records an operation that was sent.
      *
-     * @param type what it did
-     * @param outcome how it ended
      * @param responseNs from its intended start to its end
      * @param serviceNs from its send to its end
      * @param endedInWindow whether it ended before the load's last instant
@@ -79,8 +77,6 @@ public final class RunRecorder implements Recorded {
     /**
      * Takes an operation of the warm-up, which counts only for outages.
      *
-     * @param type what it did
-     * @param outcome how it ended
      * @param serviceNs from its send to its end
      */
     public void recordWarmup(final OperationType type, final Outcome outcome, final long serviceNs) {
@@ -127,8 +123,6 @@ public final class RunRecorder implements Recorded {
     /**
      * Counts an operation that succeeded within the load, without its times. Those of the warm-up belong to the rate too,
      * because as many of the load's own end after it.
-     *
-     * @param type what it did
      */
     public void countInWindow(final OperationType type) {
         inWindow[type.ordinal()].increment();
@@ -148,8 +142,6 @@ public final class RunRecorder implements Recorded {
     /**
      * Keeps the first message of a kind of failure.
      *
-     * @param type what failed
-     * @param outcome how
      * @param message what happened, for people
      */
     public void example(final OperationType type, final Outcome outcome, final String message) {
@@ -200,7 +192,6 @@ public final class RunRecorder implements Recorded {
     /**
      * Response times of one type and outcome, as far as intervals have ended.
      *
-     * @param type the type
      * @param outcome the outcome; what was absent is with {@link Outcome#OK}
      * @return the times, null if there are none
      */
@@ -211,7 +202,6 @@ public final class RunRecorder implements Recorded {
     /**
      * Service times of one type and outcome, as far as intervals have ended.
      *
-     * @param type the type
      * @param outcome the outcome; what was absent is with {@link Outcome#OK}
      * @return the times, null if there are none
      */
@@ -222,7 +212,6 @@ public final class RunRecorder implements Recorded {
     /**
      * Wait times of one type, as far as intervals have ended.
      *
-     * @param type the type
      * @return the times, possibly empty
      */
     public Histogram waits(final OperationType type) {
@@ -232,7 +221,6 @@ public final class RunRecorder implements Recorded {
     /**
      * How many operations succeeded because there was nothing to find.
      *
-     * @param type the type
      * @return count
      */
     public long absent(final OperationType type) {
@@ -242,7 +230,6 @@ public final class RunRecorder implements Recorded {
     /**
      * How many operations succeeded within the load, whenever they began.
      *
-     * @param type the type
      * @return count
      */
     public long succeededInWindow(final OperationType type) {
@@ -252,8 +239,6 @@ public final class RunRecorder implements Recorded {
     /**
      * Returns the first error message of a kind.
      *
-     * @param type what failed
-     * @param outcome how
      * @return the message, null if there was none
      */
     public @Nullable String example(final OperationType type, final Outcome outcome) {

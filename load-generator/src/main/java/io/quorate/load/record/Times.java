@@ -13,7 +13,6 @@ public final class Times {
     /**
      * Milliseconds, with as many digits as matter.
      *
-     * @param ns nanoseconds
      * @return a number without unit
      */
     public static String ms(final long ns) {
@@ -25,7 +24,6 @@ public final class Times {
     /**
      * Seconds, with one digit.
      *
-     * @param ns nanoseconds
      * @return a number with its unit
      */
     public static String seconds(final long ns) {

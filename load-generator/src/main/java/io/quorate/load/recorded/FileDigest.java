@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The length and digest by which {@code run.json} identifies another file of its folder.
  *
- * @param bytes length of the file
  * @param sha256 its digest, in hexadecimal digits
  */
 public record FileDigest(long bytes, String sha256) {
@@ -29,7 +28,6 @@ public record FileDigest(long bytes, String sha256) {
     /**
      * Reads a file from its beginning to its end.
      *
-     * @param file which
      * @return what it is known by
      * @throws IOException if it cannot be read
      */

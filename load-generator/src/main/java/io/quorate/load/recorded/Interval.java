@@ -47,7 +47,6 @@ public final class Interval {
     /**
      * The times of one tag.
      *
-     * @param tag the tag
      * @return a histogram of the caller's own, empty if the tag has no times in this interval
      */
     public Histogram times(final String tag) {

@@ -51,7 +51,6 @@ public final class RecordedRun {
      * Reads a run.
      *
      * @param folder where {@code quorate run} put it
-     * @return the run
      * @throws IOException if it cannot be read, with a message for people
      */
     public static RecordedRun read(final Path folder) throws IOException {
@@ -204,7 +203,6 @@ public final class RecordedRun {
     /**
      * All times of a tag.
      *
-     * @param tag the tag
      * @return a histogram of the caller's own, empty if the tag has no times
      */
     public Histogram total(final String tag) {

@@ -35,9 +35,7 @@ public final class CheckText {
     /**
      * Formats them as text.
      *
-     * @param summary what was found
      * @param violations the first of them, with their evidence
-     * @return lines
      */
     public static List<String> lines(final CheckSummary summary, final List<Violation> violations) {
         final List<String> lines = new ArrayList<>();
@@ -137,12 +135,7 @@ public final class CheckText {
         return String.join(", ", parts);
     }
 
-    /**
-     * Formats them as JSON.
-     *
-     * @param summary what was found
-     * @return members
-     */
+    /** Formats them as JSON. */
     public static Map<String, Object> members(final CheckSummary summary) {
         final Map<String, Object> kinds = new LinkedHashMap<>();
         summary.violations().forEach((kind, count) -> kinds.put(kind.label(), count));

@@ -74,13 +74,7 @@ public final class CounterText {
                 .sum();
     }
 
-    /**
-     * Formats the check as text.
-     *
-     * @param changes what the load did
-     * @param findings what was wrong
-     * @return lines
-     */
+    /** Formats the check as text. */
     public static List<String> checkLines(final Counters.Changes changes, final CounterFindings findings) {
         final String kinds = findings.counts().entrySet().stream()
                 .map(kind -> String.format(
@@ -125,10 +119,7 @@ public final class CounterText {
     /**
      * Formats the check as JSON.
      *
-     * @param changes what the load did
-     * @param findings what was wrong
      * @param unread why not all counters were read after the load, or null
-     * @return members
      */
     public static Map<String, Object> checkMembers(
             final Counters.Changes changes, final CounterFindings findings, final @Nullable String unread) {

@@ -41,7 +41,6 @@ public final class HealthText {
     /**
      * The member {@code generator} of {@code run.json}.
      *
-     * @param health how it fared
      * @return members; what is unknown is left out
      */
     public static Map<String, Object> members(final HealthSummary health) {

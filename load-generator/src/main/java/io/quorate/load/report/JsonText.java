@@ -31,20 +31,12 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /**
-     * {@return an object with two spaces of indent, and an end of line}
-     *
-     * @param members its members
-     */
+    /** {@return an object with two spaces of indent, and an end of line} */
     public static String of(final Map<String, ? extends @Nullable Object> members) {
         return write(INDENTED, members) + "\n";
     }
 
-    /**
-     * {@return an object on one line, without its end}
-     *
-     * @param members its members
-     */
+    /** {@return an object on one line, without its end} */
     public static String line(final Map<String, ? extends @Nullable Object> members) {
         return write(LINE, members);
     }

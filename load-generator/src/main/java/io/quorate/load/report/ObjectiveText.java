@@ -18,7 +18,6 @@ public final class ObjectiveText {
     /**
      * Formats them as text.
      *
-     * @param results objective by objective
      * @return a line for each
      */
     public static List<String> lines(final List<ObjectiveResult> results) {
@@ -32,7 +31,6 @@ public final class ObjectiveText {
     /**
      * Formats them as JSON.
      *
-     * @param results objective by objective
      * @return members, objective by objective
      */
     public static List<Map<String, Object>> members(final List<ObjectiveResult> results) {

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Response times include unfinished operations with their time so far, because leaving them out would hide the slowest. They exclude
  * failures, because a fast failure is not a fast answer; failures have their own times.
  *
- * @param type the type
- * @param succeeded operations that succeeded
  * @param absent those of them that found nothing
  * @param succeededInWindow operations that succeeded within the load, those that began in the warm-up included
  * @param unfinished operations that were sent and did not end
@@ -64,7 +62,6 @@ public record OperationSummary(
         /**
          * Response times of those that ended so.
          *
-         * @param outcome how
          * @return the times, null if there are none
          */
         @Nullable
@@ -73,7 +70,6 @@ public record OperationSummary(
         /**
          * Service times of those that ended so.
          *
-         * @param outcome how
          * @return the times, null if there are none
          */
         @Nullable
@@ -82,7 +78,6 @@ public record OperationSummary(
         /**
          * The first error message of an outcome.
          *
-         * @param outcome how
          * @return a message, null if there is none
          */
         @Nullable
@@ -101,9 +96,7 @@ public record OperationSummary(
     /**
      * Sums up what was recorded.
      *
-     * @param type the type of the operations
      * @param source what was recorded of them
-     * @return the summary
      */
     public static OperationSummary of(final OperationType type, final Source source) {
         final Histogram ok = orEmpty(source.response(Outcome.OK));

@@ -57,8 +57,6 @@ public final class Progress {
     /**
      * Creates the view.
      *
-     * @param out where to
-     * @param style how
      * @param mix whose operations to show
      */
     public Progress(final PrintStream out, final Style style, final Mix mix) {

@@ -21,12 +21,7 @@ public final class ReplicaJson {
 
     private ReplicaJson() {}
 
-    /**
-     * The member {@code replicas} of {@code run.json}.
-     *
-     * @param summary how they answered
-     * @return members
-     */
+    /** The member {@code replicas} of {@code run.json}. */
     public static Map<String, Object> members(final ReplicaSummary summary) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put(
@@ -45,9 +40,7 @@ public final class ReplicaJson {
     /**
      * The same of a target that asks one server for each operation.
      *
-     * @param summary how the servers answered
      * @param redirects how often one named another
-     * @return members
      */
     public static Map<String, Object> membersWithoutQuorums(final ReplicaSummary summary, final long redirects) {
         final List<Map<String, Object>> nodes =

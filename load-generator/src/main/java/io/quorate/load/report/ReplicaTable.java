@@ -34,7 +34,6 @@ public final class ReplicaTable {
     /**
      * The summary, line by line.
      *
-     * @param summary how the replicas answered
      * @return no lines if there are no nodes
      */
     public static List<String> lines(final ReplicaSummary summary) {
@@ -51,9 +50,7 @@ public final class ReplicaTable {
     /**
      * The summary of a target that asks one server for each operation.
      *
-     * @param summary how the servers answered
      * @param redirects how often one named another
-     * @return lines
      */
     public static List<String> linesWithoutQuorums(final ReplicaSummary summary, final long redirects) {
         final List<String> lines = new ArrayList<>();

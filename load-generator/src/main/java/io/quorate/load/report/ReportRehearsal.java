@@ -24,11 +24,7 @@ public final class ReportRehearsal implements AutoCloseable {
     private final Progress progress;
     private final GeneratorHealth health;
 
-    /**
-     * Starts to watch the generator's health.
-     *
-     * @param mix the load's operations
-     */
+    /** Starts to watch the generator's health. */
     public ReportRehearsal(final Mix mix) {
         timeline = new TimelineLog(OutputStream.nullOutputStream(), mix.included());
         progress = new Progress(
@@ -41,7 +37,6 @@ public final class ReportRehearsal implements AutoCloseable {
     /**
      * Ends an interval.
      *
-     * @param recorded the load's times
      * @param now how far it is
      */
     public void second(final Recorded recorded, final LoadProgress now) {

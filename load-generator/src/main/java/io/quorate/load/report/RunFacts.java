@@ -7,9 +7,7 @@ import java.util.Map;
 /**
  * The facts known before a run starts.
  *
- * @param version version of the program
  * @param config every option with its value in force, by option name
- * @param environment where it runs
  * @param target what it puts under load, see {@link TargetText}
  */
 public record RunFacts(
@@ -20,7 +18,6 @@ public record RunFacts(
      *
      * @param schema form of the file
      * @param state how far the run is
-     * @param startedAt when it started
      * @return members in order, to which more can be added
      */
     public Map<String, Object> members(final String schema, final String state, final Instant startedAt) {

@@ -87,7 +87,6 @@ public final class RunFolder implements AutoCloseable {
      * Makes a new folder named by the time.
      *
      * @param parent where; made if it does not exist
-     * @param now the time
      * @return the folder, in which files can be written
      * @throws IOException if that cannot be
      */

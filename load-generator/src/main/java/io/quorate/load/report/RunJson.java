@@ -147,11 +147,7 @@ public final class RunJson {
         return members;
     }
 
-    /**
-     * {@return how many times there are, and their percentiles}
-     *
-     * @param times the times
-     */
+    /** {@return how many times there are, and their percentiles} */
     public static Map<String, Object> times(final Histogram times) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put("count", times.getTotalCount());

@@ -59,7 +59,6 @@ public final class RunReport implements AutoCloseable {
         /**
          * Writes it.
          *
-         * @param file where to
          * @throws IOException if that cannot be
          */
         void writeTo(Path file) throws IOException;
@@ -90,12 +89,9 @@ public final class RunReport implements AutoCloseable {
     /**
      * Opens the files; just before the load starts.
      *
-     * @param folder where they go
      * @param facts what is known about the run
      * @param recorder where the times of the run go
-     * @param progress what shows it
      * @param startedAt now
-     * @return the report
      * @throws IOException if a file cannot be made
      */
     public static RunReport open(
@@ -148,7 +144,6 @@ public final class RunReport implements AutoCloseable {
      * Writes a file of someone else's into the folder, before {@link #finish}, so that {@code run.json} has its digest. If that fails, it is among the
      * {@link #problems}.
      *
-     * @param name name of the file
      * @param content writes it
      */
     public void file(final String name, final FileContent content) {

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * The results of a run.
  *
  * @param plan the load that was asked for
- * @param result what the engine knows
  * @param operations what came of the operations, by type, types of the mix only
  * @param health how the generator fared, null if nobody looked
  * @param verdict whether the numbers can be trusted
@@ -35,10 +34,7 @@ public record RunSummary(
      * Sums up a run whose last interval has ended.
      *
      * @param plan the load that was asked for
-     * @param result what the engine knows
-     * @param recorder the times
      * @param health how the generator fared, null if nobody looked
-     * @return the summary
      */
     public static RunSummary of(
             final LoadPlan plan,
@@ -83,7 +79,6 @@ public record RunSummary(
     /**
      * Rate of a number of operations over the measured load.
      *
-     * @param count how many
      * @return per second, 0 if nothing was measured
      */
     public double perSecond(final long count) {
@@ -93,8 +88,6 @@ public record RunSummary(
     /**
      * Rate of a number of operations.
      *
-     * @param count how many
-     * @param measuredNs over how long
      * @return per second, 0 if nothing was measured
      */
     public static double perSecond(final long count, final long measuredNs) {

@@ -26,11 +26,7 @@ public record SummaryText(
         /** For {@code --verbose}. */
         ALL;
 
-        /**
-         * {@return whether the lines about nodes are shown}
-         *
-         * @param replicas how they fared
-         */
+        /** {@return whether the lines about nodes are shown} */
         public boolean shows(final ReplicaSummary replicas) {
             return this == ALL || replicas.nodes().stream().anyMatch(node -> node.outageCount() + node.failures() > 0);
         }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * Whether the generator did its part. Only its own delays count: operations that waited because of the in-flight cap are due to the target,
  * and show in the response times.
  *
- * @param status the judgement
  * @param reasons why it is {@link Status#SUSPECT} or {@link Status#INVALID}
  */
 public record Verdict(Status status, List<String> reasons) {

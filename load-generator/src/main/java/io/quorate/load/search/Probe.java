@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One load of a search or sweep, and its results.
  *
- * @param kind what it was for
  * @param rate operations per second that were asked for
- * @param observed the operations
  * @param results objective by objective; of a load that was stopped early, what they were by then
  * @param verdict whether it met all of them
  * @param early whether it was stopped, and why

@@ -22,7 +22,6 @@ public final class ProbeCsv {
     /**
      * One load.
      *
-     * @param probe the load
      * @return a line; a time is empty where too little was answered for it
      */
     public static String row(final Probe probe) {

@@ -48,7 +48,6 @@ final class ProbeJudge implements EarlyStop {
     /**
      * Before a load.
      *
-     * @param objectives what it must meet
      * @param rate operations per second
      * @param seconds how long it will be if it is not stopped
      * @param mayPassEarly whether to stop it when it is clear that it passes

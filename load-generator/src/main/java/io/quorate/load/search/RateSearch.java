@@ -33,8 +33,6 @@ public final class RateSearch {
     /**
      * Prepares a search.
      *
-     * @param plan what to search
-     * @param prober makes the loads
      * @param onProbe told of each that has ended
      */
     public RateSearch(final SearchPlan plan, final Prober prober, final Consumer<Probe> onProbe) {

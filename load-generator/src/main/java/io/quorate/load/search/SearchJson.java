@@ -29,8 +29,6 @@ public final class SearchJson {
      *
      * @param command {@code search} or {@code sweep}
      * @param facts what is known of it
-     * @param startedAt when it started
-     * @return the text of the file
      */
     public static String running(final String command, final RunFacts facts, final Instant startedAt) {
         return JsonText.of(facts.members(schema(command), "running", startedAt));
@@ -41,12 +39,9 @@ public final class SearchJson {
      *
      * @param command {@code search} or {@code sweep}
      * @param facts what is known of it
-     * @param startedAt when it started
-     * @param endedAt when it ended
      * @param outcome what came of it: {@link #members(SearchResult)} or {@link #members(SweepResult)}
      * @param probes its loads, in order
      * @param exitCode what the program ends with
-     * @return the text of the file
      */
     public static String finished(
             final String command,
@@ -73,7 +68,6 @@ public final class SearchJson {
     /**
      * Returns the results of a search.
      *
-     * @param result the search
      * @return members; those that are not known are null
      */
     public static Map<String, @Nullable Object> members(final SearchResult result) {
@@ -90,7 +84,6 @@ public final class SearchJson {
     /**
      * Returns the results of a sweep.
      *
-     * @param result the sweep
      * @return members; those that are not known are null
      */
     public static Map<String, @Nullable Object> members(final SweepResult result) {

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a search.
  *
- * @param plan what was searched
  * @param end why it ended
  * @param maximum the highest rate known to meet the objectives, 0 if none is; found only by an end that {@link End#isFound says so}, else it is
  *     only the highest that met them so far, unconfirmed

@@ -17,8 +17,6 @@ public final class SearchText {
      * One load.
      *
      * @param number which one, from 1
-     * @param probe the load
-     * @return a line
      */
     public static String line(final int number, final Probe probe) {
         return String.format(
@@ -62,7 +60,6 @@ public final class SearchText {
     /**
      * Formats the result of the search.
      *
-     * @param result what was found
      * @return lines
      */
     public static List<String> conclusion(final SearchResult result) {

@@ -30,7 +30,6 @@ public final class Sweep {
      * @param objectives what each is held against, possibly none
      * @param measure how long each load is
      * @param settle how long the light load between two of them is, at the lowest of the rates
-     * @param prober makes the loads
      * @param onProbe told of each that has ended
      */
     public Sweep(

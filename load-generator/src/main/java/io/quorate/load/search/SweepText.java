@@ -32,7 +32,6 @@ public final class SweepText {
     /**
      * One load.
      *
-     * @param probe the load
      * @return a line below the head
      */
     public static String row(final Probe probe) {

@@ -6,9 +6,6 @@ package io.quorate.load.search;
  * <p><b>Threads.</b> Immutable.
  *
  * <p>The score interval of Wilson (Probable inference, the law of succession, and statistical inference, JASA 22, 1927).
- *
- * @param low lower bound
- * @param high upper bound
  */
 record WilsonInterval(double low, double high) {
 

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable. <b>Units.</b> Nanoseconds, shares of 1, operations per second.
  *
  * @param type which operations, null for all
- * @param kind what is looked at
  * @param limitNs longest response time that is no miss, 0 unless it is about times
  * @param allowedShare share of misses that is allowed, or of errors that is not; 0 of a throughput
  * @param perSecond least throughput, 0 unless it is about that
@@ -59,12 +58,7 @@ public record Objective(
         return kind != Kind.THROUGHPUT;
     }
 
-    /**
-     * Operations that it is about.
-     *
-     * @param observed of which load
-     * @return how many
-     */
+    /** Operations that it is about. */
     public long total(final Observed observed) {
         return ResponseTimes.total(observed, type);
     }
@@ -72,7 +66,6 @@ public record Objective(
     /**
      * Operations that are not as it wants them.
      *
-     * @param observed of which load
      * @return how many, 0 of a throughput
      */
     public long misses(final Observed observed) {
@@ -86,7 +79,6 @@ public record Objective(
     /**
      * Judges a load.
      *
-     * @param observed which load
      * @return whether it was met
      */
     public ObjectiveResult judge(final Observed observed) {

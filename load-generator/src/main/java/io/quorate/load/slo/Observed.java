@@ -19,25 +19,14 @@ public interface Observed {
     /**
      * Response times of successful operations.
      *
-     * @param type which operations
      * @return only to be read
      */
     Histogram answered(OperationType type);
 
-    /**
-     * Operations that failed, did not end, or were never sent.
-     *
-     * @param type which operations
-     * @return how many
-     */
+    /** Operations that failed, did not end, or were never sent. */
     long unanswered(OperationType type);
 
-    /**
-     * Operations that succeeded within the load, whenever they began.
-     *
-     * @param type which operations
-     * @return how many
-     */
+    /** Operations that succeeded within the load, whenever they began. */
     long answeredInWindow(OperationType type);
 
     /** {@return the measured time so far, in seconds} */
@@ -72,7 +61,6 @@ public interface Observed {
     /**
      * Several loads as if they were one, as long as all of them together.
      *
-     * @param loads which
      * @return a view of them
      */
     static Observed pooled(final List<Observed> loads) {

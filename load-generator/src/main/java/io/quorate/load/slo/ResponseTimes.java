@@ -28,9 +28,7 @@ public final class ResponseTimes {
     /**
      * Everything that was due, answered or not.
      *
-     * @param observed of which load
      * @param type which operations, null for all
-     * @return how many
      */
     public static long total(final Observed observed, final @Nullable OperationType type) {
         return answered(observed, type) + unanswered(observed, type);
@@ -39,9 +37,7 @@ public final class ResponseTimes {
     /**
      * Unanswered operations.
      *
-     * @param observed of which load
      * @param type which operations, null for all
-     * @return how many
      */
     public static long unanswered(final Observed observed, final @Nullable OperationType type) {
         long sum = 0;
@@ -54,7 +50,6 @@ public final class ResponseTimes {
     /**
      * Throughput: operations that succeeded before the end of the load, per second.
      *
-     * @param observed of which load
      * @param type which operations, null for all
      * @return operations per second, 0 of a load without length
      */
@@ -69,7 +64,6 @@ public final class ResponseTimes {
     /**
      * The time within which a share of everything that was due was answered.
      *
-     * @param observed of which load
      * @param type which operations, null for all
      * @param percentile 0 to 100
      * @return nanoseconds, as exact as the histograms; {@link #NEVER} if less than that share was answered; 0 if nothing was due

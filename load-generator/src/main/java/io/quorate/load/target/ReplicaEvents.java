@@ -36,7 +36,6 @@ public final class ReplicaEvents implements ReplyListener {
     /**
      * Connects a client that is still to be built with what records.
      *
-     * @param recorder takes replies
      * @param events takes everything else that a report should know of
      */
     public ReplicaEvents(final ReplicaRecorder recorder, final TargetEvents events) {
@@ -62,7 +61,6 @@ public final class ReplicaEvents implements ReplyListener {
      * Sums up what has happened since {@link #startMeasuring}, as far as the recorder's intervals have ended.
      *
      * @param client whose listener this is
-     * @return the summary
      */
     public ReplicaSummary summary(final QuorateClient client) {
         return recorder.summary(traffic(client.metrics()).since(before));

@@ -53,12 +53,7 @@ public final class SimulatedServer extends LocalTarget {
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
 
-    /**
-     * Creates a server that is idle.
-     *
-     * @param service what it does
-     * @param clock its time
-     */
+    /** Creates a server that is idle. */
     public SimulatedServer(final SimulatedService service, final NanoClock clock) {
         this.service = service;
         this.clock = clock;

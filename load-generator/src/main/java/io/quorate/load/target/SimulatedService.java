@@ -14,8 +14,6 @@ import java.util.concurrent.TimeUnit;
  * <p><b>Threads.</b> Immutable. <b>Units.</b> Nanoseconds.
  *
  * @param servers how many operations are served at a time
- * @param meanNs mean of the service times
- * @param distribution how they are distributed
  * @param sigma standard deviation of their logarithms, if that is {@link Distribution#LOGNORMAL}
  * @param queue how many operations may wait; what comes then is refused as overload
  * @param seed of the service times
@@ -63,7 +61,6 @@ public record SimulatedService(
      * {@code exponential} or {@code lognormal} (fixed), {@code sigma=NUMBER} (1), {@code queue=COUNT} (no limit), {@code seed=NUMBER} (1).
      *
      * @param text all, some or none of them
-     * @return the service
      * @throws IllegalArgumentException if it is malformed; the message names what is wrong and what would be right
      */
     public static SimulatedService parse(final String text) {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which column of a CSV trace holds what, from 0; {@link #NONE} for a column that it lacks.
  *
- * @param count how many columns there are
  * @param unitNs of the times, or {@link TimeText#ANY_UNIT}
  */
 record Columns(

@@ -19,7 +19,6 @@ final class Formats {
     /**
      * A format.
      *
-     * @param parser reads its lines
      * @param isHeader whether the line that showed it holds no operation
      */
     record Found(LineParser parser, boolean isHeader) {}

@@ -20,7 +20,6 @@ public final class OperationCounts {
      *
      * @param name as in the trace, in lower case
      * @param action what is sent for them; null if they have no counterpart
-     * @param count how many there are
      */
     public record Named(String name, @Nullable Action action, long count) {}
 

@@ -3,7 +3,6 @@ package io.quorate.load.warmup;
 /**
  * What a {@link Warming} did.
  *
- * @param elapsedNs how long it took
  * @param operations how many it sent
  * @param writeIds how many write ids it used, from 0 on
  * @param isSteady whether it ended because all was steady, and not at its limit

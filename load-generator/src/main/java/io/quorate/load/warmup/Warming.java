@@ -107,11 +107,9 @@ public final class Warming {
     /**
      * Runs it, once.
      *
-     * @param target what is warmed
      * @param check the check of the load that follows, which must know what is written here
      * @param compilingNs how long the compilers have worked so far
      * @param stopper is given a way to end it early
-     * @return what it did
      */
     public Warmed run(
             final Target target,

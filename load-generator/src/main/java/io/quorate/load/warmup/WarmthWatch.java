@@ -32,7 +32,6 @@ public final class WarmthWatch {
     /**
      * Prepares to watch.
      *
-     * @param plan the load
      * @param compilingNs how long the compilers have worked so far; asked only at the start and the end
      */
     public WarmthWatch(final LoadPlan plan, final LongSupplier compilingNs) {
@@ -68,8 +67,6 @@ public final class WarmthWatch {
      * Judges the measurement, right after its end.
      *
      * @param warmed what came before the load; null for nothing
-     * @param measuredNs how long it was
-     * @return the judgement
      */
     public Warmth end(final @Nullable Warmed warmed, final long measuredNs) {
         final double compiling =

@@ -23,7 +23,6 @@ public enum ArrivalProcess {
      * Reads a name.
      *
      * @param text as {@link #label}
-     * @return the process
      * @throws IllegalArgumentException if there is none of that name; the message names those that there are
      */
     public static ArrivalProcess parse(final String text) {

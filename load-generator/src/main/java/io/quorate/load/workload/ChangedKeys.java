@@ -25,7 +25,6 @@ public final class ChangedKeys implements AutoCloseable {
     /**
      * Opens the trace.
      *
-     * @param replay whose keys
      * @param shard this generator's number, from 0
      * @param shards how many generators there are
      */

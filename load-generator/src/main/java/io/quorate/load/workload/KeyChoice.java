@@ -70,7 +70,6 @@ public final class KeyChoice {
      * Reads a choice; the file of a trace is read here, once.
      *
      * @param text one of the forms above
-     * @return the choice
      * @throws IllegalArgumentException if it is malformed, or its file is; the message names what is wrong and what would be right
      */
     public static KeyChoice parse(final String text) {

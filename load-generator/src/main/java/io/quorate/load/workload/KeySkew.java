@@ -23,9 +23,7 @@ public record KeySkew(long operations, int distinct, double hottestKeyShare, dou
     /**
      * Counts the keys of a load without making it; takes some 100 ns for each operation and memory for each key that is used.
      *
-     * @param workload what each operation does
      * @param operations how many of them, from the first on
-     * @return the shares
      */
     public static KeySkew of(final Workload workload, final long operations) {
         final Replay replay = workload.replay();

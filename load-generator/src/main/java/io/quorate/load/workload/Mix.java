@@ -55,7 +55,6 @@ public final class Mix {
      * Reads a mix.
      *
      * @param text weights by operation, for example {@code get=95,put=5}; they need not add up to 100
-     * @return the mix
      * @throws IllegalArgumentException if it is malformed; the message names what is wrong and what would be right
      */
     public static Mix parse(final String text) {
@@ -162,7 +161,6 @@ public final class Mix {
     /**
      * Whether an operation has a share.
      *
-     * @param type the operation
      * @return true if it occurs; an insert is a put
      */
     public boolean includes(final OperationType type) {

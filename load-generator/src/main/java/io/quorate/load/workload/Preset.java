@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Immutable.
  *
  * @param name in options and reports
- * @param mix proportion of the operations
  * @param keyChoice which keys they are about
  * @param valueSizes how long the values are; null if the workload leaves that open
  */
@@ -35,7 +34,6 @@ public record Preset(
      * Creates a workload that leaves the size of values open.
      *
      * @param name in options and reports
-     * @param mix proportion of the operations
      * @param keyChoice which keys they are about
      */
     public Preset(final String name, final Mix mix, final KeyChoice keyChoice) {
@@ -50,7 +48,6 @@ public record Preset(
      * Finds a workload.
      *
      * @param text a name, or {@code mix:} and a mix that {@link Mix#parse} reads, whose keys are chosen uniformly
-     * @return the workload
      * @throws IllegalArgumentException if there is no such workload; the message names those that there are
      */
     public static Preset parse(final String text) {

@@ -97,7 +97,6 @@ public final class RateProfile {
      * One rate forever.
      *
      * @param ratePerSecond more than 0; need not be whole
-     * @return the profile
      */
     public static RateProfile constant(final double ratePerSecond) {
         if (!(ratePerSecond > 0) || Double.isInfinite(ratePerSecond)) {
@@ -111,7 +110,6 @@ public final class RateProfile {
      *
      * @param ratePerSecond where it stays, more than 0
      * @param rampNs how long it rises; 0 for not at all
-     * @return the profile
      */
     public static RateProfile ramp(final double ratePerSecond, final long rampNs) {
         return constant(ratePerSecond).ramped(rampNs);
@@ -121,7 +119,6 @@ public final class RateProfile {
      * One step after the other.
      *
      * @param steps at least one; the rate at the end of the last one goes on, and must be more than 0
-     * @return the profile
      */
     public static RateProfile steps(final List<Step> steps) {
         if (steps.isEmpty()) {
@@ -140,7 +137,6 @@ public final class RateProfile {
      *
      * @param text steps of rate and duration, for example {@code 1k:10s,2k:10s}; {@code 0-2k:10s} is a straight line; the last step goes
      *     on, and needs no duration if it is constant
-     * @return the profile
      * @throws IllegalArgumentException if it is malformed; the message names what is wrong and what would be right
      */
     public static RateProfile parseSteps(final String text) {
@@ -181,7 +177,6 @@ public final class RateProfile {
      * The same, after a rise from 0 in a straight line to the rate with which this one starts.
      *
      * @param rampNs how long it rises; 0 for not at all
-     * @return the profile
      */
     public RateProfile ramped(final long rampNs) {
         if (rampNs < 0) {

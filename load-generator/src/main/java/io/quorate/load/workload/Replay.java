@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
  *
  * <p><b>Threads.</b> Immutable. <b>Units.</b> Nanoseconds; bytes.
  *
- * @param trace what is sent
  * @param speed how many times as fast as it was recorded; {@link #BY_SCHEDULE} to ignore its times
  * @param otherSizes the lengths of values of which the trace tells none
  * @param isPreloaded whether the keys get a first value that are read before they are written

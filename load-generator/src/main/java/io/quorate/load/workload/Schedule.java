@@ -43,9 +43,7 @@ public interface Schedule {
     /**
      * Independent arrivals at a constant mean rate.
      *
-     * @param seed any number
      * @param ratePerSecond mean number of arrivals per second, more than 0; need not be whole
-     * @return the schedule
      */
     static Schedule poisson(final long seed, final double ratePerSecond) {
         return of(ArrivalProcess.POISSON, seed, RateProfile.constant(ratePerSecond));
@@ -55,7 +53,6 @@ public interface Schedule {
      * Arrivals at equal distances: number {@code i} is due {@code i / ratePerSecond} seconds after the start, rounded down to a nanosecond.
      *
      * @param ratePerSecond number of arrivals per second, more than 0; need not be whole
-     * @return the schedule
      */
     static Schedule constant(final double ratePerSecond) {
         return of(ArrivalProcess.CONSTANT, 0, RateProfile.constant(ratePerSecond));
@@ -66,8 +63,6 @@ public interface Schedule {
      *
      * @param process how they are spread around the rate
      * @param seed any number; a constant process does not need it
-     * @param profile how the rate goes
-     * @return the schedule
      */
     static Schedule of(final ArrivalProcess process, final long seed, final RateProfile profile) {
         return new ProfileSchedule(process, seed, profile);

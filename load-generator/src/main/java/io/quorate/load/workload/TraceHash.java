@@ -22,10 +22,7 @@ public final class TraceHash {
     /**
      * Hashes a whole load without making it.
      *
-     * @param workload what each operation does
-     * @param schedule when it is due
      * @param totalNs how long the load is: all that is due before is hashed
-     * @return the hash
      */
     public static TraceHash of(final Workload workload, final Schedule schedule, final long totalNs) {
         final TraceHash hash = new TraceHash();
@@ -39,12 +36,7 @@ public final class TraceHash {
         return hash;
     }
 
-    /**
-     * Adds an operation.
-     *
-     * @param operation what it does
-     * @param dueNs when it is due
-     */
+    /** Adds an operation. */
     public void add(final PlannedOperation operation, final long dueNs) {
         long hash = Draws.mix(operation.index());
         hash = Draws.next(hash ^ dueNs);

@@ -19,7 +19,6 @@ public final class ValueOrigin {
      * {@return whether a load has written the value for certain}
      *
      * @param source holds the value
-     * @param offset where it starts
      * @param length how many bytes it has
      */
     public boolean isStamped(final ByteBuffer source, final int offset, final int length) {
@@ -30,7 +29,6 @@ public final class ValueOrigin {
      * {@return the value if it is too short for a stamp, and has only characters that loads write; otherwise null}
      *
      * @param source holds the value
-     * @param offset where it starts
      * @param length how many bytes it has
      */
     public static @Nullable String shortText(final ByteBuffer source, final int offset, final int length) {

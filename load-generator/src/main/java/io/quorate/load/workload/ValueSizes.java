@@ -56,7 +56,6 @@ public final class ValueSizes {
      * One length.
      *
      * @param bytes of each value, at least 0
-     * @return the lengths
      */
     public static ValueSizes fixed(final int bytes) {
         if (bytes < 0) {
@@ -70,7 +69,6 @@ public final class ValueSizes {
      *
      * @param text one of the forms above
      * @param maxBytes the longest value that the target takes
-     * @return the lengths
      * @throws IllegalArgumentException if it is malformed, or values could be longer than that; the message names what is wrong and what
      *     would be right
      */
@@ -208,7 +206,6 @@ public final class ValueSizes {
      * Reads what share of a value's bytes is to repeat one byte.
      *
      * @param text 0 to 1
-     * @return the share
      * @throws IllegalArgumentException if it is not such a number; the message says so
      */
     public static double parseCompressible(final String text) {

@@ -86,7 +86,6 @@ public final class ValueStamp {
      * Reads the stamp of a value, and checks the value against it.
      *
      * @param source holds the value
-     * @param offset where it starts
      * @param length how many bytes it has
      * @return false if it has no stamp or does not match it: somebody else wrote it, or it was damaged
      */

@@ -60,10 +60,7 @@ public final class Workload {
     /**
      * Creates a workload of uniformly chosen keys and values of one length.
      *
-     * @param seed any number
-     * @param mix proportion of the operations
      * @param keyCount how many keys there are, at least 1
-     * @param valueBytes length of each value
      */
     public Workload(final long seed, final Mix mix, final int keyCount, final int valueBytes) {
         this(builder().seed(seed).mix(mix).keyCount(keyCount).valueSizes(ValueSizes.fixed(valueBytes)));
@@ -192,7 +189,6 @@ public final class Workload {
     /**
      * {@return a new cursor over the operations of an open loop, which the caller closes}
      *
-     * @param schedule when they are due
      * @param shard this generator's number, from 0
      * @param shards how many generators there are
      */
@@ -227,11 +223,7 @@ public final class Workload {
         return writes ? valueSizes.of(Draws.bits(mixedSeed, draw, Draws.SIZE)) : 0;
     }
 
-    /**
-     * Fills in the bytes of key and value, after {@link #outline}.
-     *
-     * @param into of this workload
-     */
+    /** Fills in the bytes of key and value, after {@link #outline}. */
     public void fill(final PlannedOperation into) {
         writeKey(into.type().isOnCounter() ? COUNTER_PREFIX : KEY_PREFIX, into.keyIndex(), into.key());
         for (int i = 0; i < into.parts(); i++) {
@@ -308,7 +300,6 @@ public final class Workload {
     /**
      * The run that values name which are written once for many runs, whichever program wrote them.
      *
-     * @param seed of the workload
      * @return a run number, the same for the same seed
      */
     public static int loadRunNumber(final long seed) {
@@ -423,7 +414,6 @@ public final class Workload {
          * Decides all that is drawn.
          *
          * @param newSeed any number (default 0)
-         * @return this
          */
         public Builder seed(final long newSeed) {
             seed = newSeed;
@@ -434,7 +424,6 @@ public final class Workload {
          * Says which run wrote the values.
          *
          * @param newRunNumber 0 to {@link ValueStamp#RUNS}, exclusive (default 0)
-         * @return this
          */
         public Builder runNumber(final int newRunNumber) {
             runNumber = newRunNumber;
@@ -445,7 +434,6 @@ public final class Workload {
          * Sets the proportion of the operations.
          *
          * @param newMix the mix (default {@code get=95,put=5})
-         * @return this
          */
         public Builder mix(final Mix newMix) {
             mix = newMix;
@@ -456,7 +444,6 @@ public final class Workload {
          * Sets the proportion of the operations; also keys and value sizes, unless {@link #keyChoice} and {@link #valueSizes} have set them.
          *
          * @param preset a workload by its name
-         * @return this
          */
         public Builder preset(final Preset preset) {
             mix = preset.mix();
@@ -473,7 +460,6 @@ public final class Workload {
          * Sets how many keys there are at the start.
          *
          * @param newKeyCount at least 1 (default 10,000)
-         * @return this
          */
         public Builder keyCount(final int newKeyCount) {
             keyCount = newKeyCount;
@@ -484,7 +470,6 @@ public final class Workload {
          * Sets which keys the operations are about.
          *
          * @param newKeyChoice the choice (default that of the preset, or uniform)
-         * @return this
          */
         public Builder keyChoice(final KeyChoice newKeyChoice) {
             keyChoice = newKeyChoice;
@@ -495,7 +480,6 @@ public final class Workload {
          * Sets how long the values are.
          *
          * @param newValueSizes the lengths (default those of the preset, or {@code fixed:128})
-         * @return this
          */
         public Builder valueSizes(final ValueSizes newValueSizes) {
             valueSizes = newValueSizes;
@@ -508,7 +492,6 @@ public final class Workload {
          * left; others, such as LZ4, leave (1 - share).
          *
          * @param newCompressible 0 to 1 (default 0)
-         * @return this
          */
         public Builder compressible(final double newCompressible) {
             compressible = newCompressible;
@@ -519,7 +502,6 @@ public final class Workload {
          * Sets the length of each key.
          *
          * @param newKeySize at least what {@code load-} and the digits of the highest key take, at most {@link #MAX_KEY_SIZE} (default 15)
-         * @return this
          */
         public Builder keySize(final int newKeySize) {
             keySize = newKeySize;
@@ -530,7 +512,6 @@ public final class Workload {
          * Lets the values expire that the load writes. Those of a preload never do.
          *
          * @param newTtlMs how long they live, in milliseconds; 0 for ever (default)
-         * @return this
          */
         public Builder ttlMs(final long newTtlMs) {
             ttlMs = newTtlMs;
@@ -541,7 +522,6 @@ public final class Workload {
          * Takes the operations from a trace, in place of mix, keys and value sizes. Call it after those.
          *
          * @param newReplay the trace
-         * @return this
          */
         public Builder replay(final Replay newReplay) {
             replay = newReplay;

@@ -64,11 +64,7 @@ public final class YcsbWorkload {
         this.properties = properties;
     }
 
-    /**
-     * {@return whether a value of {@code --workload} means a file} The name of a preset never does.
-     *
-     * @param workload the value
-     */
+    /** {@return whether a value of {@code --workload} means a file} The name of a preset never does. */
     public static boolean isFile(final String workload) {
         try {
             return !Preset.isName(workload) && !workload.isEmpty() && Files.exists(FileNames.path(workload));
@@ -81,7 +77,6 @@ public final class YcsbWorkload {
      * Reads a file.
      *
      * @param file its name
-     * @return the workload
      * @throws IOException if it cannot be read
      */
     public static YcsbWorkload read(final String file) throws IOException {
@@ -121,7 +116,6 @@ public final class YcsbWorkload {
      * Lists what has no effect, or another than in YCSB. It shows no values of unknown properties: they may be passwords.
      *
      * @param taken the options whose values come from this file
-     * @return lines for people
      */
     public List<String> remarks(final Set<String> taken) {
         final NavigableSet<String> ignored = properties.names();

@@ -43,11 +43,7 @@ public final class BuildCommit {
         return null;
     }
 
-    /**
-     * {@return whether the text is the full hash of a commit}
-     *
-     * @param text any text
-     */
+    /** {@return whether the text is the full hash of a commit} */
     public static boolean isHash(final String text) {
         return HASH.matcher(text).matches();
     }

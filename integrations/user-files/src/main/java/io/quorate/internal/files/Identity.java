@@ -49,7 +49,6 @@ public final class Identity {
      *
      * @param certificates in the order of their file
      * @param certificateFile the file with the certificates
-     * @param key the private key
      * @param keyFile the file with the private key
      */
     public static Identity of(

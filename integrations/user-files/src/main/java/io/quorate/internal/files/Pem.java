@@ -33,11 +33,7 @@ public final class Pem {
 
     private record Block(String label, String body) {}
 
-    /**
-     * {@return the file's certificates in its order; at least one}
-     *
-     * @param file the file
-     */
+    /** {@return the file's certificates in its order; at least one} */
     public static X509Certificate[] certificates(final Path file) throws IOException {
         final List<Certificate> found = new ArrayList<>();
         try {
@@ -61,11 +57,7 @@ public final class Pem {
         return found.stream().map(X509Certificate.class::cast).toArray(X509Certificate[]::new);
     }
 
-    /**
-     * {@return the file's first private key, in unencrypted PKCS #8, PKCS #1 or SEC1}
-     *
-     * @param file the file
-     */
+    /** {@return the file's first private key, in unencrypted PKCS #8, PKCS #1 or SEC1} */
     public static PrivateKey key(final Path file) throws IOException {
         final Block block = blocks(file).stream()
                 .filter(each -> each.label().endsWith("PRIVATE KEY"))

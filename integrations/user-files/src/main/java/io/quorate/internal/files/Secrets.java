@@ -57,7 +57,6 @@ public final class Secrets {
     /**
      * Hides the secrets in one argument of a command line, or of the JVM. Keys and file names with an at sign stay.
      *
-     * @param argument the argument
      * @return the same text if it has no login, and no parameter that names a secret
      */
     public static String hideInArgument(final String argument) {
@@ -69,7 +68,6 @@ public final class Secrets {
     /**
      * Hides the secrets of the URLs in a message. A URL is taken to end at a space, and a login without a colon for a user.
      *
-     * @param message any text
      * @return the same text if it has no such URL
      */
     public static String hideInText(final String message) {

@@ -15,7 +15,6 @@ public final class Units {
      * Reads a number with k for thousands, M for millions, or neither.
      *
      * @param form a match whose groups are the number and the unit
-     * @return the number
      */
     public static BigDecimal number(final Matcher form) {
         final int shift =

@@ -40,20 +40,12 @@ public enum UserFile {
         return maxBytes;
     }
 
-    /**
-     * {@return the file as it is}
-     *
-     * @param file the file
-     */
+    /** {@return the file as it is} */
     public byte[] bytes(final Path file) throws IOException {
         return bytes(file, content, maxBytes);
     }
 
-    /**
-     * {@return the file's text, without a byte order mark, and with a line feed for every kind of line break}
-     *
-     * @param file the file
-     */
+    /** {@return the file's text, without a byte order mark, and with a line feed for every kind of line break} */
     public String text(final Path file) throws IOException {
         return text(file, content, maxBytes);
     }
@@ -61,9 +53,7 @@ public enum UserFile {
     /**
      * Reads the text of a file whose format has a limit of its own.
      *
-     * @param file the file
      * @param content what it should hold, for example "a ring"
-     * @param maxBytes the limit
      * @return the text, without a byte order mark, and with a line feed for every kind of line break
      */
     public static String text(final Path file, final String content, final int maxBytes) throws IOException {

@@ -20,7 +20,6 @@ public final class Jars {
     /**
      * {@return the names of the jars with these classes, which usually show their versions; separated by commas}
      *
-     * @param loader where to look
      * @param classes full names; those that are missing are named so
      */
     public static String of(final ClassLoader loader, final List<String> classes) {
@@ -30,7 +29,6 @@ public final class Jars {
     /**
      * {@return whether a class is there}
      *
-     * @param loader where to look
      * @param className its full name
      */
     public static boolean has(final ClassLoader loader, final String className) {

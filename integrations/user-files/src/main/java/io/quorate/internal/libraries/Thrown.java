@@ -15,8 +15,6 @@ public final class Thrown {
 
     /**
      * {@return the messages of an exception and its causes, never empty; with the type unless it is a failure of I/O that has a message}
-     *
-     * @param thrown the exception
      */
     public static String text(final Throwable thrown) {
         final StringBuilder text = new StringBuilder(own(thrown));

@@ -44,7 +44,6 @@ public final class FirstAnswer {
      *
      * @param hosts who knows the addresses
      * @param host a name or an address, without brackets
-     * @param port the TCP port
      * @param deadlineNs when to give up, by {@link System#nanoTime()}; a lookup may last beyond it
      * @return a connection that does not block, to be closed by the caller
      * @throws IOException the first failure if all addresses fail; a {@link SocketTimeoutException} if one is silent until the deadline

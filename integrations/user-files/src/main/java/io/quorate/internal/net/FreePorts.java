@@ -19,7 +19,6 @@ public final class FreePorts {
      * Finds ports of an address of this machine.
      *
      * @param host the address
-     * @param count how many
      * @return so many different ports
      * @throws IOException if the host is unknown or none of its ports can be listened on
      */

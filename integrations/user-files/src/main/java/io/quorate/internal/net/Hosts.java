@@ -33,11 +33,7 @@ public final class Hosts {
         List<InetAddress> addressesOf(String name) throws UnknownHostException;
     }
 
-    /**
-     * Creates a lookup.
-     *
-     * @param resolver who answers
-     */
+    /** Creates a lookup. */
     public Hosts(final Resolver resolver) {
         this.resolver = resolver;
     }

@@ -48,9 +48,7 @@ public final class Pkcs12 {
     /**
      * Reads a file.
      *
-     * @param file the file
      * @param passwordFile file with the password in its first line; null if it is in the environment variable, or empty
-     * @return its content
      * @throws IOException if it cannot be read, or the password is wrong
      * @throws GeneralSecurityException if its content cannot be read
      */

@@ -45,7 +45,6 @@ public final class TlsFiles implements AutoCloseable {
         /**
          * Takes the certificates to trust.
          *
-         * @param authorities the certificates
          * @throws IOException if they cannot be used
          * @throws GeneralSecurityException if they cannot be used
          */
@@ -59,11 +58,7 @@ public final class TlsFiles implements AutoCloseable {
          */
         void show(Identity identity) throws IOException;
 
-        /**
-         * Takes a warning for the log: a changed file cannot be used, or the certificate expires soon.
-         *
-         * @param warning the text
-         */
+        /** Takes a warning for the log: a changed file cannot be used, or the certificate expires soon. */
         void warn(String warning);
     }
 
@@ -152,7 +147,6 @@ public final class TlsFiles implements AutoCloseable {
      * Creates the JDK's check of certificates.
      *
      * @param authorities the only certificates to trust
-     * @return the check
      * @throws IOException if the JDK cannot make a key store
      * @throws GeneralSecurityException if the certificates cannot be used
      */
@@ -268,7 +262,6 @@ public final class TlsFiles implements AutoCloseable {
      * Reads files at once, and again whenever they have changed and two looks find the same, since somebody may still
      * be writing them.
      *
-     * @param reading reads them
      * @param files the files to watch
      * @throws IOException if the first reading fails
      * @throws GeneralSecurityException if the first reading fails

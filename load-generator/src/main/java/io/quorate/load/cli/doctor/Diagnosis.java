@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param host facts about the machine, see {@link io.quorate.load.health.HostFacts}
  * @param processors processors available to this process
  * @param collectors the garbage collectors in use
- * @param clock of all times
  * @param timers wake-up lateness for each way to wait
  * @param best the best way to wait
  * @param watchedNs how long hiccups were observed

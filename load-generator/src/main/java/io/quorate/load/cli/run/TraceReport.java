@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
  * Reports what a trace holds, and what of it was not replayed as it was recorded. It tells of all shards together.
  *
  * @param hasTtls whether the target has TTLs
- * @param isChecked whether reads are checked
  */
 record TraceReport(Trace trace, boolean hasTtls, boolean isChecked) {
 

@@ -212,7 +212,6 @@ public final class LoadSession implements AutoCloseable {
      * Does the first part of {@code --warmup auto}. Fails with {@link CommandFailure} if it is interrupted.
      *
      * @param load what follows
-     * @param check the check of that load
      * @param limit the time that there is
      * @return what it did; null if nothing was to be done
      */

@@ -61,7 +61,6 @@ final class TraceFit {
     /**
      * Returns the first problem with its fix, or null.
      *
-     * @param name of the target
      * @param canBeBinary whether {@code --binary} lifts the target's limits
      */
     static @Nullable String problem(

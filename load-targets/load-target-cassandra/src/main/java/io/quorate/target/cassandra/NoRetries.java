@@ -18,7 +18,6 @@ public final class NoRetries implements RetryPolicy {
     /**
      * Creates a policy.
      *
-     * @param context the driver's
      * @param profile the name of the driver's profile
      */
     @SuppressWarnings("unused") // the driver calls a constructor with these parameters

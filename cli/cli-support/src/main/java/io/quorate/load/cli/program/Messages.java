@@ -11,7 +11,6 @@ public final class Messages {
     /**
      * {@return a message without the secrets of the arguments that it repeats, or of other URLs in it}
      *
-     * @param message any text
      * @param arguments the command line; only it tells where a URL with spaces ends
      */
     public static String withoutSecrets(final String message, final List<String> arguments) {

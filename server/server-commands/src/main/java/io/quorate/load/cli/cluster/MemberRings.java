@@ -61,7 +61,6 @@ public final class MemberRings {
     /**
      * Asks all members in parallel.
      *
-     * @param members the members to ask
      * @param limit the timeout for all members together; it applies twice if a reused connection fails
      * @return the answers, by member name
      * @throws InterruptedException if the thread is interrupted

@@ -68,7 +68,6 @@ public final class RingSourceOption {
     /**
      * What to say if a source is empty.
      *
-     * @param source the source
      * @return the failure to throw
      */
     public static CommandFailure noRing(final RingSource source) {
