@@ -1,6 +1,5 @@
 package io.quorate.engine;
 
-import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.error.QuorateException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a decided operation: a flyweight owned by the engine.
  *
- * <p><b>Threads.</b> Valid only during {@link DecisionHandler#onDecided}, on the calling thread.
+ * <p><b>Threads.</b> Valid only during the callback that receives it, on the calling thread.
  *
  * <p><b>Allocation.</b> None, except {@link #error()} of a failed operation.
  */
