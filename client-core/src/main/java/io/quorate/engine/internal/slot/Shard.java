@@ -24,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  * <b>Allocation.</b> None in steady state.
  */
 public final class Shard {
-    /** So many operations are worth a write of their own: the nodes work on them while the shard starts more. */
-    private static final int EVENTS_PER_FLUSH = 64;
+    /**
+     * So many operations are worth a write of their own: the nodes work on them while the shard starts more. Starting half
+     * as many takes hardly longer than the extra writes.
+     */
+    private static final int EVENTS_PER_FLUSH = 128;
 
     /** Decided operations share one tick every 17 ms, since a silent node keeps thousands of them waiting. */
     public static final long COARSE_TICK_MASK_NS = (1L << 24) - 1;
