@@ -2,19 +2,24 @@ package io.quorate.load.cli;
 
 import io.quorate.QuorateClient;
 import io.quorate.engine.Replication;
+import io.quorate.error.ConnectionFailedException;
 import io.quorate.error.QuorateException;
 import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.OptionNames;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
 import io.quorate.url.internal.Scheme;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,8 +33,11 @@ final class UrlTarget {
 
     private static final String TARGET = "--target";
 
+    private static final String WAIT = "--wait-healthy";
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final CommandSpec command;
-    /** The command line without {@code --target}. */
+    /** The command line without {@code --target} and {@code --wait-healthy}. */
     private final List<String> rest = new ArrayList<>();
     /** The values of the options in it; "true" for a flag. */
     private final Map<String, String> given = new LinkedHashMap<>();
@@ -50,7 +58,7 @@ final class UrlTarget {
                 final boolean valueFollows = parts.length == 1 && option.arity().min() > 0 && i + 1 < args.size();
                 given.put(option.longestName(), valueFollows ? args.get(++i) : parts.length == 2 ? parts[1] : "true");
             }
-            if (!parts[0].equals(TARGET)) {
+            if (!parts[0].equals(TARGET) && !(option != null && parts[0].equals(WAIT))) {
                 rest.addAll(args.subList(first, i + 1));
             }
         }
@@ -135,7 +143,7 @@ final class UrlTarget {
     private void addServers(final ClientUrl url) {
         added.add(TARGET + "=" + String.join(",", url.servers()));
         if (add("transport", OptionNames.value(url.scheme()))) {
-            try (QuorateClient client = QuorateClient.connect(url.toString())) {
+            try (QuorateClient client = connect(url)) {
                 final Replication adopted = client.replication();
                 add(Parameter.REPLICATION_FACTOR.text(), "" + adopted.ring().replicationFactor());
                 add(Parameter.HASH.text(), adopted.ring().hash().name());
@@ -147,6 +155,35 @@ final class UrlTarget {
         } else if ((url.scheme() == Scheme.REDIS) != command.parent().name().equals("redis")) {
             throw new IllegalArgumentException(command.qualifiedName() + " is not for the servers of "
                     + url.scheme().prefix() + ": see its --help");
+        }
+    }
+
+    /** A command that waits for its cluster also waits for the first node, and then for the time that is left. */
+    private QuorateClient connect(final ClientUrl url) {
+        final String wait = given.get(WAIT);
+        if (wait == null) {
+            return QuorateClient.connect(url.toString());
+        }
+        final long endNs = System.nanoTime() + parseWait(wait).toNanos();
+        while (true) {
+            try {
+                final QuorateClient client = QuorateClient.connect(url.toString());
+                added.add(WAIT + "=" + Math.max(1, TimeUnit.NANOSECONDS.toMillis(endNs - System.nanoTime())) + "ms");
+                return client;
+            } catch (final ConnectionFailedException e) {
+                if (System.nanoTime() - endNs >= 0) {
+                    throw e;
+                }
+                LockSupport.parkNanos(PAUSE_NS);
+            }
+        }
+    }
+
+    private static Duration parseWait(final String text) {
+        try {
+            return new Durations().convert(text);
+        } catch (final CommandLine.TypeConversionException e) {
+            throw new CommandFailure(ExitCode.USAGE, WAIT + ": " + e.getMessage(), e);
         }
     }
 

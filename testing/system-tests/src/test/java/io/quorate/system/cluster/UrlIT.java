@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,27 @@ class UrlIT {
                         client.ringHealth().problem());
                 assertEquals(2, client.replication().ring().replicationFactor());
             }
+        }
+    }
+
+    @Test
+    void shouldWaitForTheFirstNodeWhenRingWaitsAndHasAUrl() throws Exception {
+        final String address;
+        final CompletableFuture<Cli.Result> ring;
+        try (ServerSocket early = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            address = "127.0.0.1:" + early.getLocalPort();
+            ring = CompletableFuture.supplyAsync(() ->
+                    Cli.run("ring", "--target=quorate://" + address + "?dial-timeout=1s", "--wait-healthy", "2m"));
+            early.setSoTimeout(60_000);
+            // Long enough for the first connect to fail.
+            final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
+            while (System.nanoTime() - endNs < 0) {
+                early.accept().close();
+            }
+        }
+        try (Program node = Program.start(temp, "node", "--listen=" + address, "--replication-factor=1")) {
+            node.awaitErr(" votes: ");
+            assertEquals(ExitCode.OK, ring.get().exitCode(), ring.get().err());
         }
     }
 
