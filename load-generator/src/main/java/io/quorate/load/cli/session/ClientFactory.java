@@ -75,7 +75,9 @@ final class ClientFactory {
     }
 
     private QuorateClientBuilder limits(final QuorateClientBuilder builder, final ClientListener listener) {
-        return TargetRules.withRoomFor(options, builder, maxInFlight).listener(listener);
+        // The load keeps its own cap. A client counts its operations more cheaply up to half of its limit.
+        final int limit = Math.max(maxInFlight, (int) Math.min(MOST_IN_FLIGHT, 2L * maxInFlight));
+        return TargetRules.withRoomFor(options, builder, limit).listener(listener);
     }
 
     private QuorateClientBuilder refreshEarly(final QuorateClientBuilder builder) {
