@@ -1,13 +1,12 @@
 package io.quorate.bench;
 
+import io.quorate.testkit.internal.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -56,15 +55,12 @@ public final class ChildJvm implements AutoCloseable {
     /**
      * Starts a JVM of the same JDK. Its standard error is that of this one.
      *
-     * @param options of the JVM
-     * @param classPath its class path
      * @param main a class that calls {@link #serve}
      * @return the JVM, to be closed by the caller
      */
     public static ChildJvm start(final List<String> options, final String classPath, final Class<?> main)
             throws IOException {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        final List<String> command = Jvm.command();
         command.addAll(options);
         command.addAll(List.of("-cp", classPath, main.getName()));
         final ChildJvm child = new ChildJvm(
@@ -78,11 +74,7 @@ public final class ChildJvm implements AutoCloseable {
         return child;
     }
 
-    /**
-     * Answers requests until standard input ends; for the child.
-     *
-     * @param server does the work
-     */
+    /** Answers requests until standard input ends; for the child. */
     public static void serve(final Server server) throws IOException, InterruptedException {
         final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {

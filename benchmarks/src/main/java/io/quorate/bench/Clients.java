@@ -31,7 +31,6 @@ public final class Clients {
      * Connects to every server, not only to the first one that answers.
      *
      * @param builder knows servers, transport and options
-     * @param serverCount servers of the cluster
      * @return a client with so many connections
      */
     public static QuorateClient connect(final QuorateClientBuilder builder, final int serverCount) {

@@ -79,18 +79,10 @@ public abstract class ClosedLoop implements AutoCloseable {
     /** Hears how operations end that the loop did not begin by itself; on the thread that ends them. */
     public interface Ends {
 
-        /**
-         * An operation has ended well, and its lane is free again.
-         *
-         * @param lane its lane
-         */
+        /** An operation has ended well, and its lane is free again. */
         void onEnded(int lane);
 
-        /**
-         * An operation has failed, in an unknown lane.
-         *
-         * @param cause why
-         */
+        /** An operation has failed, in an unknown lane. */
         void onFailed(Throwable cause);
     }
 
@@ -159,11 +151,7 @@ public abstract class ClosedLoop implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits for some time, and then until at least one operation has ended since the call.
-     *
-     * @param durationNs how long
-     */
+    /** Waits for some time, and then until at least one operation has ended since the call. */
     public final void runFor(final long durationNs) {
         final long before = endedCount.get();
         final long endNs = System.nanoTime() + durationNs;
@@ -191,11 +179,7 @@ public abstract class ClosedLoop implements AutoCloseable {
         return endedCount.get();
     }
 
-    /**
-     * To be called when an operation has ended well.
-     *
-     * @param lane its lane
-     */
+    /** To be called when an operation has ended well. */
     protected final void ended(final int lane) {
         final Ends told = ends;
         if (told != null) {
@@ -212,11 +196,7 @@ public abstract class ClosedLoop implements AutoCloseable {
         }
     }
 
-    /**
-     * To be called when an operation has failed.
-     *
-     * @param cause why
-     */
+    /** To be called when an operation has failed. */
     protected final void failed(final Throwable cause) {
         final Ends told = ends;
         if (told != null) {

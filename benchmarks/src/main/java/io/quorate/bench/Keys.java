@@ -56,7 +56,6 @@ public final class Keys {
      * A key by itself.
      *
      * @param i any number; counts round and round
-     * @return a copy of its bytes
      */
     public byte[] copy(final int i) {
         return Arrays.copyOfRange(bytes, offset(i), offset(i) + lengthBytes);

@@ -51,7 +51,6 @@ public final class OpenLoop implements ClosedLoop.Ends {
      * @param delay how much later than that it began, in nanoseconds
      * @param lateCount starts that were late by more than {@link #LATE_NS}
      * @param startedCount operations begun, those of the warm-up included
-     * @param failedCount operations that failed
      * @param unfinishedCount operations that had not ended some seconds after the last start; their loop is not to be used again
      * @param skippedCount operations that could not be begun in time
      * @param failure first failure, if any
@@ -70,7 +69,6 @@ public final class OpenLoop implements ClosedLoop.Ends {
          * A percentile of the response times.
          *
          * @param percentile 0 to 100
-         * @return microseconds
          */
         public double responseUs(final double percentile) {
             return response.getValueAtPercentile(percentile) / (double) TimeUnit.MICROSECONDS.toNanos(1);
@@ -81,7 +79,6 @@ public final class OpenLoop implements ClosedLoop.Ends {
      * Prepares one run.
      *
      * @param loop whose operations are begun; stands still
-     * @param arrivals when
      */
     public OpenLoop(final ClosedLoop loop, final Arrivals arrivals) {
         this(loop, arrivals, DRAIN_NS);
@@ -101,7 +98,6 @@ public final class OpenLoop implements ClosedLoop.Ends {
      *
      * @param warmUpNs how long operations are not counted
      * @param measureNs how long they are
-     * @return what came out
      */
     public Result run(final long warmUpNs, final long measureNs) {
         loop.open(this);

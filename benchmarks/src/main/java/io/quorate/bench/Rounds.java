@@ -11,7 +11,6 @@ import java.util.function.IntConsumer;
  * The harness of all throughput comparisons. It warms {@link Cell}s until they are steady, and then measures each once per
  * round. So whatever slows the machine for a while slows all sides.
  *
- * @param count rounds that count
  * @param length of each measurement
  * @param maxWarmUp the time limit of each warm-up
  */

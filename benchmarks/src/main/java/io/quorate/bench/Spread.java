@@ -7,8 +7,6 @@ import java.util.Locale;
  * Median and range of a few measurements.
  *
  * @param median middle one, or the mean of the two in the middle
- * @param min smallest
- * @param max largest
  */
 public record Spread(double median, double min, double max) {
 
@@ -16,7 +14,6 @@ public record Spread(double median, double min, double max) {
      * Sums up.
      *
      * @param values at least one; left as they are
-     * @return their spread
      */
     public static Spread of(final double... values) {
         if (values.length == 0) {
@@ -35,7 +32,6 @@ public record Spread(double median, double min, double max) {
      *
      * @param values over
      * @param references under, as many
-     * @return spread of the ratios
      */
     public static Spread ofRatios(final double[] values, final double[] references) {
         if (values.length != references.length) {

@@ -7,11 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/**
- * A folder in {@code java.io.tmpdir} for the data of servers, deleted when it is closed.
- *
- * @param path where it is
- */
+/** A folder in {@code java.io.tmpdir} for the data of servers, deleted when it is closed. */
 public record TemporaryFolder(Path path) implements AutoCloseable {
 
     /** {@return a new, empty folder} */
@@ -19,12 +15,7 @@ public record TemporaryFolder(Path path) implements AutoCloseable {
         return new TemporaryFolder(Files.createTempDirectory("quorate-compare"));
     }
 
-    /**
-     * Creates a folder in it.
-     *
-     * @param name of the folder
-     * @return its path
-     */
+    /** Creates a folder in it. */
     public Path add(final String name) throws IOException {
         return Files.createDirectory(path.resolve(name));
     }

@@ -33,7 +33,6 @@ public record WarmUp(double seconds, boolean steady) {
      *
      * @param longestNs the bound; no round but the first begins that would probably end later
      * @param round what to repeat
-     * @return how it ended
      */
     public static WarmUp untilSteady(final long longestNs, final Round round) throws IOException, InterruptedException {
         return untilSteady(longestNs, round, System::nanoTime, WarmUp::compilers);

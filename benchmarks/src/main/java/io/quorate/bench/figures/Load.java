@@ -12,7 +12,6 @@ import java.util.Objects;
  * The measurements of all sides under one load: a row of a table.
  *
  * @param op the operation or workload
- * @param inFlight operations in flight
  * @param sides the results of each
  */
 record Load(String op, int inFlight, Map<String, Row> sides) {

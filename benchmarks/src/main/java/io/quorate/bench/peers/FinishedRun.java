@@ -2,22 +2,21 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.Cell;
 import io.quorate.bench.results.Row;
+import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.recorded.RecordedTimeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramLogReader;
 
 /**
- * The folder of a {@code quorate run}, read as docs/run-folder.md describes it.
+ * The folder of a {@code quorate run}that has got to its end.
  *
- * @param folder where it is
  * @param json its {@code run.json}
  */
-record FinishedRun(Path folder, Row json) {
+record FinishedRun(RecordedRun run, Row json) {
 
     private static final int DIGITS = 3;
     private static final double NS_PER_US = 1e3;
@@ -34,15 +33,14 @@ record FinishedRun(Path folder, Row json) {
     record Second(double seconds, double opsPerSecond) {}
 
     static FinishedRun in(final Path folder, final String said) throws IOException {
-        final Path file = folder.resolve("run.json");
-        if (!Files.exists(file)) {
+        if (!Files.exists(folder.resolve("run.json"))) {
             throw new Cell.Failed("a run did not finish:\n" + said);
         }
-        final Row json = Row.read(file);
+        final Row json = Row.parse(RecordedRun.readJson(folder).toString());
         if (!json.text("state").equals("finished")) {
             throw new Cell.Failed("a run did not finish:\n" + said);
         }
-        return new FinishedRun(folder, json);
+        return new FinishedRun(RecordedRun.read(folder), json);
     }
 
     double opsPerSecond() {
@@ -62,31 +60,19 @@ record FinishedRun(Path folder, Row json) {
     }
 
     /** A percentile of the response times of all types together. */
-    double responseUs(final double percentile) throws IOException {
+    double responseUs(final double percentile) {
         final Histogram all = new Histogram(DIGITS);
-        try (HistogramLogReader log =
-                new HistogramLogReader(folder.resolve("hist.hlog").toFile())) {
-            for (EncodableHistogram next = log.nextIntervalHistogram();
-                    next != null;
-                    next = log.nextIntervalHistogram()) {
-                if (next.getTag() != null && next.getTag().startsWith("rt.")) {
-                    all.add((Histogram) next);
-                }
-            }
-        }
+        run.tags().stream().filter(tag -> tag.startsWith("rt.")).forEach(tag -> all.add(run.total(tag)));
         return all.getValueAtPercentile(percentile) / NS_PER_US;
     }
 
     List<Second> timeline() throws IOException {
-        final List<String> lines = Files.readAllLines(folder.resolve("timeline.csv"));
-        final List<String> names = List.of(lines.get(0).split(",", -1));
         final List<Second> seconds = new ArrayList<>();
         double begin = 0;
-        for (final String line : lines.subList(1, lines.size())) {
-            final String[] cells = line.split(",", -1);
-            final double end = Double.parseDouble(cells[names.indexOf("elapsed_s")]);
+        for (final RecordedTimeline.Row row : run.timeline().rows()) {
+            final double end = row.number("elapsed_s");
             if (end - begin >= SHORTEST_ROW_S) {
-                seconds.add(new Second(end, Double.parseDouble(cells[names.indexOf("succeeded")]) / (end - begin)));
+                seconds.add(new Second(end, row.number("succeeded") / (end - begin)));
             }
             begin = end;
         }

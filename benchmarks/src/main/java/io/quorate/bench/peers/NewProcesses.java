@@ -27,7 +27,6 @@ public final class NewProcesses {
     /**
      * Runs closed loops over both transports in turn, and then a run with its defaults.
      *
-     * @param program the program
      * @param turns closed loops over each transport
      * @param seconds length of each
      * @param defaultRun options of the last run; none, unless it is to be cut short

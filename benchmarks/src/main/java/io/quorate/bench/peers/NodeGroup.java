@@ -27,7 +27,6 @@ public final class NodeGroup {
      * Starts nodes, and waits until all serve.
      *
      * @param program runs them
-     * @param count how many
      * @param folder for their logs
      * @param options further options of the node with a port
      * @return the nodes, to be closed by the caller

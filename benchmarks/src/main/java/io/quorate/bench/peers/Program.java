@@ -41,7 +41,6 @@ public final class Program {
      * @param jar its {@code quorate.jar}, with plugins in the folder {@code targets} beside it
      * @param launcher the script {@code quorate}
      * @param folder an empty one, also for what runs and servers write
-     * @return the program
      */
     public static Program in(final Path jar, final Path launcher, final Path folder)
             throws IOException, InterruptedException {

@@ -26,7 +26,6 @@ final class LineChart {
     /**
      * Adds a point, from left to right.
      *
-     * @param name of the line
      * @param x its place; any scale, the least and the largest one are the ends of the axis
      * @param label of the place
      * @param y more than 0

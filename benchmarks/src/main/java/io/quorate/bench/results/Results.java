@@ -50,9 +50,7 @@ public final class Results {
     /**
      * Adds a fact about all rows.
      *
-     * @param name of the fact
      * @param value text or a number
-     * @return this
      */
     public Results about(final String name, final Object value) {
         about.put(name, value);
@@ -62,10 +60,8 @@ public final class Results {
     /**
      * Adds rows.
      *
-     * @param name of the section
      * @param rows maps or records
      * @param succeeded false if a measurement or an operation has failed
-     * @return this
      */
     public Results section(final String name, final List<?> rows, final boolean succeeded) {
         root.put(name, rows);

@@ -38,65 +38,37 @@ public final class Row {
         return parse(Files.readString(file));
     }
 
-    /**
-     * {@return whether there is a member}
-     *
-     * @param name of the member
-     */
+    /** {@return whether there is a member} */
     public boolean has(final String name) {
         return fields.containsKey(name);
     }
 
-    /**
-     * {@return a member as text}
-     *
-     * @param name of the member
-     */
+    /** {@return a member as text} */
     public String text(final String name) {
         return field(name).toString();
     }
 
-    /**
-     * {@return a member that is a number}
-     *
-     * @param name of the member
-     */
+    /** {@return a member that is a number} */
     public double number(final String name) {
         return (Double) field(name);
     }
 
-    /**
-     * {@return whether a member is true}
-     *
-     * @param name of the member
-     */
+    /** {@return whether a member is true} */
     public boolean flag(final String name) {
         return (Boolean) field(name);
     }
 
-    /**
-     * {@return a member that is an object}
-     *
-     * @param name of the member
-     */
+    /** {@return a member that is an object} */
     public Row row(final String name) {
         return new Row(field(name));
     }
 
-    /**
-     * {@return the objects of a list; none if it is missing}
-     *
-     * @param name of the list
-     */
+    /** {@return the objects of a list; none if it is missing} */
     public List<Row> rows(final String name) {
         return has(name) ? ((List<?>) field(name)).stream().map(Row::new).toList() : List.of();
     }
 
-    /**
-     * {@return the elements of a list, as text}
-     *
-     * @param name of the list
-     */
+    /** {@return the elements of a list, as text} */
     public List<String> texts(final String name) {
         return ((List<?>) field(name)).stream().map(Object::toString).toList();
     }
@@ -106,11 +78,7 @@ public final class Row {
         return fields;
     }
 
-    /**
-     * {@return a number of each object in the list {@code samples}}
-     *
-     * @param name of the number
-     */
+    /** {@return a number of each object in the list {@code samples}} */
     public double[] samples(final String name) {
         return rows("samples").stream()
                 .mapToDouble(sample -> sample.number(name))
@@ -120,7 +88,6 @@ public final class Row {
     /**
      * {@return median and range of {@link #samples}}
      *
-     * @param name of the number
      * @param divisor of each sample
      */
     public Spread spread(final String name, final double divisor) {

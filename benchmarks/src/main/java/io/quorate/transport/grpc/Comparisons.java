@@ -22,7 +22,6 @@ public final class Comparisons implements AutoCloseable {
      * Compares, and prints a table.
      *
      * @param args options of {@code benchmarks/compare}
-     * @return what was measured
      */
     public Results run(final List<String> args) throws IOException, InterruptedException {
         return run(CompareOptions.parse(args.toArray(String[]::new)));

@@ -54,9 +54,7 @@ public final class Load {
      * Creates a load with as many keys as the nodes have space for, up to 2^12.
      *
      * @param replicas copies of each key
-     * @param valueBytes length of each value
      * @param large whether the client also puts large values
-     * @return the load
      */
     public static Load of(final int replicas, final int valueBytes, final boolean large) {
         int count = MAX_KEYS;

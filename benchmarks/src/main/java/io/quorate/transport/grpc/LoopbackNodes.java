@@ -47,7 +47,6 @@ public final class LoopbackNodes implements AutoCloseable {
     /**
      * Starts nodes that keep their data in memory. Every node holds every key.
      *
-     * @param count how many
      * @return the nodes, to be closed by the caller
      */
     public static LoopbackNodes start(final int count) throws IOException, InterruptedException {

@@ -42,7 +42,6 @@ public final class QuorateLoop extends ClosedLoop {
      * @param client closed with the loop
      * @param keys all of which have the value
      * @param value of every key
-     * @param mix its operations
      * @param laneCount operations in flight
      */
     public QuorateLoop(
