@@ -6,6 +6,7 @@ import io.quorate.error.ValidationException;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -52,6 +53,16 @@ public final class AsyncAtomicKeys {
      */
     public AsyncAtomicKeys withInitialTtl(final Duration ttl) {
         return new AsyncAtomicKeys(calls.withInitialTtl(ttl));
+    }
+
+    /**
+     * Like {@link AtomicKeys#withExpiry}.
+     *
+     * @param time when its writes expire, by the cluster's clocks
+     * @return the view; this one stays as it is
+     */
+    public AsyncAtomicKeys withExpiry(final Instant time) {
+        return new AsyncAtomicKeys(calls.withExpiry(time));
     }
 
     /**

@@ -51,6 +51,7 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
 
     private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
     private static final Duration LONGEST_TTL = Duration.ofDays(36_500);
+    private static final long YEAR_3000_S = 32_503_680_000L;
     /** What decoding puts in the place of malformed bytes. */
     private static final int REPLACEMENT = 0xFFFD;
 
@@ -60,6 +61,15 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
 
     AtomicCalls withInitialTtl(final Duration time) {
         return new AtomicCalls(calls, options, new Ttl(checkedMs(time), true), whenFull);
+    }
+
+    AtomicCalls withExpiry(final Instant time) {
+        if (time.isBefore(Instant.EPOCH) || time.getEpochSecond() >= YEAR_3000_S) {
+            throw new IllegalArgumentException("expiry=" + time
+                    + " must be in the years 1970 to 2999: leave it out for a value that never expires");
+        }
+        final long atMs = roundedUpMs(Duration.between(Instant.EPOCH, time));
+        return new AtomicCalls(calls, options, new Ttl(SHORTEST_TTL.toMillis(), false, atMs), whenFull);
     }
 
     private static long checkedMs(final Duration ttl) {

@@ -7,6 +7,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -70,6 +71,17 @@ public final class AtomicKeys {
      */
     public AtomicKeys withInitialTtl(final Duration ttl) {
         return new AtomicKeys(settings.withInitialTtl(ttl));
+    }
+
+    /**
+     * Returns a view whose writes expire at a fixed time, in place of a TTL. A write after that time gets a TTL of 1 ms.
+     *
+     * @param time by the cluster's clocks, as {@link AtomicValue#expiresAt()} is; in the years 1970 to 2999
+     * @return the view; this one stays as it is
+     * @throws IllegalArgumentException if the time is out of range
+     */
+    public AtomicKeys withExpiry(final Instant time) {
+        return new AtomicKeys(settings.withExpiry(time));
     }
 
     /**

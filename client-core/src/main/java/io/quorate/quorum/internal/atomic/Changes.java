@@ -35,7 +35,7 @@ public final class Changes {
     }
 
     public static Change put(final byte[] value, final Ttl ttl) {
-        return as(Change.Kind.CREATING, present -> new Change.Edit(value, ttl.ofPut(present)));
+        return as(Change.Kind.CREATING, present -> new Change.Edit(value, ttl.ofPut(present), ttl.notBeforeMs()));
     }
 
     public static Change ifAbsent(final Change change) {
@@ -66,7 +66,7 @@ public final class Changes {
             if (invalid != null) {
                 throw invalid;
             }
-            return new Change.Edit(value.clone(), ttl.ofUpdate(present));
+            return new Change.Edit(value.clone(), ttl.ofUpdate(present), ttl.notBeforeMs());
         };
     }
 
@@ -81,7 +81,8 @@ public final class Changes {
                         "adding " + delta + " would take the counter beyond 64 bits: put a smaller number first",
                         new ErrorDetails(Outcome.NOT_APPLIED, null, false, List.of(), e));
             }
-            return new Change.Edit(Long.toString(after).getBytes(StandardCharsets.US_ASCII), ttl.ofUpdate(present));
+            return new Change.Edit(
+                    Long.toString(after).getBytes(StandardCharsets.US_ASCII), ttl.ofUpdate(present), ttl.notBeforeMs());
         });
     }
 

@@ -7,9 +7,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ms how long a value lives, 0 for none
  * @param isInitial whether only a write that creates the key sets it
+ * @param notBeforeMs it ends no earlier than this, in milliseconds since 1970
  */
-public record Ttl(long ms, boolean isInitial) {
+public record Ttl(long ms, boolean isInitial, long notBeforeMs) {
     public static final Ttl NONE = of(Change.Edit.FOR_EVER);
+
+    public Ttl(final long ms, final boolean isInitial) {
+        this(ms, isInitial, 0);
+    }
 
     public static Ttl of(final long ms) {
         return new Ttl(ms, false);
