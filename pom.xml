@@ -51,7 +51,9 @@
     <module>integrations/opentelemetry</module>
     <module>integrations/jackson</module>
     <module>testing/junit</module>
+    <module>integrations/shedlock</module>
     <module>integrations/spring-boot-starter</module>
+    <module>integrations/spring-session</module>
     <module>server/node-metrics</module>
     <module>load-targets/load-target-redis</module>
     <module>integrations/etcd-client</module>
@@ -60,6 +62,7 @@
     <module>load-targets/load-target-hazelcast</module>
     <module>load-targets/load-target-cassandra</module>
     <module>server/node-server</module>
+    <module>integrations/ycsb</module>
     <module>cli/cli-support</module>
     <module>server/server-commands</module>
     <module>load-generator</module>
@@ -123,6 +126,10 @@
     <!-- The starter is compiled against both, and runs on either. -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-boot4.version>4.0.10</spring-boot4.version>
+    <spring-security.version>6.5.11</spring-security.version>
+    <spring-session.version>3.5.0</spring-session.version>
+    <shedlock.version>6.10.0</shedlock.version>
+    <ycsb.version>0.17.0</ycsb.version>
     <zstd-jni.version>1.5.7-9</zstd-jni.version>
     <uplot.version>1.6.30</uplot.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
@@ -310,6 +317,21 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-shedlock</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-spring-session</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-ycsb</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

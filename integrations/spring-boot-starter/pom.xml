@@ -40,6 +40,23 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Likewise ShedLock. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-shedlock</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>net.javacrumbs.shedlock</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-core</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -130,6 +147,11 @@
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -152,6 +152,21 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>quorate-shedlock</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-spring-session</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-ycsb</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>quorate-opentelemetry</artifactId>
         <version>${project.version}</version>
       </dependency>

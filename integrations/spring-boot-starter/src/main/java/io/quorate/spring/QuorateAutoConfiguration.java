@@ -5,6 +5,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.metrics.ClientListener;
 import io.quorate.transport.inprocess.EmbeddedCluster;
+import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Scheme;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -23,28 +24,38 @@ import org.springframework.util.StringUtils;
  */
 @AutoConfiguration
 @ConditionalOnMissingBean(QuorateClient.class)
-@EnableConfigurationProperties(QuorateProperties.class)
-@Import(PackagedFiles.class)
+@EnableConfigurationProperties({QuorateProperties.class, QuorateSslProperties.class})
+@Import({PackagedFiles.class, BundleFiles.class, QuorateSslProperties.Known.class})
 public class QuorateAutoConfiguration {
 
     QuorateAutoConfiguration() {}
 
     @Bean
+    @ConditionalOnMissingBean
+    QuorateConnectionDetails quorateConnectionDetails(
+            final QuorateProperties properties, final ObjectProvider<TestCluster> testCluster) {
+        final String url = StringUtils.hasText(properties.url()) ? properties.url() : null;
+        if (url == null && testCluster.getIfAvailable() == null) {
+            throw new IllegalArgumentException("quorate.url is not set: set it to the cluster's servers, as in"
+                    + " quorate://127.0.0.1:7001, or for tests to quorate+embedded://");
+        }
+        return () -> url == null ? Scheme.EMBEDDED.prefix() : url;
+    }
+
+    @Bean
     QuorateClient quorateClient(
             final QuorateProperties properties,
+            final QuorateConnectionDetails details,
+            final BundleFiles bundle,
             final ObjectProvider<TestCluster> testCluster,
             final ObjectProvider<Tracing> tracing,
             final ObjectProvider<ClientListener> listener,
             final ObjectProvider<QuorateClientCustomizer> customizers) {
         final TestCluster cluster = testCluster.getIfAvailable();
-        final String url = StringUtils.hasText(properties.url()) ? properties.url() : null;
-        if (url == null && cluster == null) {
-            throw new IllegalArgumentException("quorate.url is not set: set it to the cluster's servers, as in"
-                    + " quorate://127.0.0.1:7001, or for tests to quorate+embedded://");
-        }
-        final QuorateClientBuilder builder = QuorateClient.builder(properties
-                .completeUrl(url == null ? Scheme.EMBEDDED.prefix() : url)
-                .toString());
+        final ClientUrl url = properties.completeUrl(details.getUrl());
+        final boolean isEmbedded = cluster != null || url.scheme() == Scheme.EMBEDDED;
+        final QuorateClientBuilder builder =
+                QuorateClient.builder((isEmbedded ? url : bundle.addTo(url, details.getSslBundle())).toString());
         tracing.ifAvailable(traces -> builder.listener(traces.listener()));
         listener.ifAvailable(builder::listener);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));

@@ -1,0 +1,95 @@
+package io.quorate.shedlock;
+
+import io.quorate.AtomicKeys;
+import io.quorate.AtomicResult;
+import io.quorate.AtomicValue;
+import io.quorate.error.InDoubtException;
+import io.quorate.version.Version;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One owner's writes to the key of a lock. The value is unique to the owner, and every write is conditional. So a write in
+ * doubt can be repeated, and a late one cannot touch the next owner's lock.
+ */
+@SuppressWarnings("checkstyle:Clock") // never simulated
+final class Claim {
+
+    private static final int MAX_DOUBTS = 3;
+    private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
+
+    private final AtomicKeys keys;
+    private final String key;
+    /** The number is the version of this format. */
+    private final String owner = "1 " + UUID.randomUUID();
+
+    private volatile @Nullable Version granted;
+    private volatile @Nullable Instant heldUntil;
+
+    Claim(final AtomicKeys keys, final String key) {
+        this.keys = keys;
+        this.key = key;
+    }
+
+    boolean wasGranted() {
+        return granted != null;
+    }
+
+    /** Takes the lock, or extends it once it was granted. */
+    boolean hold(final Duration atMost, final Duration atLeast) {
+        final AtomicKeys expiring = keys.withTtl(atMost.compareTo(SHORTEST_TTL) < 0 ? SHORTEST_TTL : atMost);
+        final AtomicValue held =
+                write(own -> own == null ? expiring.putIfAbsent(key, owner) : expiring.replace(key, owner, own));
+        if (held.expiresAt() == null) {
+            return false;
+        }
+        granted = held.version();
+        heldUntil = atLeast.compareTo(Duration.ZERO) > 0
+                ? held.expiresAt().minus(atMost).plus(atLeast)
+                : null;
+        return true;
+    }
+
+    void release() {
+        final Instant until = heldUntil;
+        if (until != null) {
+            final long beganNs = System.nanoTime();
+            final AtomicValue kept =
+                    write(own -> keys.withExpiry(until).replace(key, owner, Objects.requireNonNull(own)));
+            // An expiry after the minimum hold is the cluster's time, overestimated by up to the time of the call.
+            final Duration error = SHORTEST_TTL.plusNanos(System.nanoTime() - beganNs);
+            if (kept.expiresAt() == null || !kept.expiresAt().isAfter(until.plus(error))) {
+                return;
+            }
+            granted = kept.version();
+        }
+        write(own -> keys.delete(key, Objects.requireNonNull(own)));
+    }
+
+    /** Returns what it has written, or no value if the key is not this owner's. */
+    private AtomicValue write(final Function<@Nullable Version, AtomicResult> ifVersion) {
+        Version own = granted;
+        int doubts = 0;
+        while (true) {
+            try {
+                final AtomicResult result = ifVersion.apply(own);
+                if (result.applied()) {
+                    return result.value();
+                }
+                if (!owner.equals(result.value().text())) {
+                    return AtomicValue.ABSENT;
+                }
+                // A write in doubt was applied. Another one gives the job back the time that this has cost.
+                own = result.value().version();
+            } catch (final InDoubtException e) {
+                if (++doubts == MAX_DOUBTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.quorate.spring;
+
+import io.quorate.QuorateClient;
+import io.quorate.shedlock.QuorateLockProvider;
+import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
+
+/** Gives ShedLock a provider on the application's one client. It comes last, so that any other provider stays in use. */
+@AutoConfiguration(after = QuorateAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@ConditionalOnClass({LockProvider.class, QuorateLockProvider.class})
+public class QuorateLockAutoConfiguration {
+
+    QuorateLockAutoConfiguration() {}
+
+    @Bean
+    @ConditionalOnSingleCandidate(QuorateClient.class)
+    @ConditionalOnMissingBean(LockProvider.class)
+    QuorateLockProvider quorateLockProvider(final QuorateClient client) {
+        return new QuorateLockProvider(client);
+    }
+}

@@ -1,0 +1,178 @@
+package io.quorate.session;
+
+import io.quorate.error.QuorateException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.session.Session;
+import org.springframework.session.UuidSessionIdGenerator;
+
+/** One request's copy of a session. It saves only what that request has changed. */
+final class QuorateSession implements Session {
+
+    private static final Logger LOG = LoggerFactory.getLogger(QuorateSession.class);
+
+    private final SessionKeys keys;
+    private final AttributeCodec codec;
+    private final Map<String, Object> attributes = new ConcurrentHashMap<>();
+    private final Set<String> assigned = ConcurrentHashMap.newKeySet();
+    /** An asynchronous request can save on two threads. A monitor would pin a virtual one. */
+    private final ReentrantLock writing = new ReentrantLock();
+
+    /** What this copy has read, with what it has written since. */
+    private volatile StoredSession known;
+
+    private volatile String id;
+    private volatile Instant accessed;
+    private volatile Duration timeout;
+    private boolean isNew;
+
+    /** Without an ID, the session is new. */
+    QuorateSession(
+            final SessionKeys keys, final AttributeCodec codec, final @Nullable String id, final StoredSession known) {
+        this.keys = keys;
+        this.codec = codec;
+        this.isNew = id == null;
+        this.id = id == null ? UuidSessionIdGenerator.getInstance().generate() : id;
+        this.known = known;
+        this.accessed = known.accessed();
+        this.timeout = known.timeout();
+        known.attributes().forEach((name, bytes) -> attributes.put(name, codec.decode(name, bytes)));
+    }
+
+    void save() {
+        writing.lock();
+        try {
+            // Both are ways to end a session. A request that has merely outlasted the timeout must not end it.
+            if (timeout.isZero() || (accessed.isBefore(known.accessed()) && isExpired())) {
+                keys.delete(id);
+            } else {
+                write(accessed, timeout.equals(known.timeout()) ? null : timeout, changes());
+            }
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private void write(final Instant access, final @Nullable Duration newTimeout, final Map<String, byte[]> changes) {
+        final boolean isRenewal = !isNew && newTimeout == null && changes.isEmpty();
+        if (isRenewal && Duration.between(known.accessed(), access).abs().compareTo(known.renewalGap()) < 0) {
+            return;
+        }
+        final StoredSession next = known.with(access, newTimeout, changes);
+        try {
+            if (isNew) {
+                keys.create(id, next);
+            } else {
+                keys.change(id, next.ttl(), stored -> stored.with(access, newTimeout, changes));
+            }
+        } catch (final QuorateException e) {
+            if (!isRenewal) {
+                throw e;
+            }
+            LOG.warn("a session was not renewed, so its next request tries again: {}", e.getMessage());
+        }
+        known = next;
+        isNew = false;
+    }
+
+    private Map<String, byte[]> changes() {
+        final Map<String, byte[]> changes = new HashMap<>();
+        for (final String name : assigned) {
+            final Object value = attributes.get(name);
+            final byte[] bytes = value == null ? StoredSession.REMOVED : codec.encode(name, value);
+            if (!Arrays.equals(bytes, known.attributes().getOrDefault(name, StoredSession.REMOVED))) {
+                if (value != null) {
+                    // What cannot be read fails this request. Otherwise the next one would lose the session.
+                    codec.decode(name, bytes);
+                }
+                changes.put(name, bytes);
+            }
+        }
+        return changes;
+    }
+
+    /** A dead session keeps its ID, so that its response cannot replace the cookie of a concurrent login. */
+    @Override
+    public String changeSessionId() {
+        final String newId = UuidSessionIdGenerator.getInstance().generate();
+        writing.lock();
+        try {
+            if (isNew || keys.move(id, newId, known)) {
+                id = newId;
+            }
+            return id;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    @Override
+    public String getId() {
+        return id;
+    }
+
+    @Override
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Spring's signature
+    public <T> @Nullable T getAttribute(final String name) {
+        return (T) attributes.get(name);
+    }
+
+    @Override
+    public Set<String> getAttributeNames() {
+        return new HashSet<>(attributes.keySet());
+    }
+
+    @Override
+    public void setAttribute(final String name, final @Nullable Object value) {
+        attributes.compute(name, (same, old) -> value);
+        assigned.add(name);
+    }
+
+    @Override
+    public void removeAttribute(final String name) {
+        setAttribute(name, null);
+    }
+
+    @Override
+    public Instant getCreationTime() {
+        return known.created();
+    }
+
+    @Override
+    public Instant getLastAccessedTime() {
+        return accessed;
+    }
+
+    @Override
+    public void setLastAccessedTime(final Instant time) {
+        accessed = time;
+    }
+
+    @Override
+    public Duration getMaxInactiveInterval() {
+        return timeout;
+    }
+
+    @Override
+    public void setMaxInactiveInterval(final Duration interval) {
+        timeout = interval;
+    }
+
+    @Override
+    public boolean isExpired() {
+        return timeout.isZero()
+                || Instant.now()
+                        .isAfter(accessed.plus(
+                                known.with(accessed, timeout, Map.of()).ttl()));
+    }
+}

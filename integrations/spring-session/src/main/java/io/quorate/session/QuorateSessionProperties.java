@@ -1,0 +1,16 @@
+package io.quorate.session;
+
+import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The properties below {@code spring.session.quorate}.
+ *
+ * @param namespace Prefix of the keys. Applications with the same one share their sessions.
+ * @param allowedClasses Further classes that sessions may hold, as patterns of ObjectInputFilter such as com.example.**.
+ */
+@ConfigurationProperties(prefix = "spring.session.quorate", ignoreUnknownFields = false)
+public record QuorateSessionProperties(
+        @DefaultValue("spring-session") String namespace,
+        @DefaultValue List<String> allowedClasses) {}
