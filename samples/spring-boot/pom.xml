@@ -11,6 +11,8 @@
   <properties>
     <!-- Or 3.5.16. Spring Boot is imported, because the version of a parent cannot be a property. -->
     <spring-boot.version>4.2.0</spring-boot.version>
+    <!-- Or 6.10.0. -->
+    <shedlock.version>7.10.1</shedlock.version>
     <quorate.version>0.1.0-SNAPSHOT</quorate.version>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
@@ -47,6 +49,15 @@
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-spring</artifactId>
+      <version>${shedlock.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <scope>runtime</scope>
@@ -54,6 +65,10 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-spring-session</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

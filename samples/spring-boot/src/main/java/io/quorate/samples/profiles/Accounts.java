@@ -6,10 +6,8 @@ import io.quorate.Codec;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateMap;
 import io.quorate.jackson.JacksonCodec;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Service;
 
 /** Everything that the service stores. */
@@ -21,14 +19,11 @@ public class Accounts {
     private final QuorateMap<Profile> profiles;
     /** The id of each user name. */
     private final AtomicMap<String> names;
-    /** The user name of each token. */
-    private final AtomicMap<String> sessions;
 
-    public Accounts(final QuorateClient client, @Value("${sessions.ttl}") final Duration sessionTtl) {
+    public Accounts(final QuorateClient client) {
         this.atomic = client.atomic();
         this.profiles = client.map("profiles", JacksonCodec.of(Profile.class));
         this.names = atomic.map("names", Codec.TEXT);
-        this.sessions = atomic.withTtl(sessionTtl).map("sessions", Codec.TEXT);
     }
 
     /** Returns false if the name is taken. */
@@ -47,18 +42,8 @@ public class Accounts {
         return names.get(name).flatMap(profiles::get);
     }
 
-    /** Returns the token of a new session, if there is such a user. */
-    public Optional<String> openSession(final String name) {
-        if (names.get(name).isEmpty()) {
-            return Optional.empty();
-        }
-        final String token = UUID.randomUUID().toString();
-        sessions.put(token, name);
-        return Optional.of(token);
-    }
-
-    public Optional<String> userOf(final String token) {
-        return sessions.get(token);
+    public long visits() {
+        return atomic.get("visits").number();
     }
 
     /** Returns the number of this visit. */

@@ -2,6 +2,7 @@ package io.quorate.samples.profiles;
 
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
+import java.security.Principal;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -32,14 +33,9 @@ class AccountsController {
         return ResponseEntity.of(accounts.profile(name));
     }
 
-    @PostMapping("/users/{name}/sessions")
-    ResponseEntity<String> openSession(@PathVariable final String name) {
-        return ResponseEntity.of(accounts.openSession(name));
-    }
-
-    @GetMapping("/sessions/{token}")
-    ResponseEntity<String> userOf(@PathVariable final String token) {
-        return ResponseEntity.of(accounts.userOf(token));
+    @GetMapping("/me")
+    String me(final Principal user) {
+        return user.getName();
     }
 
     @PostMapping("/visits")

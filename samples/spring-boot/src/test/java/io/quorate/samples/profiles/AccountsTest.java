@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.QuorateClient;
 import io.quorate.junit.EmbeddedQuorate;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,7 @@ class AccountsTest {
 
     @Test
     void shouldHaveOneWinnerWhenManyWantTheSameName(final QuorateClient client) {
-        final Accounts accounts = new Accounts(client, Duration.ofMinutes(1));
+        final Accounts accounts = new Accounts(client);
 
         final List<Profile> winners = IntStream.range(0, 20)
                 .parallel()

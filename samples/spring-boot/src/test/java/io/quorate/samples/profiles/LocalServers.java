@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 final class LocalServers implements AutoCloseable {
 
     private static final String QUORATE = Path.of("..", "..", "quorate").toAbsolutePath().toString();
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Path folder;
     private final List<Integer> ports = new ArrayList<>();
@@ -57,7 +57,7 @@ final class LocalServers implements AutoCloseable {
             servers.awaitLine(number, "Ready to accept connections");
         }
         final int init = servers.start(QUORATE, "redis", "init", "--target", servers.addresses());
-        if (servers.processes.get(init).onExit().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join().exitValue() != 0) {
+        if (servers.processes.get(init).onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join().exitValue() != 0) {
             throw new IllegalStateException(servers.log(init));
         }
         return servers;
@@ -86,7 +86,7 @@ final class LocalServers implements AutoCloseable {
 
     private void awaitLine(final int number, final String text) {
         final Process process = processes.get(number);
-        Awaitility.await().atMost(PATIENCE).until(() -> !process.isAlive() || log(number).contains(text));
+        Awaitility.await().atMost(TIMEOUT).until(() -> !process.isAlive() || log(number).contains(text));
         if (!log(number).contains(text)) {
             throw new IllegalStateException(log(number));
         }

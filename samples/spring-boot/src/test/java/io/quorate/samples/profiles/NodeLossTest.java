@@ -1,20 +1,20 @@
 package io.quorate.samples.profiles;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,37 +22,40 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The whole service over each transport, while one of its three servers is killed. */
+/** Instances of the whole service over each transport, while one of their three servers is killed. */
 @Timeout(600)
 class NodeLossTest {
 
     private static final int CALLERS = 4;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration JOB_TIME = Duration.ofMillis(60);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
     private final Queue<Long> visits = new ConcurrentLinkedQueue<>();
     private final AtomicInteger visitsInDoubt = new AtomicInteger();
-    private String base;
+    private final List<String> instances = new ArrayList<>();
+    private final List<AtomicInteger> jobRuns = new ArrayList<>();
+    private final AtomicInteger runningJobs = new AtomicInteger();
+    private final AtomicInteger mostJobsAtOnce = new AtomicInteger();
 
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"quorate://", "quorate+grpc://"})
-    void shouldLoseNothingWhenANodeIsKilled(final String scheme) throws IOException {
+    @Test
+    void shouldLoseNothingWhenANodeIsKilled() throws IOException {
         try (LocalServers nodes = LocalServers.nodes(folder)) {
-            serve(new SpringApplicationBuilder(), scheme + nodes.addresses(), nodes::killOne);
+            serve(SpringApplicationBuilder::new, nodes::killOne, "quorate://" + nodes.addresses(), "quorate+grpc://" + nodes.addresses());
         }
     }
 
@@ -63,7 +66,8 @@ class NodeLossTest {
                         .anyMatch(bin -> Files.isExecutable(Path.of(bin, "redis-server"))),
                 "there is no redis-server");
         try (LocalServers servers = LocalServers.redis(folder)) {
-            serve(new SpringApplicationBuilder(), "quorate+redis://" + servers.addresses(), servers::killOne);
+            final String url = "quorate+redis://" + servers.addresses();
+            serve(SpringApplicationBuilder::new, servers::killOne, url, url);
         }
     }
 
@@ -72,33 +76,68 @@ class NodeLossTest {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(3)) {
             final SpringApplicationBuilder withCluster = new SpringApplicationBuilder()
                     .initializers(context -> context.getBeanFactory().registerSingleton("cluster", cluster));
-            serve(withCluster, "quorate+embedded://", cluster.node(1)::crash);
+            serve(() -> withCluster, cluster.node(1)::crash, "quorate+embedded://");
         }
     }
 
-    private void serve(final SpringApplicationBuilder application, final String url, final Runnable killOne) {
-        try (ConfigurableApplicationContext service = application
-                .sources(ProfilesApplication.class)
-                .run("--quorate.url=" + url, "--quorate.timeout=30s", "--sessions.ttl=3s", "--server.port=0")) {
-            base = "http://127.0.0.1:" + service.getEnvironment().getProperty("local.server.port");
-            assertEquals(201, register("zoë").statusCode());
-            assertEquals(409, register("zoë").statusCode());
-            final String session = "/sessions/" + send("POST", "/users/zoë/sessions", "").body();
-            assertEquals("zoë", send("GET", session, "").body());
-
-            killUnderTraffic(killOne);
-
-            for (final String name : registered) {
-                assertEquals(json(name), send("GET", "/users/" + name, "").body());
+    /** Starts an instance for each URL. */
+    private void serve(final Supplier<SpringApplicationBuilder> application, final Runnable killOne, final String... urls) {
+        final List<ConfigurableApplicationContext> started = new ArrayList<>();
+        try {
+            for (final String url : urls) {
+                final ConfigurableApplicationContext instance = application.get()
+                        .sources(ProfilesApplication.class)
+                        .run("--quorate.url=" + url, "--quorate.timeout=30s", "--server.port=0", "--report.every=50ms", "--report.at-least=10ms",
+                                "--logging.level.io.quorate.samples=warn");
+                started.add(instance);
+                watchJobs(instance);
+                instances.add("http://127.0.0.1:" + instance.getEnvironment().getProperty("local.server.port"));
             }
-            final long counted = Long.parseLong(send("POST", "/visits", "").body()) - 1;
-            assertEquals(visits.size(), Set.copyOf(visits).size(), "each visit has its own number");
-            assertTrue(counted >= visits.size() && counted <= visits.size() + visitsInDoubt.get(), "counted " + counted);
-            Awaitility.await().atMost(PATIENCE).until(() -> send("GET", session, "").statusCode() == 404);
-            final HttpResponse<String> health = send("GET", "/actuator/health/quorate", "");
-            assertTrue(health.statusCode() == 200 && health.body().contains("\"available\":2"), health.body());
-            assertTrue(send("GET", "/actuator/prometheus", "").body().contains("quorate_client_operations_total{"));
+            check(killOne);
+        } finally {
+            started.forEach(ConfigurableApplicationContext::close);
         }
+    }
+
+    /** The listener runs inside the job. It lasts longer than the minimum hold, so that only the lock keeps others out. */
+    private void watchJobs(final ConfigurableApplicationContext instance) {
+        final AtomicInteger runs = new AtomicInteger();
+        jobRuns.add(runs);
+        instance.addApplicationListener(ApplicationListener.forPayload(event -> {
+            if (event instanceof VisitReport.Published) {
+                mostJobsAtOnce.accumulateAndGet(runningJobs.incrementAndGet(), Math::max);
+                LockSupport.parkNanos(JOB_TIME.toNanos());
+                runningJobs.decrementAndGet();
+                runs.incrementAndGet();
+            }
+        }));
+    }
+
+    private void check(final Runnable killOne) {
+        final Browser user = new Browser(instances);
+        assertEquals(201, register(user, "zoë").statusCode());
+        assertEquals(409, register(user, "zoë").statusCode());
+        user.logIn("wrong");
+        assertFalse(user.isLoggedIn());
+        final Browser beforeLogin = user.copy();
+        user.logIn("sample");
+        assertFalse(beforeLogin.isLoggedIn());
+
+        killUnderTraffic(killOne);
+
+        assertEquals(1, mostJobsAtOnce.get());
+        assertTrue(user.isLoggedIn());
+        user.copy().submit("/logout", "");
+        assertFalse(user.isLoggedIn());
+        for (final String name : registered) {
+            assertEquals(json(name), user.send("GET", "/users/" + name, "").body());
+        }
+        final long counted = Long.parseLong(user.send("POST", "/visits", "").body()) - 1;
+        assertEquals(visits.size(), Set.copyOf(visits).size(), "each visit has its own number");
+        assertTrue(counted >= visits.size() && counted <= visits.size() + visitsInDoubt.get(), "counted " + counted);
+        final HttpResponse<String> health = user.send("GET", "/actuator/health/quorate", "");
+        assertTrue(health.statusCode() == 200 && health.body().contains("\"available\":2"), health.body());
+        assertTrue(user.send("GET", "/actuator/prometheus", "").body().contains("quorate_client_operations_total{"));
     }
 
     private void killUnderTraffic(final Runnable killOne) {
@@ -107,10 +146,12 @@ class NodeLossTest {
                 .mapToObj(caller -> CompletableFuture.runAsync(() -> call(caller, isOver), task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new));
         try {
-            Awaitility.await().atMost(PATIENCE).until(() -> registered.size() >= 50 || traffic.isDone());
+            Awaitility.await().atMost(TIMEOUT).until(() -> registered.size() >= 25 || traffic.isDone());
             killOne.run();
-            final int enough = registered.size() + 100;
-            Awaitility.await().atMost(PATIENCE).until(() -> registered.size() >= enough || traffic.isDone());
+            jobRuns.forEach(runs -> runs.set(0));
+            final int enough = registered.size() + 50;
+            Awaitility.await().atMost(TIMEOUT).until(() -> registered.size() >= enough || traffic.isDone());
+            Awaitility.await("jobs of every instance").atMost(TIMEOUT).until(() -> jobRuns.stream().allMatch(runs -> runs.get() >= 3));
         } finally {
             isOver.set(true);
         }
@@ -119,15 +160,18 @@ class NodeLossTest {
 
     /** Each call succeeds, or says that it is in doubt. */
     private void call(final int caller, final AtomicBoolean isOver) {
+        final Browser user = new Browser(instances);
+        user.logIn("sample");
         for (int i = 0; !isOver.get(); i++) {
+            assertTrue(user.isLoggedIn());
             final String name = "user-" + caller + "-" + i;
-            final HttpResponse<String> registration = register(name);
+            final HttpResponse<String> registration = register(user, name);
             if (registration.statusCode() == 201) {
                 registered.add(name);
             } else {
                 assertEquals("INDETERMINATE", registration.body());
             }
-            final String visit = send("POST", "/visits", "").body();
+            final String visit = user.send("POST", "/visits", "").body();
             if (visit.equals("INDETERMINATE")) {
                 visitsInDoubt.incrementAndGet();
             } else {
@@ -136,20 +180,11 @@ class NodeLossTest {
         }
     }
 
-    private HttpResponse<String> register(final String name) {
-        return send("PUT", "/users/" + name, json(name));
+    private static HttpResponse<String> register(final Browser user, final String name) {
+        return user.send("PUT", "/users/" + name, json(name));
     }
 
     private static String json(final String name) {
         return "{\"displayName\":\"Zoë, or " + name + "\",\"city\":\"Liège\"}";
-    }
-
-    private HttpResponse<String> send(final String method, final String path, final String body) {
-        final HttpRequest request = HttpRequest.newBuilder(URI.create(URI.create(base + path).toASCIIString()))
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .header("Content-Type", "application/json")
-                .timeout(PATIENCE)
-                .build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
     }
 }

@@ -13,6 +13,6 @@ public final class WithLocalNodes {
         final LocalServers nodes = LocalServers.nodes(Files.createTempDirectory(Path.of("target"), "nodes"));
         System.setProperty("quorate.url", "quorate://" + nodes.addresses());
         ProfilesApplication.main(arguments);
-        System.out.println("The nodes are the processes " + nodes.processIds() + ". Kill one, and the service goes on.");
+        System.out.println("The nodes are the processes " + nodes.processIds() + ". Kill one, and the service continues.");
     }
 }
