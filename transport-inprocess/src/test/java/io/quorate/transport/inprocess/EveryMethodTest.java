@@ -64,6 +64,7 @@ class EveryMethodTest {
             "with",
             "withTtl",
             "withInitialTtl",
+            "withExpiry",
             "cancel",
             "close",
             "nodes",

@@ -21,6 +21,10 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.quorate.system.Project;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -301,6 +305,18 @@ class ModuleRulesTest {
     static final ArchRule NO_HASH_TABLES_THAT_ARE_WALKED = noHashTables(simulated()
             .and(not(
                     DescribedPredicate.describe("look things up only", type -> MAY_LOOK_UP.contains(type.getName())))));
+
+    /** By their sources, so that this module needs none of their frameworks. */
+    @Test
+    void shouldUseOnlyThePublicApiWhenAModuleIsAnAdapter() throws IOException {
+        final List<Path> sources = Project.filesEndingIn(".java").stream()
+                .filter(file -> file.toString().matches(".*/(shedlock|spring-session|ycsb)/src/main/.*"))
+                .toList();
+        Assertions.assertFalse(sources.isEmpty());
+        for (final Path source : sources) {
+            Assertions.assertFalse(Files.readString(source).contains(".internal."), source.toString());
+        }
+    }
 
     @TestFactory
     List<DynamicTest> shouldKeepTheOrderOfClientPackages() {
