@@ -13,7 +13,7 @@
 
   <artifactId>quorate-node-requests</artifactId>
   <name>Quorate node requests</name>
-  <description>What a node does with the requests of either protocol: rights, limits, frames and fair turns. For Quorate's own modules.</description>
+  <description>What a node does with the requests of either protocol: rights, limits, frames and fair scheduling. For Quorate's own modules.</description>
 
   <properties>
     <module.name>io.quorate.serving</module.name>

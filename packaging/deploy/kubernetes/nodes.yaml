@@ -20,7 +20,7 @@ kind: PodDisruptionBudget
 metadata:
   name: quorate
 spec:
-  # With N = 3 and R = W = 2, a second node away costs the quorum.
+  # With N = 3 and R = W = 2, keys lose their quorum if a second node is down.
   maxUnavailable: 1
   selector:
     matchLabels: {app: quorate}

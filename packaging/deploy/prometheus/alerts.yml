@@ -37,7 +37,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} turns away {{ $value | humanizePercentage }} of its requests"
+          summary: "{{ $labels.node }} refuses {{ $value | humanizePercentage }} of its requests"
           description: "It has no space left, or more requests than it can take."
       - alert: QuorateNodeSlow
         expr: >
@@ -77,5 +77,5 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} drops read repairs although no node is sick"
+          summary: "{{ $labels.instance }} drops read repairs although no node is unhealthy"
           description: "Replicas diverge faster than they are repaired."

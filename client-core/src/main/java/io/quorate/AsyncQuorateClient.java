@@ -241,14 +241,14 @@ public final class AsyncQuorateClient {
     }
 
     /**
-     * Makes every replica of a key forget a version that a wrong clock dated far into the future, where it would beat every later write. The
-     * value from before that version is lost too, unless a replica still has it.
+     * Makes every replica of a key discard a version that a wrong clock dated far into the future, where it would beat
+     * every later write. The value from before that version is lost too, unless a replica still has it.
      *
      * <p>Needs all replicas, not just a quorum: one that kept the version would bring it back. If the purge fails, some replicas may already
-     * have forgotten it; repeat until it succeeds. After that, no get returns the version.
+     * have discarded it; repeat until it succeeds. After that, no get returns the version.
      *
      * @param key bytes
-     * @param version the version to forget, from {@link GetResult#version()}
+     * @param version the version to purge, from {@link GetResult#version()}
      * @param options settings for this call
      * @return a future of the purged version
      * @throws IllegalArgumentException if no client can have created this version

@@ -5,7 +5,7 @@ import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
-import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
@@ -34,16 +34,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts every operation on an atomic key, for the blocking and the future-based API.
  *
- * <p><b>Threads.</b> Thread-safe; only {@link #blocking()} calls block, while they wait for room.
+ * <p><b>Threads.</b> Thread-safe; only {@link #blocking()} calls block, while they wait for capacity.
  *
  * @param calls the client's calls
  * @param options timeout and executor
  * @param ttl the TTL of writes
- * @param whenFull what they do without room
+ * @param whenFull what they do without capacity
  */
 record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull) {
 
-    /** What an operation does if the client has no room for it. */
+    /** What an operation does if the client has no capacity for it. */
     enum WhenFull {
         FAIL,
         WAIT
@@ -182,7 +182,7 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
         if (lineage.listsAny(attempts)) {
             return AtomicFate.APPLIED;
         }
-        return lineage.mayHaveForgottenAny(attempts) ? AtomicFate.UNKNOWN : AtomicFate.NOT_APPLIED;
+        return lineage.mayHaveDroppedAny(attempts) ? AtomicFate.UNKNOWN : AtomicFate.NOT_APPLIED;
     }
 
     private <T> CallFuture<T> begin(
@@ -190,11 +190,11 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
             final Function<Verdict, T> reader,
             final BiFunction<AtomicCall.Handler, Long, AtomicCall> start) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
-        final Patient patient = whenFull == WhenFull.FAIL ? null : new Patient();
+        final WaitingCaller caller = whenFull == WhenFull.FAIL ? null : new WaitingCaller();
         final AtomicCall.Handler handler = new AtomicCall.Handler() {
             @Override
-            public @Nullable Patient patient() {
-                return patient;
+            public @Nullable WaitingCaller caller() {
+                return caller;
             }
 
             @Override
@@ -217,8 +217,8 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
             }
         };
         final AtomicCall first = start.apply(handler, timeoutNs());
-        final AtomicCall call = patient != null && patient.turn() == Patient.Turn.TURNED_AWAY
-                ? calls.entrance().retry(patient, bytes, timeoutNs(), leftNs -> start.apply(handler, leftNs))
+        final AtomicCall call = caller != null && caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED
+                ? calls.gate().retry(caller, bytes, timeoutNs(), leftNs -> start.apply(handler, leftNs))
                 : first;
         future.onAbort(() -> engine().cancel(call));
         return future;

@@ -11,9 +11,9 @@ public enum AtomicFate {
     /** It did not take effect, and never will. It is safe to repeat. */
     NOT_APPLIED,
     /**
-     * The key no longer remembers. It does for a minute, unless 128 other writers change it or its value expires. A
-     * client counts as another writer after each doubt. If the
-     * change has not taken effect by now, it never will.
+     * The key no longer records whether the change took effect. It keeps that record for a minute, unless 128 other
+     * writers change it or its value expires. A client counts as a new writer after each operation that ends in doubt.
+     * If the change has not taken effect by now, it never will.
      */
     UNKNOWN
 }

@@ -49,7 +49,7 @@ record AtomicKeyMap<V>(AtomicKeys keys, MapFormat<V> format) implements AtomicMa
         try {
             return decode(key, result.value());
         } catch (final UndecodableValueException e) {
-            // The codec has decoded the same bytes before the write.
+            // Only an inconsistent codec fails here: it decoded the same bytes before the write.
             throw new UndecodableValueException(
                     "the update of key \"" + KeyText.of(format.key(key))
                             + "\" was applied, but then its codec failed: do not repeat it",

@@ -349,7 +349,7 @@ public final class AtomicKeys {
         return new AtomicKeyMap<>(this, new MapFormat<>(name, codec));
     }
 
-    /** An update whose function is made for the version of the present value. */
+    /** An update whose function also depends on the version of the present value. */
     AtomicResult updateVersioned(
             final byte[] key, final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
         return await(

@@ -1,8 +1,8 @@
 package io.quorate;
 
 /**
- * The result of a change of an atomic key. It is always true: a change that is said to be applied took effect exactly
- * once, and any other one never does.
+ * The result of a change of an atomic key. It is always accurate: a change that is reported as applied took effect
+ * exactly once, and any other one never does.
  *
  * <p><b>Threads.</b> As {@link AtomicValue}.
  *

@@ -60,7 +60,7 @@ public final class Lease implements AutoCloseable {
                 calls.timeoutNs());
         blocking.check("acquire");
         final LeaseWaiter waiter = calls.engine().newWaiter(calls.key(name), request);
-        calls.calls().entrance().awaitOpen(calls.calls().env().nowNs() + calls.timeoutNs());
+        calls.calls().gate().awaitOpen(calls.calls().env().nowNs() + calls.timeoutNs());
 
         final ManagedFuture<Optional<LeaseHolder>> future = new ManagedFuture<>(calls.calls(), null);
         future.onAbort(waiter::cancel);

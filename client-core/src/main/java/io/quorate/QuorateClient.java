@@ -417,8 +417,8 @@ public final class QuorateClient implements AutoCloseable {
      */
     public Version newVersion(final byte[] key) {
         Objects.requireNonNull(key, "key");
-        // Until the client is connected, its level is not known.
-        final boolean mustRead = !calls.entrance().isOpen() || replication().consistency() == Consistency.LINEARIZABLE;
+        // Until the client is connected, its consistency level is unknown, and may be LINEARIZABLE.
+        final boolean mustRead = !calls.gate().isOpen() || replication().consistency() == Consistency.LINEARIZABLE;
         final Version present =
                 mustRead ? getConfirmed("newVersion", key, CallOptions.DEFAULT, Results.VERSION) : Version.NONE;
         final Version next = calls.engine().part(Stamps.class).newVersion(present.timestamp());
@@ -488,14 +488,14 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Makes every replica of a key forget a version that a wrong clock dated far into the future, where it would beat every later write. The
-     * value from before that version is lost too, unless a replica still has it.
+     * Makes every replica of a key discard a version that a wrong clock dated far into the future, where it would beat
+     * every later write. The value from before that version is lost too, unless a replica still has it.
      *
      * <p>Needs all replicas, not just a quorum: one that kept the version would bring it back. If the purge fails, some replicas may already
-     * have forgotten it; repeat until it succeeds. After that, no get returns the version.
+     * have discarded it; repeat until it succeeds. After that, no get returns the version.
      *
      * @param key bytes
-     * @param version the version to forget, from {@link GetResult#version()}
+     * @param version the version to purge, from {@link GetResult#version()}
      * @param options settings for this call
      * @return the purged version
      * @throws IllegalArgumentException if no client can have created this version

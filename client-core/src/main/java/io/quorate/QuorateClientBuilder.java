@@ -47,7 +47,10 @@ public final class QuorateClientBuilder {
     private static final int DEFAULT_QUORUM = 2;
     private static final int DEFAULT_BATCH_CONCURRENCY = 128;
 
-    /** The default attempt timeout is this part of the request timeout, and at most that of the defaults. */
+    /**
+     * The default attempt timeout is the request timeout divided by this, but no longer than that of the default
+     * timing.
+     */
     private static final int ATTEMPTS_PER_REQUEST = 4;
 
     private final @Nullable ClientUrl url;
@@ -328,7 +331,7 @@ public final class QuorateClientBuilder {
      * Sets the time without an answer after which a replica counts as silent. Default: a quarter of the request timeout, at most 500 ms;
      * without a URL, 500 ms if the request timeout is that long.
      * A node that is busy sending other replies does not count as silent, if the transport can tell. A late answer still counts.
-     * Silence makes a node sick, but causes a retry only if the transport can lose messages.
+     * Silence makes a node unhealthy, but causes a retry only if the transport can lose messages.
      *
      * @param timeout at most the request timeout
      * @return this
@@ -386,8 +389,8 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets the backoff before the client dials a lost node or probes a sick one again: it doubles up to a cap, with jitter, and never gives up.
-     * Default: 100 ms, up to 2 s.
+     * Sets the backoff before the client dials a lost node or probes an unhealthy one again: it doubles up to a cap,
+     * with jitter, and never gives up. Default: 100 ms, up to 2 s.
      *
      * @param base first pause
      * @param cap longest pause, at least the first
@@ -400,8 +403,8 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets how many operations may be in flight. Beyond that, blocking calls wait for room within their deadline, and others fail
-     * at once with {@link io.quorate.error.OverloadedException}. Default: 10,000.
+     * Sets how many operations may be in flight. Beyond that, blocking calls wait for capacity within their deadline,
+     * and others fail at once with {@link io.quorate.error.OverloadedException}. Default: 10,000.
      *
      * @param count 1 to 500,000
      * @return this
@@ -457,8 +460,8 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets how many consecutive failures make a node sick. Default: 3. The client still sends to a sick node, but retries it only when a quorum
-     * needs it.
+     * Sets how many consecutive failures make a node unhealthy. Default: 3. The client still sends to an unhealthy
+     * node, but retries it only when a quorum needs it.
      *
      * @param count 1 to 1,000
      * @return this
@@ -561,7 +564,7 @@ public final class QuorateClientBuilder {
 
     private long defaultAttemptTimeoutNs(final long requestNs) {
         final long longestNs = TIMING.attemptTimeoutNs();
-        // Released programs keep the attempt timeout that they have had.
+        // A client without a URL keeps the default attempt timeout of earlier releases.
         return url == null && requestNs >= longestNs
                 ? longestNs
                 : Math.min(longestNs, requestNs / ATTEMPTS_PER_REQUEST);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param address the address that the client dials
  * @param connected whether the node is connected
  * @param olderServer whether it is an older server, which speaks only the {@code kvstore} contract
- * @param sick whether the node is sick, after too many consecutive failures
+ * @param sick whether the node is unhealthy, after too many consecutive failures
  * @param failuresInRow failures since the last success
  * @param lastSuccessAgoNs nanoseconds since the last success, -1 if there was none
  * @param lastProblem cause of the last disconnect or failed dial, or null

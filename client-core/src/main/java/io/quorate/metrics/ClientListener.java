@@ -95,7 +95,8 @@ public interface ClientListener {
     default void onDisconnected(final String node, final @Nullable String cause) {}
 
     /**
-     * A node became sick after too many consecutive failures: the client still sends to it, but retries only when a quorum needs it.
+     * A node became unhealthy after too many consecutive failures: the client still sends to it, but retries only when
+     * a quorum needs it.
      *
      * @param node member name
      * @param failuresInRow number of consecutive failures
@@ -104,7 +105,7 @@ public interface ClientListener {
     default void onSick(final String node, final int failuresInRow, final @Nullable String cause) {}
 
     /**
-     * A sick node answers again.
+     * An unhealthy node answers again.
      *
      * @param node member name
      */

@@ -62,7 +62,7 @@ public enum Counter {
     REPAIRS_QUEUED,
     /** Read repairs sent. */
     REPAIRS_SENT,
-    /** Read repairs dropped before they were sent: queue full, key already queued, node sick, or client closed. */
+    /** Read repairs dropped before they were sent: queue full, key already queued, node unhealthy, or client closed. */
     REPAIRS_DROPPED,
     /** Read repairs that were sent but failed. */
     REPAIRS_FAILED,
@@ -84,11 +84,11 @@ public enum Counter {
     CONNECTS,
     /** Connections lost and dials failed. */
     DISCONNECTS,
-    /** Times that a node became sick. */
+    /** Times that a node became unhealthy. */
     NODES_SICK,
-    /** Times that a sick node recovered. */
+    /** Times that an unhealthy node recovered. */
     NODES_RECOVERED,
-    /** Probes sent to sick nodes. */
+    /** Probes sent to unhealthy nodes. */
     PROBES,
 
     /** Ring refreshes started. */

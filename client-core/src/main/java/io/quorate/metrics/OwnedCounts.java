@@ -24,7 +24,10 @@ final class OwnedCounts {
     @SuppressWarnings("ArrayRecordComponent") // shared on purpose, and never compared
     private record Stripe(@Nullable Thread owner, long[] counts) {}
 
-    /** Not null, so that a new thread takes a branch that the first one took too, and compiled code stays valid. */
+    /**
+     * A placeholder instead of null, so that a new thread takes a branch that the JIT compiler has already seen, and
+     * causes no deoptimisation.
+     */
     private static final Stripe UNUSED = new Stripe(null, new long[0]);
 
     private final int length;
@@ -46,7 +49,8 @@ final class OwnedCounts {
         if (tryAddAt(place, current, index, amount)) {
             return true;
         }
-        // A second choice, or an idle thread with a like id would leave an event loop without a stripe for good.
+        // Try a second stripe. Otherwise an idle thread with a colliding id would keep an event loop from ever getting
+        // one.
         final int other = (place + stripes.length / 2) & (stripes.length - 1);
         if (tryAddAt(other, current, index, amount)) {
             return true;

@@ -14,7 +14,7 @@ public final class ReadPlan {
     public enum Values {
         /** Each for its value. */
         FROM_EACH,
-        /** One for its value, and the others for their version. */
+        /** One replica for its value, and the others only for their version. */
         FROM_ONE
     }
 

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param history tells this cluster from all others, also from one with the same members that was founded later; null if the replica does not know
- *     it yet
+ * @param history tells this cluster from all others, also from one with the same members that was bootstrapped later;
+ *     null if the replica does not know it yet
  * @param safeWriteQuorum the smallest W for which a replica that is rebuilt gets every acknowledged write back; 0 if unknown
  */
 public record ClusterFacts(@Nullable UUID history, int safeWriteQuorum) {

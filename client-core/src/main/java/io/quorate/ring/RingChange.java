@@ -19,10 +19,13 @@ final class RingChange {
     private final RingSnapshot present;
     private final NodeDescriptor[] nodes;
     private final RingTokens tokens;
-    /** The replicas of all slots, each with the same room: the present ones, those that are only former ones, then {@link #NOBODY}. */
+    /**
+     * The replicas of all slots, each with the same number of entries: the present ones, those that are only former
+     * ones, then {@link #NOBODY}.
+     */
     private final char[] replicas;
 
-    private final int room;
+    private final int stride;
     private final byte[] formerMasks;
 
     RingChange(final RingSnapshot former, final RingSnapshot present) {
@@ -33,8 +36,8 @@ final class RingChange {
         present.nodes().forEach(node -> byName.put(node.name(), node));
         this.nodes = byName.values().toArray(new NodeDescriptor[0]);
         this.tokens = new RingTokens(distinctTokens(former, present));
-        this.room = Math.min(RingConfig.MAX_REPLICATION_FACTOR, former.replicaCount() + present.replicaCount());
-        this.replicas = new char[tokens.count() * room];
+        this.stride = Math.min(RingConfig.MAX_REPLICATION_FACTOR, former.replicaCount() + present.replicaCount());
+        this.replicas = new char[tokens.count() * stride];
         Arrays.fill(replicas, NOBODY);
         this.formerMasks = new byte[tokens.count()];
         final char[] fromFormer = indicesIn(byName.keySet(), former);
@@ -45,7 +48,7 @@ final class RingChange {
     }
 
     private void place(final int slot, final char[] fromFormer, final char[] fromPresent) {
-        final int from = slot * room;
+        final int from = slot * stride;
         int count = present.replicaCount();
         final int presentSlot = present.slotOf(tokens.token(slot));
         for (int i = 0; i < count; i++) {
@@ -60,7 +63,7 @@ final class RingChange {
                 rank++;
             }
             if (rank == count) {
-                if (count == room) {
+                if (count == stride) {
                     throw new IllegalArgumentException("the change of members gives a key more than "
                             + RingConfig.MAX_REPLICATION_FACTOR
                             + " replicas, old and new ones: change one member at a time, and use a replication factor of"
@@ -121,9 +124,9 @@ final class RingChange {
         return replicas;
     }
 
-    /** How many replicas each slot has room for. */
-    int room() {
-        return room;
+    /** How many replicas each slot has space for. */
+    int stride() {
+        return stride;
     }
 
     int formerReplicas(final int slot) {

@@ -48,10 +48,10 @@ public final class RingSnapshot {
     private final NodeDescriptor[] nodes;
     private final int replicaCount;
     private final RingTokens tokens;
-    /** The replicas of all slots, with the same room for each. */
+    /** The replicas of all slots, with the same number of entries for each. */
     private final char[] preferences;
 
-    private final int room;
+    private final int stride;
     private final int formerReplicaCount;
     /** The change of members that is under way, or null. */
     private final @Nullable RingChange change;
@@ -65,7 +65,7 @@ public final class RingSnapshot {
         final MemberTokens made = new MemberTokens(nodes, config);
         this.tokens = new RingTokens(made.tokens());
         this.preferences = PreferenceLists.build(made.ownersIn(tokens), nodes, replicaCount);
-        this.room = replicaCount;
+        this.stride = replicaCount;
         this.formerReplicaCount = replicaCount;
         this.change = null;
     }
@@ -78,7 +78,7 @@ public final class RingSnapshot {
         this.replicaCount = present.replicaCount;
         this.tokens = change.tokens();
         this.preferences = change.replicas();
-        this.room = change.room();
+        this.stride = change.stride();
         this.formerReplicaCount = change.former().replicaCount();
         this.change = change;
     }
@@ -182,8 +182,8 @@ public final class RingSnapshot {
      * @return the replica's node index
      */
     public int replica(final int slot, final int i) {
-        Objects.checkIndex(i, room);
-        return preferences[slot * room + i];
+        Objects.checkIndex(i, stride);
+        return preferences[slot * stride + i];
     }
 
     /**

@@ -108,7 +108,7 @@ public final class RingStateCodec {
     public static int encode(final RingState state, final ByteBuffer target, final int offset) {
         final int length = encodedLength(state);
         if (offset < 0 || length > target.limit() - offset) {
-            throw new IllegalArgumentException("ring state takes " + length + " bytes: no room at offset=" + offset
+            throw new IllegalArgumentException("ring state takes " + length + " bytes: no space at offset=" + offset
                     + " of a buffer with limit=" + target.limit());
         }
         final ByteBuffer out = target.duplicate().order(ByteOrder.BIG_ENDIAN).position(offset);

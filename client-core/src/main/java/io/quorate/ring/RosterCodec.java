@@ -38,7 +38,7 @@ final class RosterCodec {
         final int number = in.getInt();
         final int standing = in.get();
         if (standing < 0 || standing >= STANDINGS.length) {
-            throw RingStateCodec.malformed("standing " + standing + " is unknown", null);
+            throw RingStateCodec.malformed("node state " + standing + " is unknown", null);
         }
         final String progress = RingStateCodec.getText(in, Roster.MAX_PROGRESS_CHARS);
         RingStateCodec.require(in, Long.BYTES + Integer.BYTES);

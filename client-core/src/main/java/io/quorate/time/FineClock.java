@@ -6,14 +6,14 @@ import java.util.function.LongSupplier;
  * The wall time in microseconds, without allocation: the monotonic clock plus an offset. Each reading is checked
  * against the wall clock's milliseconds, so it follows a jump at once.
  *
- * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> Only when the offset is measured anew.
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> Only when the offset is measured again.
  */
 final class FineClock {
 
     private static final long US_PER_MS = 1_000;
     private static final long NS_PER_US = 1_000;
 
-    /** Measuring an offset takes time, too. A new one for so small an error would only add jitter. */
+    /** Errors below this are ignored: measuring the offset takes time too, so a new one would only add jitter. */
     private static final long TOLERANCE_US = 5;
 
     private static final int SAMPLES = 3;

@@ -131,7 +131,7 @@ public final class SystemEnv implements Env {
         try {
             onWake.run();
         } catch (final Throwable fault) {
-            faults.report("the timer goes on after a fault", fault, System.nanoTime());
+            faults.report("the timer continues after a fault", fault, System.nanoTime());
             wakeAt(System.nanoTime() + AFTER_FAULT_NS);
         }
     }

@@ -51,8 +51,8 @@ public interface ReplicaRequest {
     int FLAG_WANT_PREVIOUS = 1 << 1;
 
     /**
-     * Flag of a store: the node must forget this version and never accept it again; {@link #valueLength()} is 0. Only for versions so far ahead
-     * of the node's clock that it would refuse them from a writer.
+     * Flag of a store: the node must discard this version and never accept it again; {@link #valueLength()} is 0. Only
+     * for versions so far ahead of the node's clock that it would refuse them from a writer.
      */
     int FLAG_PURGE = 1 << 2;
 

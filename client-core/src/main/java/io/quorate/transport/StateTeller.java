@@ -67,7 +67,7 @@ public final class StateTeller {
         }
     }
 
-    /** The next change, or null if there is none. Null also ends this thread's turn to report, atomically. */
+    /** The next change, or null if there is none. Null also ends this thread's role as the reporter, atomically. */
     private @Nullable Change next(final boolean nested) {
         synchronized (waiting) {
             final Change change = waiting.pollFirst();

@@ -41,7 +41,7 @@ public final class HybridLogicalClock {
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
     private static final int START_BITS = COUNTER_BITS - 1;
     private static final int US_PER_MS = 1_000;
-    /** Counts within a microsecond. 1,000 times as many still fit the counter. */
+    /** The counter's bits that order timestamps within a microsecond. The other ten hold the microsecond. */
     private static final int SUB_US_BITS = 6;
 
     private static final VarHandle LATEST = ConstantBootstraps.fieldVarHandle(

@@ -67,7 +67,7 @@ class RingStateCodecTest {
         final ByteBuffer exact = ByteBuffer.allocate(length + 1);
         assertEquals(length, RingStateCodec.encode(STATE, exact, 1));
         assertEquals(
-                "ring state takes " + length + " bytes: no room at offset=2 of a buffer with limit=" + (length + 1),
+                "ring state takes " + length + " bytes: no space at offset=2 of a buffer with limit=" + (length + 1),
                 assertThrows(IllegalArgumentException.class, () -> RingStateCodec.encode(STATE, exact, 2))
                         .getMessage());
         assertThrows(IllegalArgumentException.class, () -> RingStateCodec.encode(STATE, exact, -1));

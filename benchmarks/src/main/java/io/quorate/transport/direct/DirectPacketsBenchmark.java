@@ -115,7 +115,7 @@ public class DirectPacketsBenchmark extends ShortOperation {
     }
 
     private static void receive(final PacketReader reader, final ByteBuffer packet) {
-        reader.room(packet.remaining()).put(packet);
+        reader.space(packet.remaining()).put(packet);
         if (!reader.next()) {
             throw new IllegalStateException("the packet is not whole");
         }

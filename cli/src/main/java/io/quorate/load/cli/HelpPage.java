@@ -14,7 +14,7 @@ final class HelpPage {
     /** A terminal's usual height, less the prompt. */
     static final int SCREEN_LINES = 23;
 
-    private static final int MOST_EXAMPLE_LINES = 8;
+    private static final int MAX_EXAMPLE_LINES = 8;
     private static final int NAME_COLUMN = 26;
     private static final String INDENT = "  ";
     private static final Pattern EXAMPLE = Pattern.compile("(?m)^  .*quorate ");
@@ -56,7 +56,7 @@ final class HelpPage {
     String brief(final int width) {
         final Screen screen = new Screen(width);
         if (!examples.isEmpty()) {
-            screen.addUpTo(MOST_EXAMPLE_LINES, examples.get(0).lines().toList());
+            screen.addUpTo(MAX_EXAMPLE_LINES, examples.get(0).lines().toList());
             screen.add("");
         }
         screen.add(usage());

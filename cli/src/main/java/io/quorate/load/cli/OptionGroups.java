@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Sorts a command's options for its help: by topic, and the most used first. */
 final class OptionGroups {
-    /** What a user needs first, and what no topic has. */
+    /** The group for the most used options, and for those without a topic. */
     static final String MAIN = "Options";
 
     private record Topic(String title, String names) {}

@@ -144,7 +144,8 @@ public final class Quorate implements Runnable {
                 .setErr(err);
         try {
             Arguments.checkFolder(System.getProperty("user.dir"));
-            // Not before: in such a folder, Java cannot load its security settings.
+            // After the check: Java cannot load its security settings in a working directory whose name it cannot
+            // decode.
             AddressCache.keepShort();
             return out.end(execute(commandLine, Arguments.real(args)), err);
         } catch (final CommandFailure e) {

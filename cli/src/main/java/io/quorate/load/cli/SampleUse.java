@@ -17,7 +17,7 @@ final class SampleUse {
 
     private static final String HOST = "127.0.0.1";
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
     private static final String LOAD =
             "run --keys=50 --mix=get=50,put=50 --rate=200 --warmup=0s --duration=200ms --timeout=30s --dial-timeout=30s";
 
@@ -35,7 +35,7 @@ final class SampleUse {
             nodes.add(NodeServer.builder().listen(member).peers(members).start());
         }
         for (final NodeServer node : nodes) {
-            node.awaitReady(PATIENCE);
+            node.awaitReady(READY_TIMEOUT);
         }
         for (final String transport : List.of("direct", "grpc")) {
             final List<String> load = new ArrayList<>(List.of(LOAD.split(" ")));

@@ -43,7 +43,7 @@ public final class SharedClasses {
             java(
                     "-XX:DumpLoadedClassList=" + list,
                     "-XX:TieredStopAtLevel=1",
-                    // As the jar's manifest says, which counts only with -jar.
+                    // Repeats the jar's manifest, which applies only with -jar.
                     "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED",
                     SampleUse.class.getName(),
                     work.toString());

@@ -19,7 +19,7 @@ final class StandardOutput {
     StandardOutput(final OutputStream out) {
         this.out = new FaultKeeper(out);
         this.stream = new PrintStream(new BufferedOutputStream(this.out), true, StandardCharsets.UTF_8) {
-            // A kept fault is not thrown, and a print stream knows only what was.
+            // FaultKeeper does not throw, so PrintStream would not notice a write error by itself.
             @Override
             public boolean checkError() {
                 return super.checkError() || StandardOutput.this.out.fault() != null;
@@ -44,7 +44,7 @@ final class StandardOutput {
             return exitCode;
         }
         final String problem = String.valueOf(fault.getMessage());
-        // Whoever reads has seen enough, as head does.
+        // A broken pipe needs no message: the reader, such as head, has stopped on purpose.
         if (!problem.toLowerCase(Locale.ROOT).contains("broken pipe")) {
             err.println("quorate: cannot write to standard output: " + problem);
         }

@@ -105,7 +105,7 @@ final class UrlTarget {
                 url = url.with(parameter, value);
             }
         }
-        // A command has nothing to do without its cluster.
+        // A command is useless without its cluster, so it always waits for the connection.
         url = url.with(Parameter.CONNECT_IN_BACKGROUND, "false");
         if (given.containsKey("--transport")) {
             throw new IllegalArgumentException("the URL names the transport: leave out --transport");

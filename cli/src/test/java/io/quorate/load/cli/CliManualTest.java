@@ -51,7 +51,7 @@ class CliManualTest {
             |---|---|
             | `VALID` | none of the following applies |
             | `SUSPECT` | the 99th percentile of start lateness is above 1 ms and above a tenth of the 99th percentile of response time, over all operations; or the load generator stalled, paused for garbage collection, used more than 90% of its CPU time, or lost more than 5% of the machine's CPU time to the hypervisor. The reason shows the limit; `-v` always prints it |
-            | `INVALID` | the 99th percentile of start lateness is above 100 ms; or more than 0.1% of the due operations had still not been sent 100 ms after the load ended, although `--max-in-flight` had room |
+            | `INVALID` | the 99th percentile of start lateness is above 100 ms; or more than 0.1% of the due operations had still not been sent 100 ms after the load ended, although `--max-in-flight` was not reached |
             | `NONE` | no operation was due in the measurement, for example because the run was interrupted during the warm-up |
 
             With `--target inprocess`, nodes answer before the send returns. Service times are in the microseconds, and response times mostly show how

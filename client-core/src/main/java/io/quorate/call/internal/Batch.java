@@ -2,8 +2,8 @@ package io.quorate.call.internal;
 
 import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
-import io.quorate.engine.internal.slot.Patient;
-import io.quorate.engine.internal.slot.Patient.Turn;
+import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class Batch<T, E, R> extends CallFuture<R> {
 
     private static final DecisionHandler HANDLER = (view, attachment) ->
-            (attachment instanceof PatientItem patient ? patient.item : (Batch<?, ?, ?>.Item) attachment).decided(view);
+            (attachment instanceof WaitingItem caller ? caller.item : (Batch<?, ?, ?>.Item) attachment).decided(view);
 
     private final Calls calls;
     private final OperationKind kind;
@@ -57,7 +57,7 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     /** Of the batch, or of the key that began last. */
     private volatile long deadlineNs;
 
-    /** When the first key failed that no success has followed. */
+    /** When the present series of failed keys began; null after a success. */
     private final AtomicReference<@Nullable Long> failingSinceNs = new AtomicReference<>();
     /** The failure after which no more keys are started. */
     private volatile @Nullable QuorateException outage;
@@ -76,9 +76,9 @@ public final class Batch<T, E, R> extends CallFuture<R> {
 
     private volatile boolean finishDue;
 
-    /** The turn of the next key; null if no caller is blocked, so that a full client refuses keys. */
-    private volatile @Nullable Turn nextTurn;
-    /** Completes when a key is turned away. No other is started until the caller has waited for its room. */
+    /** The admission state of the next key; null if no caller is blocked, so that a full client refuses keys. */
+    private volatile @Nullable AdmissionState nextAdmissionState;
+    /** Completes when a key is deferred. No other is started until the caller has waited for capacity. */
     private volatile CompletableFuture<@Nullable Void> stall = new CompletableFuture<>();
 
     /**
@@ -132,21 +132,21 @@ public final class Batch<T, E, R> extends CallFuture<R> {
 
     /** {@return this, started for a caller that awaits it by {@link BlockingCalls}} */
     public Batch<T, E, R> startBlocking() {
-        nextTurn = Turn.FIRST;
+        nextAdmissionState = AdmissionState.FIRST;
         return start();
     }
 
     @Override
-    void awaitRoomAsNeeded() throws InterruptedException {
+    void awaitCapacityAsNeeded() throws InterruptedException {
         while (awaitStall()) {
             final long bytes = (long) keys.get(begun).length + valueOf(begun).length;
-            final Turn turn = calls.entrance().await(bytes, deadlineNs);
+            final AdmissionState admissionState = calls.gate().await(bytes, deadlineNs);
             try {
                 stall = new CompletableFuture<>();
-                nextTurn = turn;
+                nextAdmissionState = admissionState;
                 pump();
             } finally {
-                calls.entrance().release(turn, bytes);
+                calls.gate().release(admissionState, bytes);
             }
         }
     }
@@ -209,7 +209,7 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         try {
             while (begun < keys.size()
                     && inFlight.get() < calls.batchConcurrency()
-                    && (nextTurn != Turn.TURNED_AWAY || aborted)) {
+                    && (nextAdmissionState != AdmissionState.DEFERRED || aborted)) {
                 begin(begun);
             }
         } finally {
@@ -238,22 +238,22 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         inFlight.incrementAndGet();
         final byte[] key = keys.get(index);
         final Item item = new Item(index);
-        final Turn turn = nextTurn;
-        final Object attachment = turn == null ? item : new PatientItem(item, turn);
+        final AdmissionState admissionState = nextAdmissionState;
+        final Object attachment = admissionState == null ? item : new WaitingItem(item, admissionState);
         try {
             tokens.set(index, calls.begin(kind, key, valueOf(index), wantPrevious, leftNs, HANDLER, attachment));
         } catch (final Throwable fault) {
             aborted = true;
             fail(fault);
         }
-        if (attachment instanceof PatientItem patient) {
-            if (patient.turn() == Turn.TURNED_AWAY) {
+        if (attachment instanceof WaitingItem caller) {
+            if (caller.admissionState() == AdmissionState.DEFERRED) {
                 inFlight.decrementAndGet();
-                nextTurn = Turn.TURNED_AWAY;
+                nextAdmissionState = AdmissionState.DEFERRED;
                 stall.complete(null);
                 return;
             }
-            nextTurn = Turn.FIRST;
+            nextAdmissionState = AdmissionState.FIRST;
         }
         begun = index + 1;
         if (aborted && results.get(index) == null) {
@@ -350,12 +350,12 @@ public final class Batch<T, E, R> extends CallFuture<R> {
     }
 
     /** A key of a batch whose caller is blocked. */
-    private static final class PatientItem extends Patient {
+    private static final class WaitingItem extends WaitingCaller {
         private final Batch<?, ?, ?>.Item item;
 
-        PatientItem(final Batch<?, ?, ?>.Item item, final Turn turn) {
+        WaitingItem(final Batch<?, ?, ?>.Item item, final AdmissionState admissionState) {
             this.item = item;
-            turn(turn);
+            admissionState(admissionState);
         }
     }
 

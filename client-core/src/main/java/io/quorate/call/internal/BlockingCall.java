@@ -2,7 +2,7 @@ package io.quorate.call.internal;
 
 import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
-import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.QuorateException;
 import io.quorate.time.Env;
 import java.util.concurrent.ForkJoinPool;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the result
  */
-public final class BlockingCall<T> extends Patient implements ForkJoinPool.ManagedBlocker {
+public final class BlockingCall<T> extends WaitingCaller implements ForkJoinPool.ManagedBlocker {
 
     /*
      * The decider writes the result, then checks for a waiter. The caller registers as the waiter, then checks for a result. Both fields

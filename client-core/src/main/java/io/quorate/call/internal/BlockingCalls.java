@@ -1,7 +1,7 @@
 package io.quorate.call.internal;
 
 import io.quorate.engine.internal.DecisionHandler;
-import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
@@ -77,18 +77,18 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final long timeoutNs,
             final ResultReader<T> reader) {
         check(what);
-        boolean hasTurn = calls.pacing().tryBegin();
+        boolean hasPermit = calls.pacing().tryBegin();
         try {
             long leftNs = timeoutNs;
-            if (!hasTurn) {
+            if (!hasPermit) {
                 final long startNs = calls.env().nowNs();
-                hasTurn = calls.pacing().await(timeoutNs);
+                hasPermit = calls.pacing().await(timeoutNs);
                 check(what);
                 leftNs -= calls.env().nowNs() - startNs;
             }
             return callNow(what, kind, key, value, wantPrevious, leftNs, reader);
         } finally {
-            if (hasTurn) {
+            if (hasPermit) {
                 calls.pacing().end();
             }
         }
@@ -104,11 +104,11 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final ResultReader<T> reader) {
         final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
         if (timeoutNs <= 0) {
-            call.turn(Patient.Turn.GAVE_UP);
+            call.admissionState(WaitingCaller.AdmissionState.GAVE_UP);
         }
         long token = calls.begin(kind, key, value, wantPrevious, timeoutNs, BlockingCall.HANDLER, call);
-        if (call.turn() == Patient.Turn.TURNED_AWAY) {
-            token = calls.entrance()
+        if (call.admissionState() == WaitingCaller.AdmissionState.DEFERRED) {
+            token = calls.gate()
                     .retry(
                             call,
                             (long) key.length + value.length,
@@ -152,8 +152,8 @@ public record BlockingCalls(Calls calls, long marginNs) {
         check(what);
         final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
         long token = starter.start(timeoutNs, BlockingCall.HANDLER, call);
-        if (call.turn() == Patient.Turn.TURNED_AWAY) {
-            token = calls.entrance()
+        if (call.admissionState() == WaitingCaller.AdmissionState.DEFERRED) {
+            token = calls.gate()
                     .retry(call, bytes, timeoutNs, leftNs -> starter.start(leftNs, BlockingCall.HANDLER, call));
         }
         return result(what, call, token, timeoutNs);
@@ -231,7 +231,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
      */
     public <T> T await(final CallFuture<T> future, final long timeoutNs, final String what) {
         try {
-            future.awaitRoomAsNeeded();
+            future.awaitCapacityAsNeeded();
             return Margin.get(future, timeoutNs, marginNs);
         } catch (final ExecutionException e) {
             throw rethrow(e.getCause());

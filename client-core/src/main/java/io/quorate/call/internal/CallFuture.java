@@ -30,7 +30,9 @@ public abstract class CallFuture<T> extends OwnThreadFuture<T> {
     private final Faults faults;
     private static final long CANCEL_TIMEOUT_MS = 10;
 
-    /** Set by a cancel. Brings it the error, or null if the operation has ended otherwise. */
+    /**
+     * Set when the future is cancelled. Completes with the operation's error, or with null if it has ended otherwise.
+     */
     private volatile @Nullable CompletableFuture<@Nullable Throwable> cancelled;
 
     private final Engine engine;
@@ -45,8 +47,11 @@ public abstract class CallFuture<T> extends OwnThreadFuture<T> {
     /** Requests an early end. {@link #succeed} or {@link #fail} follows, on this thread or on that of its shard. */
     abstract void abort();
 
-    /** Lends the blocked caller's thread to operations that have to wait for room, until there can be none any more. */
-    void awaitRoomAsNeeded() throws InterruptedException {}
+    /**
+     * Lends the blocked caller's thread to operations that have to wait for capacity, until no further operation can
+     * need to wait.
+     */
+    void awaitCapacityAsNeeded() throws InterruptedException {}
 
     /** Whether the caller may repeat the operation although it may have been applied. */
     boolean isSafeToRepeat() {

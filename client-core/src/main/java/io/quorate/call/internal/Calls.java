@@ -3,7 +3,7 @@ package io.quorate.call.internal;
 import io.quorate.engine.Replication;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.Engine;
-import io.quorate.engine.internal.operation.Entrance;
+import io.quorate.engine.internal.operation.AdmissionGate;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -91,7 +91,7 @@ public record Calls(Engine engine, Env env, Faults faults, long requestTimeoutNs
     }
 
     /**
-     * Makes all replicas of a key forget a version.
+     * Makes all replicas of a key discard a version.
      *
      * @param <T> the result
      * @param key the key
@@ -160,9 +160,9 @@ public record Calls(Engine engine, Env env, Faults faults, long requestTimeoutNs
         }
     }
 
-    /** {@return where blocking callers wait for room} */
-    public Entrance entrance() {
-        return engine.part(Entrance.class);
+    /** {@return where blocking callers wait for capacity} */
+    public AdmissionGate gate() {
+        return engine.part(AdmissionGate.class);
     }
 
     int quorumOf(final OperationKind kind) {

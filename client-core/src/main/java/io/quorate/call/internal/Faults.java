@@ -46,7 +46,7 @@ public final class Faults {
 
     void report(final String where, final Throwable fault) {
         metrics.increment(Counter.HANDLER_FAULTS);
-        LOG.warn("{} threw; what was decided stays decided", where, fault);
+        LOG.warn("{} threw; this does not change the outcome of any operation", where, fault);
         try {
             listener.onFault(where, fault);
         } catch (final Throwable listenerFault) {

@@ -51,7 +51,7 @@ public final class ManagedFuture<T> extends CallFuture<T> {
         fail(error);
     }
 
-    /** A second increment, for example, would count too. */
+    /** Not safe: a repeated increment, for example, would be applied twice. */
     @Override
     boolean isSafeToRepeat() {
         return false;

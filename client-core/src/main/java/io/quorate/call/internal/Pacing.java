@@ -4,36 +4,40 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets blocking callers start in turn when there are very many. A node takes about a thousand requests of a connection at a time; further ones
- * would only wait for the send window, each in a slot. A parked thread costs nothing.
+ * Limits how many blocking callers run at once; the others queue for a permit. A node takes about a thousand requests
+ * of a connection at a time; further ones would only wait for the send window, each in a slot. A parked thread costs
+ * nothing.
  *
  * <p><b>Threads.</b> Thread-safe; pins no virtual thread. <b>Allocation.</b> Only for a wait.
  */
 public final class Pacing {
 
-    private static final int LEAST_TURNS = 1_024;
-    private static final int IN_FLIGHT_PER_TURN = 10;
+    private static final int MIN_PERMITS = 1_024;
+    private static final int IN_FLIGHT_PER_PERMIT = 10;
 
-    private final Semaphore turns;
+    private final Semaphore permits;
 
     /**
      * Creates the pacing of one client.
      *
-     * @param maxInFlight its limit; whoever raises that has more nodes, or slower ones
+     * @param maxInFlight the client's limit; a higher one suggests more nodes or slower ones, so it gives more permits
      */
     public Pacing(final int maxInFlight) {
-        this.turns = new Semaphore(Math.max(LEAST_TURNS, maxInFlight / IN_FLIGHT_PER_TURN), true);
+        this.permits = new Semaphore(Math.max(MIN_PERMITS, maxInFlight / IN_FLIGHT_PER_PERMIT), true);
     }
 
-    /** Takes a turn if nobody has to wait for one. */
+    /** Takes a permit if nobody has to wait for one. */
     boolean tryBegin() {
-        return !turns.hasQueuedThreads() && turns.tryAcquire();
+        return !permits.hasQueuedThreads() && permits.tryAcquire();
     }
 
-    /** Returns whether it got a turn. Without one the caller begins anyway, so that stuck operations cannot make others fail. */
+    /**
+     * Returns whether it got a permit. Without one the caller begins anyway, so that stuck operations cannot make
+     * others fail.
+     */
     boolean await(final long timeoutNs) {
         try {
-            return turns.tryAcquire(timeoutNs - timeoutNs / 4, TimeUnit.NANOSECONDS);
+            return permits.tryAcquire(timeoutNs - timeoutNs / 4, TimeUnit.NANOSECONDS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -41,6 +45,6 @@ public final class Pacing {
     }
 
     void end() {
-        turns.release();
+        permits.release();
     }
 }

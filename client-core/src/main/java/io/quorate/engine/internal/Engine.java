@@ -86,7 +86,7 @@ public interface Engine {
             Object attachment);
 
     /**
-     * Makes all replicas of a key forget a version far ahead of their clocks, and refuse it from then on.
+     * Makes all replicas of a key discard a version far ahead of their clocks, and refuse it from then on.
      *
      * @param key the key
      * @param version the version

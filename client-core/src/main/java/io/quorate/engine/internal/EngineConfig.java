@@ -89,9 +89,9 @@ public record EngineConfig(
      *
      * @param adopted the settings that it takes from the cluster
      * @param inBackground whether it tries for ever, while callers already have the client
-     * @param isPatient whether a node may take longer than the attempt timeout to tell its ring
+     * @param allowsSlowRing whether a node may take longer than the attempt timeout to tell its ring
      */
-    public record Start(Set<Adopted> adopted, boolean inBackground, boolean isPatient) {
+    public record Start(Set<Adopted> adopted, boolean inBackground, boolean allowsSlowRing) {
         /** Adopts nothing, and gives up. */
         public static final Start DEFAULT = new Start(Collections.emptySet(), false, false);
     }
@@ -144,8 +144,8 @@ public record EngineConfig(
      * @param backoffCapNs largest upper bound of the backoff
      * @param refreshIntervalNs time between two ring refreshes, ± 20%
      * @param refreshGapNs shortest time between two ring refreshes
-     * @param probeBaseNs first delay before a sick node is probed; doubles with each failure
-     * @param probeCapNs longest delay before a sick node is probed
+     * @param probeBaseNs first delay before an unhealthy node is probed; doubles with each failure
+     * @param probeCapNs longest delay before an unhealthy node is probed
      */
     public record Timing(
             long dialTimeoutNs,
@@ -181,7 +181,7 @@ public record EngineConfig(
      * @param maxLingering decided operations that still wait for late replies
      * @param maxPendingRepairs queued read repairs
      * @param repairsPerSecond read repairs sent per second
-     * @param failuresUntilSick consecutive failures that make a node sick
+     * @param failuresUntilSick consecutive failures that make a node unhealthy
      */
     public record Limits(
             int maxInFlight,

@@ -11,7 +11,7 @@ import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
-import io.quorate.engine.internal.operation.Entrance;
+import io.quorate.engine.internal.operation.AdmissionGate;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.OperationSetup;
@@ -94,7 +94,7 @@ public final class QuorumEngine implements Engine {
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final CurrentTopology topology = new CurrentTopology();
     private final CurrentReplication replication;
-    private final Entrance entrance;
+    private final AdmissionGate gate;
     private final SendWindow window;
     private final Stamps stamps;
     private final GuardedListener listener;
@@ -153,7 +153,7 @@ public final class QuorumEngine implements Engine {
         final RetryBudget retryBudget = new RetryBudget(metrics, env.nowNs());
         final ReadPlanner reads = new ReadPlanner(config, env, metrics);
         final Admission admission = new Admission(config.policy(), replication);
-        this.entrance = new Entrance(env, inFlight, !config.start().inBackground(), () -> rings().startProblem());
+        this.gate = new AdmissionGate(env, inFlight, !config.start().inBackground(), () -> rings().startProblem());
         this.stamps = new Stamps(env);
         final OperationAccounting accounting =
                 new OperationAccounting(env, stamps, attemptTimeoutNs, metrics, listener, topology);
@@ -164,7 +164,7 @@ public final class QuorumEngine implements Engine {
         this.start = new OperationStart(
                 config,
                 replication,
-                entrance,
+                gate,
                 protocol,
                 env,
                 running,
@@ -184,7 +184,7 @@ public final class QuorumEngine implements Engine {
                 config.policy(),
                 env,
                 running,
-                entrance,
+                gate,
                 inFlight,
                 start::noteTimeout,
                 phases,
@@ -232,12 +232,15 @@ public final class QuorumEngine implements Engine {
             if (error == null && adoptsReplicationFactor) {
                 warnOfQuorums();
             }
-            entrance.open();
+            gate.open();
             handler.onStarted(error);
         });
     }
 
-    /** Whoever raises the limit of operations in flight may have distant nodes, which need more to stay busy. */
+    /**
+     * The size of the send window. It grows with maxInFlight, because distant nodes need more requests in flight to
+     * stay busy.
+     */
     private int windowCapacity(final int maxInFlight) {
         final int usual = Objects.requireNonNull(topology.get()).capacity();
         return Math.max(usual, Math.min(maxInFlight / IN_FLIGHT_PER_PERMIT, usual * MAX_WINDOW_FACTOR));
@@ -405,8 +408,8 @@ public final class QuorumEngine implements Engine {
         if (type.isInstance(atomic)) {
             return type.cast(atomic);
         }
-        if (type.isInstance(entrance)) {
-            return type.cast(entrance);
+        if (type.isInstance(gate)) {
+            return type.cast(gate);
         }
         return type.isInstance(stamps) ? type.cast(stamps) : Engine.super.part(type);
     }
@@ -438,7 +441,10 @@ public final class QuorumEngine implements Engine {
         shards.onTimerStopped();
     }
 
-    /** Gives the owners of shards a moment to fail their operations. One that a callback blocks does so later. */
+    /**
+     * Gives the owners of shards a moment to fail their operations. A shard that is blocked by a callback fails them
+     * later.
+     */
     private void awaitDecisions() {
         boolean wasInterrupted = false;
         for (int i = 0;

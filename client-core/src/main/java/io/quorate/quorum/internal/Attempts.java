@@ -32,7 +32,7 @@ final class Attempts {
         hasBegunAny = false;
     }
 
-    boolean hasRoom(final int replica) {
+    boolean hasCapacity(final int replica) {
         return (~outstandingMasks & IN_EVERY_BYTE << replica) != 0;
     }
 

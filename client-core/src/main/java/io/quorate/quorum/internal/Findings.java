@@ -148,7 +148,7 @@ final class Findings {
         if (!candidate.is(result, timestamp, writerId)) {
             expand();
         }
-        forget(replica);
+        discard(replica);
         if (result == Held.UNKNOWN) {
             return;
         }
@@ -160,7 +160,7 @@ final class Findings {
         }
     }
 
-    void forget(final int replica) {
+    void discard(final int replica) {
         agreeMask &= ~(1 << replica);
         otherMask &= ~(1 << replica);
     }

@@ -110,8 +110,9 @@ public final class GetMachine implements QuorumMachine {
         final long writerId = reply.writerId();
         if (op.planned) {
             if (!op.candidateFixed) {
-                // A replica that is asked for the value of its version votes with what it holds by then.
-                found.forget(replica);
+                // Discard the replica's earlier answer: if it was asked again for the value, it votes with what it
+                // holds now.
+                found.discard(replica);
             }
             if (result == ReplicaReply.VALUE && op.read.asksVersion(replica)) {
                 found.learn(replica, result, timestamp, writerId);
@@ -166,7 +167,7 @@ public final class GetMachine implements QuorumMachine {
         op.plan.askEnough(op, votes, ahead, out);
         op.sender.resend(op.read, ReplicaRequest.READ, votes | (ahead & op.read.versionMask), op.required, out);
         final int open = op.read.openMask();
-        // Any replica that may still answer may bring the value that makes votes of those that are ahead.
+        // Replicas that reported a newer version count once its value arrives, and any outstanding reply may bring it.
         if (open == 0 || !quorums.areMet(votes | ahead | open, op.required)) {
             op.decideImpossible(out);
         }
@@ -188,7 +189,8 @@ public final class GetMachine implements QuorumMachine {
         }
         op.found.fix();
         if (op.planned) {
-            // They may hold the candidate already, which is the only hope of a client that may not write.
+            // Ask the remaining replicas too. They may already hold the candidate, and a read-only client cannot
+            // confirm it by a write-back.
             op.plan.askRest(op, out);
         }
         op.silentAtNs = op.nowNs() + op.medianReplyNs;
@@ -203,7 +205,7 @@ public final class GetMachine implements QuorumMachine {
             op.decide(Decision.OK, out);
             return;
         }
-        final boolean patienceOver = op.nowNs() - op.silentAtNs >= 0;
+        final boolean isWaitOver = op.nowNs() - op.silentAtNs >= 0;
         // Those that will hold it, and those that may turn out to hold it already.
         int written = 0;
         int silentOnly = 0;
@@ -213,7 +215,7 @@ public final class GetMachine implements QuorumMachine {
                 continue;
             }
             final boolean silent = op.sender.attempts.isAnyVoteOpen(op.read, i);
-            if (op.store.isIdle(i) && (!silent || patienceOver)) {
+            if (op.store.isIdle(i) && (!silent || isWaitOver)) {
                 op.sender.ask(op.store, i, ReplicaRequest.REPAIR, out);
             }
             if (op.store.isOpen(i)) {

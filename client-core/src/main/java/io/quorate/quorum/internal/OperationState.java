@@ -135,16 +135,17 @@ public final class OperationState {
      * @param order rank of its node by name; the highest wins ties that nothing else decides
      * @param knowsWriterIds whether it keeps writer ids
      * @param stampsItself whether it ignores a put's timestamp and uses its own clock
-     * @param isSick whether its node is sick; such a replica gets requests, but retries only if the quorum needs it
+     * @param isUnhealthy whether its node is unhealthy; such a replica gets requests, but retries only if the quorum
+     *     needs it
      */
     public void replica(
             final int replica,
             final int order,
             final boolean knowsWriterIds,
             final boolean stampsItself,
-            final boolean isSick) {
+            final boolean isUnhealthy) {
         found.replica(replica, order, knowsWriterIds, stampsItself);
-        sender.replica(replica, stampsItself, isSick);
+        sender.replica(replica, stampsItself, isUnhealthy);
     }
 
     /**

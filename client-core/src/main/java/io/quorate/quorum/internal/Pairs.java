@@ -29,10 +29,10 @@ final class Pairs {
 
     boolean isWon;
 
-    /** Whether a majority has answered without a win, so that the others have until {@link #patientUntilNs}. */
+    /** Whether a majority has answered without a win, so that the others have until {@link #waitUntilNs}. */
     boolean isWaiting;
 
-    long patientUntilNs;
+    long waitUntilNs;
 
     Pairs(final byte kind, final Version version, final long ownMs, final long askedNs) {
         this.kind = kind;

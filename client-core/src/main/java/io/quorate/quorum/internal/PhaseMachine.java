@@ -36,7 +36,7 @@ public final class PhaseMachine implements QuorumMachine {
      */
     public static void prepare(
             final OperationState op, final byte kind, final Version version, final long wallMs, final long nowNs) {
-        // Now, since a promise must never be counted without the state that came with it.
+        // Allocate now: running out of memory later could count a promise without the state that came with it.
         op.found.expand();
         op.pairs = new Pairs(kind, version, wallMs, nowNs);
         op.write.version(version.timestamp(), version.writerId());
@@ -148,17 +148,20 @@ public final class PhaseMachine implements QuorumMachine {
         }
     }
 
-    /** The other replicas may still make a majority. They get as long again, since one of them may be down. */
+    /**
+     * Whether to wait for the other replicas, which may still make a majority. One of them may be down, so they get
+     * only as long again as the phase has taken, and at least a median reply time.
+     */
     private static boolean isWorthWaiting(final OperationState op, final Effects out) {
         final Pairs pairs = pairsOf(op);
         if (!pairs.isWaiting) {
             pairs.isWaiting = true;
-            pairs.patientUntilNs = op.nowNs() + Math.max(op.medianReplyNs, op.nowNs() - pairs.askedNs());
+            pairs.waitUntilNs = op.nowNs() + Math.max(op.medianReplyNs, op.nowNs() - pairs.askedNs());
         }
-        if (op.nowNs() - pairs.patientUntilNs >= 0) {
+        if (op.nowNs() - pairs.waitUntilNs >= 0) {
             return false;
         }
-        out.wakeAt(pairs.patientUntilNs);
+        out.wakeAt(pairs.waitUntilNs);
         return true;
     }
 

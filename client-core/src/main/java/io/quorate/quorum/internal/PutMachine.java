@@ -55,7 +55,7 @@ public final class PutMachine implements QuorumMachine {
         final Attempts attempts = op.sender.attempts;
         final boolean isStore = attempts.isStore(replica, attempt);
         if (isStore) {
-            // Also if it was sent before the operation moved to another ring, and is no vote.
+            // This holds even if it was sent before the operation moved to another ring, and is no vote.
             op.sender.noteApplied();
         }
         if (!attempts.isFormer(replica, attempt)) {

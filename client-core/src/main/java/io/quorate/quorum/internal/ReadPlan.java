@@ -42,7 +42,7 @@ public final class ReadPlan {
     public enum Values {
         /** Each for its value. */
         FROM_EACH,
-        /** One for its value, and the others for their version. */
+        /** One replica for its value, and the others only for their version. */
         FROM_ONE
     }
 
@@ -128,7 +128,8 @@ public final class ReadPlan {
                 hedged = true;
                 return;
             }
-            // From the planned instant, so that gets which were due at one tick of the timer share the next one too.
+            // Count from the planned instant, not from now, so that gets which shared one timer tick also share the
+            // next.
             while (nowNs - hedgeAtNs >= 0) {
                 hedgeAtNs += pauseNs;
                 pauseNs *= 2;

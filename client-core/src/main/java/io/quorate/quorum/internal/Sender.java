@@ -32,13 +32,16 @@ final class Sender {
     private long backoffCapNs;
     private long randomState;
     private int stampsItselfMask;
-    private int sickMask;
+    private int unhealthyMask;
     private int noVoteMask;
 
     /** Replicas that are checked for silence at their {@link #checkAtNs}. */
     private int watchedMask;
 
-    /** The instant of all that are not in {@link #apartMask}: first sends leave together, and need not touch the array. */
+    /**
+     * When to check the replicas outside {@link #apartMask} for silence. First sends leave together, so they share this
+     * field and need no array.
+     */
     private long commonCheckAtNs;
 
     private int apartMask;
@@ -77,7 +80,7 @@ final class Sender {
     /** Clears the replicas before new ones are set. */
     void clearReplicas() {
         stampsItselfMask = 0;
-        sickMask = 0;
+        unhealthyMask = 0;
         noVoteMask = 0;
         silentMask = 0;
         quorums.clear();
@@ -91,10 +94,10 @@ final class Sender {
         backoffCapNs = capNs;
     }
 
-    void replica(final int replica, final boolean stampsItself, final boolean isSick) {
+    void replica(final int replica, final boolean stampsItself, final boolean isUnhealthy) {
         final int bit = 1 << replica;
         stampsItselfMask = stampsItself ? stampsItselfMask | bit : stampsItselfMask & ~bit;
-        sickMask = isSick ? sickMask | bit : sickMask & ~bit;
+        unhealthyMask = isUnhealthy ? unhealthyMask | bit : unhealthyMask & ~bit;
     }
 
     void noteNoVote(final int replica) {
@@ -146,7 +149,7 @@ final class Sender {
 
     /** Sends one request of a round to a replica. */
     void ask(final Round round, final int replica, final byte kind, final Effects out) {
-        if (!attempts.hasRoom(replica)) {
+        if (!attempts.hasCapacity(replica)) {
             stopRetrying(round, replica);
             return;
         }
@@ -300,8 +303,9 @@ final class Sender {
     }
 
     /**
-     * Sends the retries that are due, and requests a tick for the others. Nodes that are sick or lack data get neither while the quorum can be met without them: otherwise
-     * every operation would wake the timer thread for as long as a replica is out.
+     * Sends the retries that are due, and requests a tick for the others. Nodes that are unhealthy or lack data get
+     * neither while the quorum can be met without them: otherwise every operation would wake the timer thread for as
+     * long as a replica is out.
      *
      * @param counted bit mask of the replicas that count already, or will without a retry
      * @param size of the quorum
@@ -324,7 +328,7 @@ final class Sender {
                 }
             }
         }
-        // Anew, because a replica may just have run out of time or attempts.
+        // Compute it again, because a replica may just have run out of time or attempts.
         for (int rest = worthARetry(round, counted, size); rest != 0; rest &= rest - 1) {
             out.wakeAt(round.retryAtNs[Integer.numberOfTrailingZeros(rest)]);
         }
@@ -333,14 +337,14 @@ final class Sender {
     /** Bit mask of the replicas that wait for a retry, without those that are out and that the quorum does not need. */
     private int worthARetry(final Round round, final int counted, final int size) {
         final int waiting = round.mask(Round.WAITING);
-        if ((waiting & (sickMask | noVoteMask)) == 0) {
+        if ((waiting & (unhealthyMask | noVoteMask)) == 0) {
             return waiting;
         }
-        // One that lacks data may have it any moment, so it is a better hope than one that has failed.
+        // If retries are needed, prefer a replica that lacks data to an unhealthy one: it may have its data any moment.
         if (quorums.areMet(counted | round.firstAttemptMask(), size)) {
-            return waiting & ~(sickMask | noVoteMask);
+            return waiting & ~(unhealthyMask | noVoteMask);
         }
-        final int healthy = waiting & ~sickMask;
+        final int healthy = waiting & ~unhealthyMask;
         return quorums.areMet(counted | (round.mask(Round.ASKED) & ~silentMask) | healthy, size) ? healthy : waiting;
     }
 

@@ -21,7 +21,7 @@ public final class ValueBuffer {
     private ByteBuffer view = EMPTY_VIEW;
     private int length;
 
-    /** That of the array, which is in another cache line. */
+    /** A copy of the array's length, which saves reading another cache line. */
     private int capacity;
 
     /**

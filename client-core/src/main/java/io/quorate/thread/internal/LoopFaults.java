@@ -4,14 +4,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the faults that an event loop or timer survives. It has to survive, or calls would never end. But whether the process may go on after an
- * {@link Error} is the application's decision, so its default handler for uncaught exceptions gets each one.
+ * Reports the faults that an event loop or timer survives. It has to survive, or calls would never end. But whether the
+ * process may continue after an {@link Error} is the application's decision, so its default handler for uncaught
+ * exceptions gets each one.
  *
  * <p><b>Threads.</b> That of the loop. <b>Errors.</b> Never throws.
  */
 public final class LoopFaults {
 
-    /** A fault that stays comes back with every pass, and must not fill the disk. */
+    /** A persistent fault recurs with every pass, and its log must not fill the disk. */
     private static final long LOG_GAP_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Class<?> loop;

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantee.</b> An owner sees all that earlier owners have written. <b>Allocation.</b> None.
  */
 public final class Ownership {
-    /** A borrower mostly has only a few system calls left, and may be waiting for this processor. */
+    /**
+     * The loop yields before it parks: a borrower usually has only a few system calls left, and may be waiting for this
+     * processor.
+     */
     private static final int YIELDS_BEFORE_PARKING = 16;
 
     private static final long LONGEST_PARK_NS = 100_000_000;
@@ -56,7 +59,10 @@ public final class Ownership {
         waiter = null;
     }
 
-    /** A full fence: a thread that still found it taken has added its work before this, so the caller can find that. */
+    /**
+     * Releases the ownership with a full fence. The caller then sees all work that was added by threads which failed to
+     * take it.
+     */
     public void release() {
         OWNER.setVolatile(this, (Thread) null);
         final Thread waiting = waiter;

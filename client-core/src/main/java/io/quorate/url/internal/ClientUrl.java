@@ -48,7 +48,7 @@ public final class ClientUrl {
                             + " quorate+embedded://, as in " + EXAMPLE);
         }
         final String rest = url.substring(scheme.prefix().length());
-        // Wherever it is: a password may have a ? or a / in it.
+        // Refuse an @ anywhere, not only among the servers: a password before it may contain a ? or a /.
         if (rest.indexOf('@') >= 0) {
             throw new IllegalArgumentException(
                     "the URL has an @, as for a login, but " + SECRETS + "; in a value, write %40");
@@ -131,7 +131,7 @@ public final class ClientUrl {
                     + ", not for " + scheme.prefix() + ": leave it out");
         }
         if (parameter.form().read(value) == null) {
-            // Whatever follows a wrong separator may be anything.
+            // Show nothing after a wrong separator, since it may be a secret.
             final String shown = value.split("[;?=]", 2)[0];
             throw new IllegalArgumentException(parameter.text() + "=" + shown + (shown.equals(value) ? "" : "...")
                     + " must be " + parameter.form().advice() + (shown.equals(value) ? "" : "; join parameters by &"));

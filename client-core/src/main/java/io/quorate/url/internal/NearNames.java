@@ -7,10 +7,10 @@ import java.util.List;
 /** Suggests similar names for a misspelt one. */
 public final class NearNames {
 
-    private static final int MOST = 3;
+    private static final int MAX_SUGGESTIONS = 3;
     private static final int ALWAYS_NEAR = 2;
     private static final int CHARS_PER_MISTAKE = 3;
-    private static final int LEAST_BEGINNING = 3;
+    private static final int MIN_PREFIX_LENGTH = 3;
 
     private NearNames() {}
 
@@ -25,10 +25,10 @@ public final class NearNames {
         final int limit = Math.max(ALWAYS_NEAR, word.length() / CHARS_PER_MISTAKE);
         return names.stream()
                 .filter(name ->
-                        distance(word, name) <= limit || (word.length() >= LEAST_BEGINNING && name.startsWith(word)))
+                        distance(word, name) <= limit || (word.length() >= MIN_PREFIX_LENGTH && name.startsWith(word)))
                 .sorted(Comparator.<String>comparingInt(name -> distance(word, name))
                         .thenComparing(Comparator.naturalOrder()))
-                .limit(MOST)
+                .limit(MAX_SUGGESTIONS)
                 .toList();
     }
 

@@ -15,8 +15,9 @@ import java.time.Duration;
  * <p><b>Threads.</b> Thread-safe. {@link #connect}, {@link #ask} and {@link #close} wait for a limited time; the others never do.
  * <b>Errors.</b> Each failure says whether a write may have been applied. No text has a secret.
  *
- * <p><b>Guarantee.</b> Never repeats a write that may have been applied. A request fails if no member is connected. Members without a leader are
- * avoided. Lost connections are made anew, and make it read its TLS files again. Each login reads the password file again.
+ * <p><b>Guarantee.</b> Never repeats a write that may have been applied. A request fails if no member is connected.
+ * Members without a leader are avoided. Lost connections are reopened, and make it read its TLS files again. Each login
+ * reads the password file again.
  */
 public final class EtcdClient implements AutoCloseable {
 
@@ -68,7 +69,7 @@ public final class EtcdClient implements AutoCloseable {
     public <Q, R> void send(
             final MethodDescriptor<Q, R> method, final Q request, final long timeoutNs, final EtcdReply<R> reply) {
         final boolean needsLeader = !isLocal(request);
-        final EtcdMember member = members.inTurn(needsLeader);
+        final EtcdMember member = members.roundRobin(needsLeader);
         if (member == null) {
             final Failed failed = members.noneConnected();
             reply.onFailure(failed.failure(), failed.message());
@@ -92,8 +93,8 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request and waits for the response. Goes on to the next member if one has no leader, or is slow to answer a read. Logs in again
-     * if etcd does not take the token.
+     * Sends a request and waits for the response. Continues to the next member if one has no leader, or is slow to
+     * answer a read. Logs in again if etcd does not take the token.
      *
      * @param limit the longest wait
      * @param <Q> the request
@@ -109,7 +110,7 @@ public final class EtcdClient implements AutoCloseable {
             try {
                 return new Question<>(members, method, request, token.text(), !isLocal(request)).ask(deadlineNs);
             } catch (final EtcdException e) {
-                final boolean isRefused = login.doubtAfter(token, e.failed());
+                final boolean isRefused = login.noteFailure(token, e.failed());
                 if (!isRefused || !isFirst) {
                     throw e;
                 }

@@ -25,7 +25,10 @@ final class Login {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Most timeouts of a load come from too much load, to which logins would add. */
+    /**
+     * A timeout causes no new login while the token is younger than this. Most timeouts come from overload, to which
+     * logins would add.
+     */
     private static final long TRUSTED_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final EtcdOptions options;
@@ -44,7 +47,7 @@ final class Login {
         private final @Nullable String text;
         private final int lossesBefore;
         private final long bornNs = System.nanoTime();
-        private volatile boolean isDoubted;
+        private volatile boolean mayBeInvalid;
 
         private Token(final @Nullable String text, final int lossesBefore) {
             this.text = text;
@@ -108,24 +111,24 @@ final class Login {
     }
 
     boolean isInDoubt(final Token one) {
-        return options.user() != null && (one.isDoubted || one.lossesBefore != members.losses());
+        return options.user() != null && (one.mayBeInvalid || one.lossesBefore != members.losses());
     }
 
     /** Learns from a request of a load. */
     void onFailure(final Token used, final Failed failed) {
         if (failed.failure() != EtcdFailure.TIMEOUT || System.nanoTime() - used.bornNs >= TRUSTED_NS) {
-            doubtAfter(used, failed);
+            noteFailure(used, failed);
             token();
         }
     }
 
     /** Learns from a request; returns whether it was refused for its token. */
-    boolean doubtAfter(final Token used, final Failed failed) {
+    boolean noteFailure(final Token used, final Failed failed) {
         // Without a token, etcd takes the name in the client's certificate for the user.
         final boolean isRefused =
                 failed.refusal() == Refusal.BAD_TOKEN || (failed.refusal() == Refusal.NO_RIGHT && used.text == null);
         if (isRefused || (failed.failure() == EtcdFailure.TIMEOUT && used.text != null)) {
-            used.isDoubted = true;
+            used.mayBeInvalid = true;
         }
         return isRefused && options.user() != null;
     }
@@ -173,7 +176,7 @@ final class Login {
     }
 
     private void renew(final Token aging) {
-        aging.isDoubted = true;
+        aging.mayBeInvalid = true;
         token();
     }
 

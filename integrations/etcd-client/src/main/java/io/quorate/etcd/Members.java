@@ -19,7 +19,7 @@ final class Members {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final List<EtcdMember> all;
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicInteger cursor = new AtomicInteger();
     private final AtomicInteger losses = new AtomicInteger();
     private volatile int lastToAnswer;
     private volatile boolean closed;
@@ -81,8 +81,8 @@ final class Members {
 
     /** Each connected member in turn; null if there is none. */
     @Nullable
-    EtcdMember inTurn(final boolean needsLeader) {
-        return first(turn.getAndIncrement(), needsLeader, Set.of());
+    EtcdMember roundRobin(final boolean needsLeader) {
+        return first(cursor.getAndIncrement(), needsLeader, Set.of());
     }
 
     /** The member that is most likely to answer; null if none is connected. */

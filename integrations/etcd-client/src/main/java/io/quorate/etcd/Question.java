@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request that a thread waits for, put to one member after another.
  *
- * <p>A write goes on only if it is certain that nothing was applied. A read also goes on while a member is silent: a frozen member says nothing,
- * and neither does one that is cut off and has not noticed yet. The first answer counts.
+ * <p>A write moves to the next member only if it is certain that nothing was applied. A read also does while a member
+ * is silent: a frozen member says nothing, and neither does one that is cut off and has not noticed yet. The first
+ * answer counts.
  */
 final class Question<Q, R> {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long HEDGE_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ELECTION_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final Set<String> REPEATABLE = Set.of("Range", "Status", "MemberList", "Authenticate");
 
@@ -44,7 +45,7 @@ final class Question<Q, R> {
     }
 
     R ask(final long deadlineNs) throws EtcdException, InterruptedException {
-        final long patienceNs = Math.min(PATIENCE_NS, (deadlineNs - System.nanoTime()) / 4);
+        final long hedgeDelayNs = Math.min(HEDGE_DELAY_NS, (deadlineNs - System.nanoTime()) / 4);
         Failed last = members.noneConnected();
         while (deadlineNs - System.nanoTime() > 0) {
             final long leftNs = deadlineNs - System.nanoTime();
@@ -58,8 +59,8 @@ final class Question<Q, R> {
             }
             // Those that had no leader may have one soon.
             final boolean awaitsElection = member == null && last.refusal() == Refusal.NO_LEADER;
-            final Attempt end =
-                    ended.poll(Math.min(leftNs, awaitsElection ? ELECTION_PAUSE_NS : patienceNs), TimeUnit.NANOSECONDS);
+            final Attempt end = ended.poll(
+                    Math.min(leftNs, awaitsElection ? ELECTION_PAUSE_NS : hedgeDelayNs), TimeUnit.NANOSECONDS);
             if (end == null) {
                 if (awaitsElection) {
                     tried.retainAll(silent);
@@ -73,7 +74,7 @@ final class Question<Q, R> {
                 return response;
             }
             last = end.failed;
-            if (!mayGoOnAfter(last)) {
+            if (!mayContinueAfter(last)) {
                 throw new EtcdException(last);
             }
         }
@@ -81,7 +82,7 @@ final class Question<Q, R> {
         throw new EtcdException(wasRefused ? last : Failed.SILENCE);
     }
 
-    private boolean mayGoOnAfter(final Failed failed) {
+    private boolean mayContinueAfter(final Failed failed) {
         return switch (failed.failure()) {
             case NOT_SENT -> true;
             case TIMEOUT, IN_DOUBT -> isRepeatable;

@@ -6,7 +6,7 @@ import io.quorate.internal.libraries.Thrown;
 /** What gRPC and etcd say, for people. */
 final class Texts {
 
-    private static final int MOST_CHARS = 300;
+    private static final int MAX_CHARS = 300;
 
     private Texts() {}
 
@@ -23,6 +23,6 @@ final class Texts {
             text.append(" (").append(Thrown.text(cause)).append(')');
         }
         final String line = text.toString().replaceAll("\\p{Cntrl}+", " ");
-        return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "..." : line;
+        return line.length() > MAX_CHARS ? line.substring(0, MAX_CHARS) + "..." : line;
     }
 }

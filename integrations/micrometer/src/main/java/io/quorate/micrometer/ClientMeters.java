@@ -102,7 +102,7 @@ final class ClientMeters {
     }
 
     private static boolean isBasic(final Counter counter) {
-        // Those with a tag are the operations and the failures.
+        // The counters with a tag are those of operations and failures.
         return counter == Counter.RETRIES || tagsOf(counter).iterator().hasNext();
     }
 
@@ -174,7 +174,7 @@ final class ClientMeters {
                 .register(registry));
         meters.add(Gauge.builder(prefix + "sick", client, status(name, node -> node.sick() ? 1 : 0))
                 .tags(ofNode)
-                .description("1 if the node is sick, after too many failures in a row, else 0.")
+                .description("1 if the node is unhealthy, after too many failures in a row, else 0.")
                 .register(registry));
         if (detail == MetricsDetail.BASIC) {
             return meters;

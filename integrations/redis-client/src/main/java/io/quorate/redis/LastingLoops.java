@@ -54,7 +54,7 @@ final class LastingLoops extends MultiThreadIoEventLoopGroup {
                     if (System.nanoTime() - nextLogNs >= 0) {
                         nextLogNs = System.nanoTime() + LOG_GAP_NS;
                         InternalLoggerFactory.getInstance(LastingLoops.class)
-                                .error("an event loop goes on after a fault", fault);
+                                .error("an event loop continues after a fault", fault);
                     }
                     final Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
                     if (handler != null && fault instanceof Error) {

@@ -72,7 +72,7 @@ final class Login extends RedisCall {
         final String command = unanswered.remove(0);
         final String problem = reply.isError() ? problem(command, reply) : null;
         if (problem != null) {
-            // At once: a server that has no room for another client does not answer the other commands.
+            // At once: a server that has no capacity for another client does not answer the other commands.
             refused.accept(RedisFailure.UNUSABLE, problem);
             return;
         }

@@ -81,7 +81,10 @@ public final class RedisInfo {
         return field("maxmemory_policy") != null || is("maxmemory", "0");
     }
 
-    /** {@return how the server makes room when its memory is full; null if it refuses writes then, or {@link #tellsEviction does not tell}} */
+    /**
+     * {@return how the server evicts keys when its memory is full; null if it refuses writes then, or {@link
+     * #tellsEviction does not tell}}
+     */
     public @Nullable String eviction() {
         final String policy = fields.get("maxmemory_policy");
         return policy == null || policy.equals("noeviction") || is("maxmemory", "0") ? null : policy;

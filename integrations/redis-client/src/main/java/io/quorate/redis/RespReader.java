@@ -42,7 +42,7 @@ final class RespReader {
     /** Takes all readable bytes. Makes earlier replies invalid. */
     void append(final ByteBuf source) {
         final int count = source.readableBytes();
-        makeRoom(count);
+        ensureCapacity(count);
         source.readBytes(bytes, end, count);
         end += count;
     }
@@ -55,7 +55,7 @@ final class RespReader {
         }
         at = start;
         final boolean complete = parse();
-        // Also if all of it has arrived at once: whether a reply is too long must not depend on the network.
+        // Check even if all of it has arrived at once: whether a reply is too long must not depend on the network.
         if ((complete ? at - start : wanted) > maxReplyBytes) {
             throw new RespException("a reply has more than " + maxReplyBytes + " bytes");
         }
@@ -206,7 +206,7 @@ final class RespReader {
         return PeerText.clean(new String(bytes, from, Math.min(SHOWN_BYTES, end - from), StandardCharsets.ISO_8859_1));
     }
 
-    private void makeRoom(final int count) {
+    private void ensureCapacity(final int count) {
         final int kept = end - start;
         if (kept == 0 && bytes.length > KEPT_BYTES) {
             bytes = new byte[Math.max(FIRST_BYTES, count)];

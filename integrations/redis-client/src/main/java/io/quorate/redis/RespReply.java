@@ -53,7 +53,7 @@ public final class RespReply {
         size++;
     }
 
-    /** Becomes a copy of a single element, which stays valid while the reader goes on. */
+    /** Becomes a copy of a single element, which stays valid while the reader continues. */
     void copy(final RespReply element) {
         final int length = element.length(0);
         clear(buffer.capacity() < length ? new byte[length] : buffer.array(), false);

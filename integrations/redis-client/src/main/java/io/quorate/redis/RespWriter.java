@@ -81,7 +81,7 @@ public final class RespWriter {
      */
     public RespWriter text(final String ascii) {
         begin(ascii.length());
-        room(ascii.length());
+        ensureCapacity(ascii.length());
         for (int i = 0; i < ascii.length(); i++) {
             bytes[length++] = (byte) ascii.charAt(i);
         }
@@ -123,7 +123,7 @@ public final class RespWriter {
      * @param count its length in bytes
      */
     public RespWriter part(final byte[] source, final int offset, final int count) {
-        room(count);
+        ensureCapacity(count);
         System.arraycopy(source, offset, bytes, length, count);
         length += count;
         return this;
@@ -136,7 +136,7 @@ public final class RespWriter {
      * @param count its length in bytes
      */
     public RespWriter part(final ByteBuffer source, final int offset, final int count) {
-        room(count);
+        ensureCapacity(count);
         for (int i = 0; i < count; i++) {
             bytes[length + i] = source.get(offset + i);
         }
@@ -146,7 +146,7 @@ public final class RespWriter {
 
     /** Adds 8 bytes to an argument, the highest first. */
     public RespWriter int64(final long value) {
-        room(Long.BYTES);
+        ensureCapacity(Long.BYTES);
         for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
             bytes[length++] = (byte) (value >>> shift);
         }
@@ -155,14 +155,14 @@ public final class RespWriter {
 
     /** Adds a byte to an argument. */
     public RespWriter int8(final int value) {
-        room(1);
+        ensureCapacity(1);
         bytes[length++] = (byte) value;
         return this;
     }
 
     /** Ends an argument that {@link #begin} began. */
     public RespWriter end() {
-        room(2);
+        ensureCapacity(2);
         bytes[length++] = '\r';
         bytes[length++] = '\n';
         return this;
@@ -174,7 +174,7 @@ public final class RespWriter {
 
     private RespWriter digits(final int value) {
         final int digits = digitsOf(value);
-        room(digits);
+        ensureCapacity(digits);
         int rest = value;
         for (int i = digits - 1; i >= 0; i--) {
             bytes[length + i] = (byte) ('0' + rest % DECIMAL);
@@ -192,7 +192,7 @@ public final class RespWriter {
         return digits;
     }
 
-    private void room(final int count) {
+    private void ensureCapacity(final int count) {
         final int needed = Math.addExact(length, count);
         if (needed > bytes.length) {
             final byte[] larger = new byte[(int) Math.min(Integer.MAX_VALUE - 8L, Math.max(needed, 2L * bytes.length))];

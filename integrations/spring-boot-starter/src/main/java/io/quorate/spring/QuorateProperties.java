@@ -46,7 +46,7 @@ import org.springframework.util.unit.DataSize;
  * @param ringRefreshGap Shortest time between two readings of the ring. Default: 500ms.
  * @param probeDelay First pause before a lost node is dialled again. Default: 100ms.
  * @param maxProbeDelay Longest pause before a lost node is dialled again. Default: 2s.
- * @param failuresUntilSick Failures in a row that make a node sick. Default: 3.
+ * @param failuresUntilSick Failures in a row that make a node unhealthy. Default: 3.
  * @param maxInFlight Most operations in flight. Default: 10000.
  * @param maxInFlightBytes Most bytes of keys and values in flight. Default: 64MB.
  * @param maxLingering Most decided operations that wait for late replies. Default: 4096.

@@ -11,20 +11,20 @@ import io.quorate.load.workload.ValueStamp;
  * @param promised whether the cluster promises it; if not, answers that are too old are counted by age, and are no violations
  * @param run number of the run, 0 to {@link ValueStamp#RUNS}, exclusive; no two runs on the same keys may share it
  * @param keyCount how many keys the load has
- * @param leastValueBytes length of the shortest value that the load writes: where it is below {@link ValueStamp#BYTES}, short values cannot be judged
+ * @param minValueBytes length of the shortest value that the load writes: where it is below {@link ValueStamp#BYTES}, short values cannot be judged
  * @param ringEntries of how many operations, the latest, the check knows when they ended; a power of two. Each takes 8 bytes
  */
 public record CheckSettings(
-        CheckMode mode, boolean promised, int run, int keyCount, int leastValueBytes, int ringEntries) {
+        CheckMode mode, boolean promised, int run, int keyCount, int minValueBytes, int ringEntries) {
 
-    /** How many operations are known unless something else is said: 32 MB. */
+    /** How many recent operations the check remembers by default, in 32 MB. */
     public static final int RING_ENTRIES = 1 << 22;
 
-    /** The fewest operations that can be known. */
-    public static final int LEAST_RING_ENTRIES = 1 << 10;
+    /** The lowest allowed number of remembered operations. */
+    public static final int MIN_RING_ENTRIES = 1 << 10;
 
-    /** The most operations that can be known. */
-    public static final int MOST_RING_ENTRIES = 1 << 28;
+    /** The highest allowed number of remembered operations. */
+    public static final int MAX_RING_ENTRIES = 1 << 28;
 
     /** Checks the ranges. */
     public CheckSettings {
@@ -34,12 +34,12 @@ public record CheckSettings(
         if (keyCount < 1) {
             throw new IllegalArgumentException("keyCount=" + keyCount + " must be at least 1");
         }
-        if (leastValueBytes < 0) {
-            throw new IllegalArgumentException("leastValueBytes=" + leastValueBytes + " must be at least 0");
+        if (minValueBytes < 0) {
+            throw new IllegalArgumentException("minValueBytes=" + minValueBytes + " must be at least 0");
         }
-        if (ringEntries < LEAST_RING_ENTRIES || ringEntries > MOST_RING_ENTRIES || Integer.bitCount(ringEntries) != 1) {
+        if (ringEntries < MIN_RING_ENTRIES || ringEntries > MAX_RING_ENTRIES || Integer.bitCount(ringEntries) != 1) {
             throw new IllegalArgumentException("ringEntries=" + ringEntries + " must be a power of two from "
-                    + LEAST_RING_ENTRIES + " to " + MOST_RING_ENTRIES);
+                    + MIN_RING_ENTRIES + " to " + MAX_RING_ENTRIES);
         }
     }
 
@@ -50,15 +50,11 @@ public record CheckSettings(
      * @param promised whether the cluster promises it
      * @param run number of the run
      * @param keyCount how many keys the load has
-     * @param leastValueBytes length of the shortest value that the load writes
+     * @param minValueBytes length of the shortest value that the load writes
      */
     public static CheckSettings of(
-            final CheckMode mode,
-            final boolean promised,
-            final int run,
-            final int keyCount,
-            final int leastValueBytes) {
-        return new CheckSettings(mode, promised, run, keyCount, leastValueBytes, RING_ENTRIES);
+            final CheckMode mode, final boolean promised, final int run, final int keyCount, final int minValueBytes) {
+        return new CheckSettings(mode, promised, run, keyCount, minValueBytes, RING_ENTRIES);
     }
 
     /**
@@ -68,6 +64,6 @@ public record CheckSettings(
      * @return other settings
      */
     public CheckSettings withRingEntries(final int newRingEntries) {
-        return new CheckSettings(mode, promised, run, keyCount, leastValueBytes, newRingEntries);
+        return new CheckSettings(mode, promised, run, keyCount, minValueBytes, newRingEntries);
     }
 }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deletes {
 
-    /** Above the instant of the last acknowledgement: how many are pending; at its highest it stays. */
+    /** The low bits of a state hold the time of the last acknowledgement. The high bits count pending deletes, and saturate. */
     private static final int PENDING_SHIFT = Instants.BITS;
 
     static final long ONE_PENDING = 1L << PENDING_SHIFT;
-    private static final long MOST_PENDING = (1L << (Long.SIZE - 1 - PENDING_SHIFT)) - 1;
+    private static final long MAX_PENDING = (1L << (Long.SIZE - 1 - PENDING_SHIFT)) - 1;
 
     private final int keys;
     private volatile @Nullable AtomicLongArray states;
@@ -30,7 +30,7 @@ final class Deletes {
     void begin(final int key) {
         final AtomicLongArray all = all();
         long seen = all.get(key);
-        while (seen >>> PENDING_SHIFT < MOST_PENDING && !all.compareAndSet(key, seen, seen + ONE_PENDING)) {
+        while (seen >>> PENDING_SHIFT < MAX_PENDING && !all.compareAndSet(key, seen, seen + ONE_PENDING)) {
             seen = all.get(key);
         }
     }
@@ -46,7 +46,7 @@ final class Deletes {
 
     private static long acknowledged(final long state, final long time) {
         final long pending = state >>> PENDING_SHIFT;
-        final long left = pending == MOST_PENDING ? pending : pending - 1;
+        final long left = pending == MAX_PENDING ? pending : pending - 1;
         return left << PENDING_SHIFT | Math.max(state & Instants.LAST, time);
     }
 
@@ -56,7 +56,7 @@ final class Deletes {
         return state >>> PENDING_SHIFT == 0 ? state & Instants.LAST : Instants.NEVER;
     }
 
-    /** A state as it is, for {@link #restore}; 0 if the key was never deleted. */
+    /** The packed state of a key, for {@link #restore}; 0 if the key was never deleted. */
     long raw(final int key) {
         final AtomicLongArray known = states;
         return known == null ? 0 : known.get(key);

@@ -18,7 +18,7 @@ final class Expiries {
 
     private static final int LOCKS = 256;
     /** The servers' clocks are not this one: a value may go early by a tenth of its TTL, but by no more than this. */
-    private static final long MOST_EARLY_MS = 1_000;
+    private static final long MAX_EARLY_MS = 1_000;
 
     private static final int EARLY_SHARE = 10;
     /** Servers count in whole milliseconds. */
@@ -54,7 +54,7 @@ final class Expiries {
     }
 
     private static long shortestLifeNs(final long ttlMs) {
-        final long earlyMs = Math.min(MOST_EARLY_MS, ttlMs / EARLY_SHARE) + ROUNDING_MS;
+        final long earlyMs = Math.min(MAX_EARLY_MS, ttlMs / EARLY_SHARE) + ROUNDING_MS;
         return Math.min(Instants.LAST, TimeUnit.MILLISECONDS.toNanos(ttlMs - earlyMs));
     }
 

@@ -54,7 +54,7 @@ final class Findings {
         if (kind == null) {
             return;
         }
-        // A key that loses its first value too falls back to that of an earlier run.
+        // A value of an earlier run also shows a loss: the key has lost even its preloaded value.
         final boolean isUndone =
                 kind.isAgeOnly() || (kind == ViolationKind.PHANTOM && register.isOfAnotherRun(reading));
         if (isUndone && register.settings().promised()) {

@@ -60,8 +60,8 @@ public record Gap(String what, String why, long count) {
     public static List<String> lines(final List<Gap> gaps, final int most) {
         final List<String> lines = new ArrayList<>();
         for (final Gap gap : gaps) {
-            final boolean hasRoom = lines.isEmpty() || lines.size() < most;
-            lines.add((hasRoom ? "not checked: " : lines.remove(lines.size() - 1) + "; ") + gap.text());
+            final boolean hasCapacity = lines.isEmpty() || lines.size() < most;
+            lines.add((hasCapacity ? "not checked: " : lines.remove(lines.size() - 1) + "; ") + gap.text());
         }
         return lines;
     }

@@ -20,8 +20,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * <p>The lap, the number divided by the size, tells whose entry it is. It is kept modulo 2^15, and numbers that are too far back for that are not
  * looked up.
  *
- * <p><b>Guarantee.</b> What is told of a write whose entry is gone is an upper bound: every operation that took the entry began after the one
- * before it in there was acknowledged. Where this does not hold, the number of the older one is noted, and of all up to it nothing is told.
+ * <p><b>Guarantee.</b> For a write whose entry was overwritten, the entry's current time is an upper bound on its
+ * acknowledgement, provided that each operation in that entry began after its predecessor was acknowledged. Otherwise
+ * the predecessor is recorded as unsettled, and no bound is given for operations up to its number.
  */
 final class OperationRing {
 
@@ -37,7 +38,7 @@ final class OperationRing {
     /** A write that has been acknowledged. */
     static final int ACKNOWLEDGED = 2;
 
-    /** What writes no value. */
+    /** An operation that writes no value. */
     static final int VALUELESS = 3;
 
     private static final int TIME_BITS = Instants.BITS;
@@ -46,7 +47,7 @@ final class OperationRing {
     private static final int LAP_SHIFT = TIME_BITS + STATE_BITS;
     private static final int LAP_BITS = Long.SIZE - LAP_SHIFT;
     private static final int LAP_MASK = (1 << LAP_BITS) - 1;
-    private static final long MOST_LAPS_BACK = 1L << (LAP_BITS - 2);
+    private static final long MAX_LAPS_BACK = 1L << (LAP_BITS - 2);
 
     private final AtomicLongArray entries;
     private final int sizeShift;
@@ -67,14 +68,14 @@ final class OperationRing {
             final long held = entries.get(slot);
             final int laps = held == 0 ? 0 : lapsFrom(lapOf(held), lap(number));
             if (laps < 0) {
-                // A later one was faster: this one will not be known.
+                // A later operation already holds the slot, so this one is not recorded.
                 if (state == PENDING) {
                     raise(unsettled, number);
                 }
                 return;
             }
             if (laps > 0 && (state(held) == PENDING || time(held) > time)) {
-                // Before the entry changes hands, so that whoever sees it gone sees this.
+                // Before the entry is replaced: a thread that finds it gone must also find it marked as unsettled.
                 raise(unsettled, number - ((long) laps << sizeShift));
             }
             if (entries.compareAndSet(slot, held, mine)) {
@@ -100,7 +101,7 @@ final class OperationRing {
             return NO_WRITE;
         }
         final long held = entries.get(slot(number));
-        if ((last - number) >> sizeShift >= MOST_LAPS_BACK) {
+        if ((last - number) >> sizeShift >= MAX_LAPS_BACK) {
             return GONE;
         }
         if (held == 0) {
@@ -113,7 +114,7 @@ final class OperationRing {
         return laps < 0 || state(held) == VALUELESS ? NO_WRITE : held & ~((long) LAP_MASK << LAP_SHIFT);
     }
 
-    /** Of a write that is gone, an instant by which it had been acknowledged; {@link Instants#NEVER} if that is not known. */
+    /** For a write whose entry was overwritten, an upper bound on when it was acknowledged; {@link Instants#NEVER} if unknown. */
     long latestAcknowledgement(final long number) {
         final long held = entries.get(slot(number));
         return held == 0 || number <= unsettled.get() ? Instants.NEVER : time(held);
@@ -145,7 +146,7 @@ final class OperationRing {
         return unsettled.get();
     }
 
-    /** An entry as it is, for {@link #restore}; 0 if it tells of no write. */
+    /** The packed entry, for {@link #restore}; 0 if it is not a write. */
     long rawWrite(final int slot) {
         final long held = entries.get(slot);
         return state(held) == VALUELESS ? 0 : held;

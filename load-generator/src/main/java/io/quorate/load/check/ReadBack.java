@@ -99,7 +99,7 @@ public final class ReadBack {
         final Reading reading = readings.get();
         final long against = register.newest(keyIndex);
         final boolean mayBeGone = register.mayHaveExpired(keyIndex, against, now.getAsLong());
-        // A saved check knows a TTL only as a delete in doubt.
+        // A saved check records a TTL as a delete that is still pending.
         if (!mayBeGone && isWritten(keyIndex) && register.deletes().latestAcknowledgement(keyIndex) == Instants.NEVER) {
             register.excuse(against);
         }

@@ -40,7 +40,7 @@ final class Reading {
         return Arrays.equals(start, 0, start.length, sample, 0, start.length);
     }
 
-    /** Whether it has been taken for the given read; once. */
+    /** Whether this result belongs to the given read. The call consumes it, so a second call returns false. */
     boolean isOf(final PlannedOperation by) {
         final boolean isOf = operation == by;
         operation = null;
@@ -81,7 +81,7 @@ final class Reading {
         return stamp;
     }
 
-    /** By when what was returned had been acknowledged. */
+    /** The time by which the write of the returned value had been acknowledged. */
     long acknowledged() {
         return acknowledged;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Register {
 
-    /** What is in effect on a key of which nothing is known but that it was written before the load. */
+    /** Stands for the newest write of a key that was written only before the load. */
     private static final long PRELOADED = NewestWrites.pack(1, NewestWrites.ACKNOWLEDGED);
 
     private final CheckSettings settings;
@@ -191,7 +191,7 @@ final class Register {
     }
 
     void acknowledgePut(final long number, final int key, final long began, final long time) {
-        // In this order, so that whoever finds it acknowledged finds it in effect.
+        // The order matters: a thread that sees the write as acknowledged must also see it as in effect.
         raise(key, began, NewestWrites.ACKNOWLEDGED);
         ring.acknowledge(number, time);
         final Expiries known = expiries;
@@ -270,7 +270,7 @@ final class Register {
     }
 
     private @Nullable ViolationKind judgeUnstamped(final Reading reading, final int key, final long against) {
-        if (reading.isTooShort() && settings.leastValueBytes() < ValueStamp.BYTES) {
+        if (reading.isTooShort() && settings.minValueBytes() < ValueStamp.BYTES) {
             tooShort.increment();
             return null;
         }

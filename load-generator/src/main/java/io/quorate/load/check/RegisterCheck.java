@@ -138,7 +138,7 @@ public final class RegisterCheck implements OperationCheck {
             final ByteBuffer source,
             final int offset,
             final int length) {
-        // The end comes next on this thread, and brings the time of it.
+        // Only keep the value: onEnd follows on this thread, and has the end time that is needed to judge it.
         if (operation.isChecked()) {
             readings.get().take(operation, source, offset, length);
         }
@@ -147,7 +147,7 @@ public final class RegisterCheck implements OperationCheck {
     @Override
     public void onVersion(
             final PlannedOperation operation, final long timestamp, final long writerId, final boolean isHidden) {
-        // As with a value.
+        // Only keep the version: onEnd follows on this thread.
         readings.get().version(timestamp, writerId, isHidden);
     }
 
@@ -231,7 +231,7 @@ public final class RegisterCheck implements OperationCheck {
     /**
      * Saves the data to check every key's value later, see {@link ReadBack}. Call it after the load.
      *
-     * @param file written anew, whole or not at all
+     * @param file overwritten, whole or not at all
      * @param lastKey the key of the highest index, by which a reader sees that it knows how keys are made
      * @throws IOException if it cannot be written
      */

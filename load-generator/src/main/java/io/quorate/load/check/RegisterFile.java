@@ -41,7 +41,7 @@ final class RegisterFile {
     private static final int MAGIC = 0x51524547;
     private static final int VERSION = 3;
     private static final int WITHOUT_VERSIONS = 2;
-    private static final int MOST_KEY_BYTES = 1 << 16;
+    private static final int MAX_KEY_BYTES = 1 << 16;
     private static final int CHECKSUM_BYTES = 4;
     private static final int BITS = 7;
     private static final int MORE = 1 << BITS;
@@ -102,7 +102,7 @@ final class RegisterFile {
         final CheckSettings settings = register.settings();
         number(out, settings.run());
         number(out, settings.keyCount());
-        number(out, settings.leastValueBytes());
+        number(out, settings.minValueBytes());
         number(out, settings.ringEntries());
         number(out, settings.mode().ordinal());
         number(out, settings.promised() ? 1 : 0);
@@ -174,7 +174,7 @@ final class RegisterFile {
         }
     }
 
-    /** Before anything is believed of it. */
+    /** Verifies the file's format and checksum, before any of its content is used. */
     private static void check(final Path file) throws IOException {
         final long size = Files.size(file);
         try (DataInputStream in =
@@ -209,7 +209,7 @@ final class RegisterFile {
     private static Saved head(final DataInputStream in) throws IOException {
         final int run = whole(in);
         final int keyCount = whole(in);
-        final int leastValueBytes = whole(in);
+        final int minValueBytes = whole(in);
         final int ringEntries = whole(in);
         final int mode = whole(in);
         final CheckMode[] modes = CheckMode.values();
@@ -218,13 +218,13 @@ final class RegisterFile {
         }
         final boolean isPromised = whole(in) == 1;
         final Register register =
-                new Register(new CheckSettings(modes[mode], isPromised, run, keyCount, leastValueBytes, ringEntries));
+                new Register(new CheckSettings(modes[mode], isPromised, run, keyCount, minValueBytes, ringEntries));
         final int preloadedKeys = whole(in);
         final long preloadedBy = number(in);
         register.preloaded(whole(in), preloadedKeys, preloadedBy);
         final long loadBegan = number(in);
         final int length = whole(in);
-        if (length > MOST_KEY_BYTES) {
+        if (length > MAX_KEY_BYTES) {
             throw new IllegalArgumentException("a key of " + length + " bytes");
         }
         final byte[] lastKey = in.readNBytes(length);

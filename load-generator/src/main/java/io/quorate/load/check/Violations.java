@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /** Counts violations, and keeps the first ones. Threads: thread-safe. */
 final class Violations {
 
-    /** Of how many the evidence is kept, and given to the sink. */
-    static final int MOST_KEPT = 1_000;
+    /** How many violations are kept with their evidence, and passed to the sink. */
+    static final int MAX_KEPT = 1_000;
 
     private static final ViolationKind[] KINDS = ViolationKind.values();
 
@@ -27,7 +27,7 @@ final class Violations {
     /** Counts a violation; returns whether its evidence is needed. */
     boolean count(final ViolationKind kind) {
         counts.incrementAndGet(kind.ordinal());
-        return all.incrementAndGet() <= MOST_KEPT;
+        return all.incrementAndGet() <= MAX_KEPT;
     }
 
     void keep(final Violation violation) {

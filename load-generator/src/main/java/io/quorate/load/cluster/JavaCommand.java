@@ -40,7 +40,7 @@ final class JavaCommand {
                 command.add(option);
             }
         }
-        // Compilers finds these threads once, and could not count the time of those that end.
+        // The class Compilers lists the JIT threads only once, so their number must stay fixed.
         command.add("-XX:-UseDynamicNumberOfCompilerThreads");
         if (Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS && !isCollectorInherited()) {
             // G1's barriers make compiled code larger, so the compilers would need much longer.

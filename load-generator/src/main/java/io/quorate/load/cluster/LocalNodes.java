@@ -24,7 +24,7 @@ public final class LocalNodes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNodes.class);
     private static final String HOST = "127.0.0.1";
     private static final String NODE_FOLDER = "node-";
-    private static final int MOST_STARTS = 3;
+    private static final int MAX_STARTS = 3;
     private static final long START_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long STOP_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -48,7 +48,7 @@ public final class LocalNodes implements AutoCloseable {
             final int count, final List<String> nodeOptions, final Path logs, final @Nullable Path data)
             throws IOException, InterruptedException {
         IOException last = new IOException("no start was tried");
-        for (int i = 0; i < MOST_STARTS; i++) {
+        for (int i = 0; i < MAX_STARTS; i++) {
             final LocalNodes started = new LocalNodes();
             boolean ok = false;
             try {
@@ -60,7 +60,8 @@ public final class LocalNodes implements AutoCloseable {
                 last = e;
             } finally {
                 if (!ok) {
-                    // They hold nothing yet, and one that is still starting would not hear for seconds.
+                    // Kill the nodes: they have taken no writes yet, and one that is still starting would take seconds
+                    // to stop.
                     started.nodes.forEach(NodeProcess::kill);
                     started.close();
                 }
@@ -113,9 +114,9 @@ public final class LocalNodes implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             final List<String> command = JavaCommand.ofThisProgram();
             command.addAll(List.of("node", "--listen", addresses.get(i), "--peers", peers, "--stop-with-input"));
-            // The load warms them, with the code that it needs.
+            // The load's own warm-up compiles exactly the node code that the load uses.
             command.add("--warmup=0s");
-            // The first ping between them would come after 20 s, and make each compile its network code anew.
+            // The first ping between them would come after 20 s, and make each compile its network code again.
             command.add("--ping-early");
             command.addAll(nodeOptions);
             if (data != null) {

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  */
 final class Bootstrap {
 
-    /** From as many runs on a side, the scatter between them is known. */
+    /** With at least this many runs on a side, whole runs are resampled, which captures the variance between runs. */
     static final int RUNS_TO_DRAW = 3;
 
     private static final int RESAMPLES = 10_000;
@@ -108,7 +108,7 @@ final class Bootstrap {
                 spread(metric, change, centre, Math.max(centre, sorted[sorted.length - 1 - skipped]), wide));
     }
 
-    /** Moves a change by how far an end lies from the centre, of times by the ratio, as they are never negative. */
+    /** Offsets a change by the widened distance from an interval's centre to its end. Times use the ratio, so that they never become negative. */
     private static double spread(
             final Metric metric, final double change, final double centre, final double end, final double wide) {
         return metric.isTime()
@@ -116,7 +116,7 @@ final class Bootstrap {
                 : change + wide * (end - centre);
     }
 
-    /** By what few draws must be widened; 0 if there are too few for any interval. */
+    /** The factor that widens the interval of a small sample; 0 if the sample is too small for any interval. */
     private double widening(final double confidence) {
         final int before = drawsRuns ? base.runCount() : base.independentBlocks();
         final int after = drawsRuns ? candidate.runCount() : candidate.independentBlocks();

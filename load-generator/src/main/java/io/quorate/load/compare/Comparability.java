@@ -162,7 +162,7 @@ public final class Comparability {
         return names;
     }
 
-    /** Three nodes on this machine are not three elsewhere, and none in this program. */
+    /** Describes the servers by number and kind: local, remote and in-process nodes are not comparable. */
     private static String servers(final JsonObject run) {
         final JsonObject config = Members.object(run, "config");
         final String target = config.has(TARGET) ? shown(config.get(TARGET)) : "";

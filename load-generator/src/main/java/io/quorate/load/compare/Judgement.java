@@ -24,7 +24,7 @@ public enum Judgement {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    /** The interval's ends count towards worse. */
+    /** Judges the confidence interval of a change, in which positive values mean worse. */
     static Judgement of(final double least, final double most, final double tolerance) {
         if (least > tolerance) {
             return REGRESSION;

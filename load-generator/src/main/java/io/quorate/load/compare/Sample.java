@@ -57,7 +57,7 @@ final class Sample {
         };
     }
 
-    /** In a bin, as if the logarithms of the times lay evenly in it. */
+    /** Interpolates within a bin, on a logarithmic scale. */
     private double quantile(final double quantile) {
         if (count == 0) {
             return Double.NaN;

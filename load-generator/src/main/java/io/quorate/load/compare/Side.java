@@ -17,7 +17,7 @@ final class Side {
     static final int BLOCK_UNITS = 5;
 
     /** More units would cost time without improving accuracy. */
-    private static final int MOST_UNITS = 720;
+    private static final int MAX_UNITS = 720;
 
     private static final int COUNTERS = 4;
 
@@ -46,7 +46,7 @@ final class Side {
 
     private void cut(final int run) {
         final List<Second> seconds = runs.get(run).seconds();
-        final int unit = ceilDiv(seconds.size(), MOST_UNITS);
+        final int unit = ceilDiv(seconds.size(), MAX_UNITS);
         final int units = ceilDiv(seconds.size(), unit);
         blocks[run] = new long[units][binCount];
         counters[run] = new double[units][COUNTERS];

@@ -211,7 +211,7 @@ public final class ConfigDefaults implements IDefaultValueProvider {
         return String.join(",", values);
     }
 
-    /** So that nothing in it stands for a variable. */
+    /** Escapes dollar signs, so that picocli expands no variables in the text. */
     private static String literal(final String text) {
         return text.replace("$", "$$");
     }

@@ -22,7 +22,7 @@ final class JsonTree {
     private static final String TRANSPORT = "transport";
     private static final Pattern LINE = Pattern.compile("at line ([0-9]{1,9}) ");
 
-    /** Doubles are below this. */
+    /** No double has a decimal exponent this large. */
     private static final int MAX_EXPONENT = 400;
 
     private JsonTree() {}

@@ -96,7 +96,7 @@ public final class ResolvedConfig {
         if (option.isMultiValue()) {
             return List.copyOf(texts);
         }
-        // Neither a flag nor an empty text leaves one.
+        // A flag or an empty argument leaves no text, so use the parsed value.
         final Object value = option.getValue();
         return texts.isEmpty() ? String.valueOf(value) : texts.get(0);
     }

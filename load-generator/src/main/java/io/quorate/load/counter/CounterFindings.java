@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 public final class CounterFindings {
 
-    private static final int MOST_KEPT = 1_000;
+    private static final int MAX_KEPT = 1_000;
 
     private final Workload workload;
     private final Consumer<CounterViolation> sink;
@@ -50,7 +50,7 @@ public final class CounterFindings {
     synchronized void add(
             final CounterViolation.Kind kind, final int key, final long number, final String detail, final long nowNs) {
         counts.merge(kind, 1L, Long::sum);
-        if (kept.size() < MOST_KEPT) {
+        if (kept.size() < MAX_KEPT) {
             final String name = new String(workload.counterKey(key), StandardCharsets.US_ASCII);
             final CounterViolation violation = new CounterViolation(kind, name, number, detail, nowNs - loadBeganNs);
             kept.add(violation);

@@ -22,7 +22,7 @@ public final class CounterReader {
     private final Workload workload;
     private final Counters counters;
     private final int laneCount;
-    private final long patienceNs;
+    private final long timeoutNs;
     private final BlockingQueue<Lane> idle = new LinkedBlockingQueue<>();
     private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
 
@@ -33,18 +33,18 @@ public final class CounterReader {
      * @param workload names the keys
      * @param counters takes the numbers
      * @param laneCount how many reads may be in flight
-     * @param patienceNs the longest wait for the end of a read
+     * @param timeoutNs the longest wait for the end of a read
      */
     public CounterReader(
             final Target target,
             final Workload workload,
             final Counters counters,
             final int laneCount,
-            final long patienceNs) {
+            final long timeoutNs) {
         this.workload = workload;
         this.counters = counters;
         this.laneCount = laneCount;
-        this.patienceNs = patienceNs;
+        this.timeoutNs = timeoutNs;
         for (int i = 0; i < laneCount; i++) {
             idle.add(new Lane(target));
         }
@@ -64,7 +64,7 @@ public final class CounterReader {
             if (isStopped.getAsBoolean()) {
                 problem.compareAndSet(null, "interrupted");
             } else if (isChosen.test(key)) {
-                final Lane lane = idle.poll(patienceNs, TimeUnit.NANOSECONDS);
+                final Lane lane = idle.poll(timeoutNs, TimeUnit.NANOSECONDS);
                 if (lane == null) {
                     return unended();
                 }
@@ -72,7 +72,7 @@ public final class CounterReader {
             }
         }
         for (int i = 0; i < laneCount; i++) {
-            if (idle.poll(patienceNs, TimeUnit.NANOSECONDS) == null) {
+            if (idle.poll(timeoutNs, TimeUnit.NANOSECONDS) == null) {
                 return unended();
             }
         }

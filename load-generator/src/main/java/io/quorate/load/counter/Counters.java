@@ -122,7 +122,7 @@ public final class Counters {
         }
     }
 
-    /** The load goes on from the lower number. Otherwise no compare-and-set would win again. */
+    /** The load continues from the lower number. Otherwise no compare-and-set would win again. */
     private void goBack(final int key, final long before, final long number, final long nowNs) {
         known.set(key, number);
         findings.markUndone(key);

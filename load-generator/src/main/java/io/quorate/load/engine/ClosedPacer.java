@@ -70,7 +70,7 @@ final class ClosedPacer extends Sender {
             return BLOCKED;
         }
         if (!send(slot)) {
-            // The next call says why. Another thread may still be sending the last operation.
+            // The next call reports why nothing was sent. Another thread may still be sending the last operation.
             pool.giveBack(slot);
         }
         return nowNs;
@@ -98,7 +98,8 @@ final class ClosedPacer extends Sender {
             return false;
         }
         if (count == share) {
-            // Here, since operations go on ending while the pacer's thread wakes up, and would raise the rate.
+            // End the measurement now. Operations that complete while the pacer's thread wakes up would inflate the
+            // rate.
             pool.windowEndNs(sendNs);
             shareSentNs = sendNs;
             isShareSent = true;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Allocation.</b> None per operation in steady state.
  *
  * <p><b>Guarantee.</b> Every operation that was due is recorded once: ended, unfinished or unsent. Nothing is sent later than the drain time, or
- * 100 ms if that is longer, after the last arrival; then the run ends, also when this program or the target cannot keep up with the rate.
+ * 100 ms if that is longer, after the last arrival; then the run ends, even when this program or the target cannot keep up with the rate.
  */
 public final class LoadEngine {
 
@@ -108,7 +108,7 @@ public final class LoadEngine {
         try {
             observe(onSecond);
         } finally {
-            // After a failure of the observer nobody would wait for the rest.
+            // If the observer has thrown, the pacers must not run on unattended.
             stop();
         }
         if (threadInterrupted) {
@@ -173,7 +173,7 @@ public final class LoadEngine {
         try {
             return ended.await(Math.max(0, Math.min(longestNs, untilNs - clock.nanoTime())), TimeUnit.NANOSECONDS);
         } catch (final InterruptedException e) {
-            // The wait for the pacers goes on, which ends soon.
+            // Keep waiting for the pacers: they end soon after the stop.
             threadInterrupted = true;
             stop();
             return false;
@@ -196,7 +196,7 @@ public final class LoadEngine {
         } else {
             countDue(elapsedNs);
         }
-        // What is shown happened between the last look and this one.
+        // The progress covers the interval since the last report, so use the phase at its midpoint.
         final LoadProgress.Phase phase = phase(lastElapsedNs + (elapsedNs - lastElapsedNs) / 2);
         lastElapsedNs = elapsedNs;
         return new LoadProgress(phase, elapsedNs, walkedDue, sent, inFlight, atCap && !plan.closed());
@@ -255,7 +255,7 @@ public final class LoadEngine {
             } catch (final RuntimeException | Error failure) {
                 fault = failure;
                 if (sender instanceof ClosedPacer) {
-                    // Its callbacks would go on sending.
+                    // A closed loop sends from its callbacks, which would otherwise continue.
                     sender.giveUp(lastDueNs);
                 }
             } finally {
@@ -289,11 +289,12 @@ public final class LoadEngine {
                     if (overNs >= (plan.closed() ? 0 : plan.drainNs())) {
                         return;
                     }
-                    // A closed loop goes on without this thread, which would only take a processor from it.
+                    // A closed loop continues without this thread, which would only take a processor from it.
                     pool.awaitEnd(
                             pool.capacity(), plan.closed() ? Math.min(LONGEST_PARK_NS, -overNs) : BLOCKED_PARK_NS);
                 } else if (overNs >= Math.max(plan.drainNs(), Sender.GRACE_NS)) {
-                    // Too slow for the rate. The last arrivals get their moment even if there is no drain.
+                    // The pacer cannot keep up with the rate, so give up. The last arrivals get a grace period even
+                    // without a drain time.
                     return;
                 } else {
                     waitUntil(next);
@@ -301,7 +302,7 @@ public final class LoadEngine {
             }
         }
 
-        /** The load ends before its time, unless that is over. */
+        /** Ends the load early. A time after the planned end changes nothing. */
         private void endAt(final long ns) {
             lastDueNs = Math.min(lastDueNs - startNs, ns - startNs) + startNs;
             pool.windowEndNs(lastDueNs);

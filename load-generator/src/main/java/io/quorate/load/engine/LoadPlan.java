@@ -76,7 +76,7 @@ public final class LoadPlan {
         return new LoadPlan(this, workload.after(writeIds));
     }
 
-    /** How long a trace goes on after the warm-up. */
+    /** How long a trace continues after the warm-up. */
     private static long leftNs(final Replay replay, final Builder builder) {
         final long leftNs = replay.endNs(builder.schedule) - builder.warmupNs;
         if (leftNs <= 0) {

@@ -20,7 +20,7 @@ public record LoadProgress(Phase phase, long elapsedNs, long due, long sent, int
         DRAIN
     }
 
-    /** {@return the number of due operations that wait for room} */
+    /** {@return the number of due operations that wait for a free slot} */
     public long queued() {
         return Math.max(0, due - sent);
     }

@@ -10,9 +10,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Room for one operation in flight, used again and again.
+ * The reusable state of one operation in flight.
  *
- * <p><b>Threads.</b> Who sends owns it until {@link #begin}; then whoever moves the state out of {@code UNDER_WAY} does: the thread that
+ * <p><b>Threads.</b> The sender owns it until {@link #begin}; then whoever moves the state out of {@code UNDER_WAY} does: the thread that
  * completes the operation, or the one that gives up waiting for it. That happens once, so every operation is recorded once.
  */
 final class OperationSlot implements Target.Completion {
@@ -25,7 +25,7 @@ final class OperationSlot implements Target.Completion {
     private static final int IDLE = 0;
     private static final int UNDER_WAY = 1;
 
-    /** A request of it has ended; what is next is for the thread that ended it to say. */
+    /** A request of the operation has completed. The thread that completed it decides the next state. */
     private static final int ENDING = 2;
 
     private final SlotPool pool;
@@ -45,7 +45,10 @@ final class OperationSlot implements Target.Completion {
     @SuppressWarnings("unused") // through STATE
     private volatile int state;
 
-    /** The operation until it has ended, and each call that has not returned: that may still read key and value. */
+    /**
+     * A reference count: one for the operation until it ends, and one for each call into the target, which may read key
+     * and value until it returns.
+     */
     @SuppressWarnings("unused") // through USERS
     private volatile int users;
 
@@ -109,7 +112,8 @@ final class OperationSlot implements Target.Completion {
             onDone(Outcome.FAULT, fault.toString());
         }
         if (leave()) {
-            // Not from here: with a target that answers within the call, that would recurse without end.
+            // Do not send the next operation from here: a target that answers synchronously would cause endless
+            // recursion.
             pool.giveBack(this);
         }
     }

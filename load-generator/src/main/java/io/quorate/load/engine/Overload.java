@@ -2,7 +2,7 @@ package io.quorate.load.engine;
 
 /** What happens to due operations while the in-flight cap is reached. */
 public enum Overload {
-    /** They wait for room, and their response time counts from the intended start. */
+    /** They wait for a free slot, and their response time counts from the intended start. */
     QUEUE,
 
     /** They are dropped, and count as failed. */

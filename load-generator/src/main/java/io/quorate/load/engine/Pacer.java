@@ -7,7 +7,7 @@ import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Sends each operation as soon as it is due and the in-flight cap has room. Intended starts never move, so any wait counts in the response
+ * Sends each operation as soon as it is due and the in-flight cap allows it. Intended starts never move, so any wait counts in the response
  * time.
  *
  * <p><b>Threads.</b> One thread. <b>Allocation.</b> None per operation.
@@ -129,7 +129,7 @@ final class Pacer extends Sender {
             unblock(clock.nanoTime());
         }
         final long nowNs = clock.nanoTime();
-        // A load that was stopped before its time has no end that something could be late for.
+        // If the load was stopped early, its unsent operations do not count as overdue.
         final boolean isWhole = byNs == windowEndNs;
         while (!cursor.isEnded() && startNs + cursor.offsetNs() - byNs <= 0) {
             if (cursor.isMeasured()) {
@@ -151,14 +151,14 @@ final class Pacer extends Sender {
         return dueNs - unblockedNs > 0;
     }
 
-    /** Ends the time without room at the instant at which there was room again, however much later this is; false if there is none. */
+    /** Ends the blocked period, backdated to when a slot became free. Returns false if no slot is free. */
     private boolean unblock() {
-        if (!pool.hasRoom()) {
+        if (!pool.hasCapacity()) {
             return false;
         }
-        final long roomSinceNs = pool.roomSinceNs();
-        // What ended just before the pool was found empty may have come back just after.
-        unblock(roomSinceNs - blockedSinceNs < 0 ? blockedSinceNs : roomSinceNs);
+        final long freeSinceNs = pool.freeSinceNs();
+        // The operation may have ended just before the pool was found empty, and returned its slot just after.
+        unblock(freeSinceNs - blockedSinceNs < 0 ? blockedSinceNs : freeSinceNs);
         return true;
     }
 

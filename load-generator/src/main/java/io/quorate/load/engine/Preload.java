@@ -27,7 +27,7 @@ public final class Preload {
 
     private static final int FIRST_LANES = 4;
     private static final int KEYS_PER_LANE = 20;
-    private static final int MOST_TRIES = 10;
+    private static final int MAX_TRIES = 10;
     private static final long PAUSE_MS = 100;
     /** The highest of all, unsigned. */
     private static final long NO_TIMESTAMP = -1;
@@ -35,7 +35,7 @@ public final class Preload {
     private final Workload workload;
     private final Target target;
     private final BlockingQueue<Lane> idle;
-    private final int mostLanes;
+    private final int maxLanes;
     private final long longestNs;
     private final List<Lane> lanes = new ArrayList<>();
     private int shard;
@@ -57,7 +57,7 @@ public final class Preload {
     public Preload(final Workload workload, final Target target, final int concurrency, final long longestNs) {
         this.workload = workload;
         this.target = target;
-        this.mostLanes = concurrency;
+        this.maxLanes = concurrency;
         this.longestNs = longestNs;
         this.idle = new ArrayBlockingQueue<>(concurrency);
     }
@@ -140,7 +140,7 @@ public final class Preload {
         try (FirstValues values = workload.firstValues(firstKey, shard, shards)) {
             problem = write(values, onBegun, stop);
         }
-        // Whatever ended the writing, others may have ended meanwhile.
+        // Even after a failure or a stop, count the writes that have completed meanwhile.
         for (Lane lane = idle.poll(); lane != null; lane = idle.poll()) {
             count(lane);
         }
@@ -149,12 +149,12 @@ public final class Preload {
 
     private @Nullable String write(final FirstValues values, final IntConsumer onBegun, final BooleanSupplier stop)
             throws InterruptedException {
-        while (lanes.size() < Math.min(FIRST_LANES, mostLanes)) {
+        while (lanes.size() < Math.min(FIRST_LANES, maxLanes)) {
             addLane();
         }
         nextKey = values.position();
         int resting = 0;
-        // A lane that rests has nothing more to do; when all of them rest everything is written.
+        // A resting lane has no more keys to write. The preload is complete when all lanes rest.
         while (resting < lanes.size()) {
             final Lane lane = idle.poll(longestNs, TimeUnit.NANOSECONDS);
             if (lane == null) {
@@ -166,14 +166,13 @@ public final class Preload {
             }
             final String problem = lane.problem;
             if (problem != null) {
-                if (lane.tries == MOST_TRIES) {
-                    return problem + "; tried " + MOST_TRIES + " times";
+                if (lane.tries == MAX_TRIES) {
+                    return problem + "; tried " + MAX_TRIES + " times";
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
                 lane.tryAgain();
             } else if (values.next(lane.operation)) {
-                if (lanes.size() < mostLanes
-                        && nextKey - firstKey >= (lanes.size() - FIRST_LANES + 1) * KEYS_PER_LANE) {
+                if (lanes.size() < maxLanes && nextKey - firstKey >= (lanes.size() - FIRST_LANES + 1) * KEYS_PER_LANE) {
                     addLane();
                 }
                 final int key = nextKey;
@@ -242,7 +241,7 @@ public final class Preload {
         @Override
         public void onDone(final Outcome outcome, final @Nullable String message) {
             problem = outcome.isSuccess() ? null : message == null ? outcome.label() : message;
-            // There is room for every lane.
+            // Never fails: the queue has capacity for every lane.
             idle.add(this);
         }
     }

@@ -45,7 +45,7 @@ abstract class Sender {
     /** How many operations of the measured load were sent. */
     abstract long sentMeasured();
 
-    /** How many were not sent in time although the in-flight cap had room for them. */
+    /** How many were not sent in time although the in-flight cap was not reached. */
     abstract long overdue();
 
     /** How long, within the measured load and the drain, the in-flight cap kept something from being sent. */

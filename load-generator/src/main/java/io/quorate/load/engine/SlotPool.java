@@ -101,15 +101,15 @@ final class SlotPool {
     }
 
     /** Whether {@link #take} would find a slot. By the thread that takes. */
-    boolean hasRoom() {
+    boolean hasCapacity() {
         return head.get() != EMPTY;
     }
 
     /**
-     * When the operation ended that made room first, of those whose slots have not been taken since. By the thread that takes, while there is
-     * room: what lies in the stack stays where it is then, and the lowest came first.
+     * When the oldest free slot became free; it is at the bottom of the stack. Call it only while a slot is free, and
+     * on the thread that takes slots, so that none is popped during the walk.
      */
-    long roomSinceNs() {
+    long freeSinceNs() {
         int first = head.get();
         for (int next = below.get(first); next != EMPTY; next = below.get(next)) {
             first = next;
@@ -136,7 +136,7 @@ final class SlotPool {
     /** Waits until an operation ends, or for the given time. May return early. */
     void awaitEnd(final int inFlightSeen, final long maxNs) {
         waiter = Thread.currentThread();
-        // Whoever ends an operation after this look sees the waiter.
+        // No lost wake-up: a thread that ends an operation after this check sees the waiter.
         if (inFlight.get() >= inFlightSeen) {
             LockSupport.parkNanos(this, maxNs);
         }

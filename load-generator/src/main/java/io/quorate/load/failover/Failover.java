@@ -32,7 +32,7 @@ public record Failover(
     /** The member below it that has the counts of {@link Counted}. */
     public static final String LOST_WRITES = "lostWrites";
 
-    private static final int MOST_OUTAGES_SHOWN = 5;
+    private static final int MAX_OUTAGES_SHOWN = 5;
     private static final double NS_PER_S = 1e9;
 
     /** What is known of lost writes. */
@@ -79,10 +79,10 @@ public record Failover(
         } else if (outages.isEmpty() && failedInWarming == 0) {
             lines.add("no outage: no operation failed");
         }
-        outages.stream().limit(MOST_OUTAGES_SHOWN).map(this::line).forEach(lines::add);
-        if (outages.size() > MOST_OUTAGES_SHOWN) {
+        outages.stream().limit(MAX_OUTAGES_SHOWN).map(this::line).forEach(lines::add);
+        if (outages.size() > MAX_OUTAGES_SHOWN) {
             lines.add(String.format(
-                    Locale.ROOT, "  and %,d more outages in run.json", outages.size() - MOST_OUTAGES_SHOWN));
+                    Locale.ROOT, "  and %,d more outages in run.json", outages.size() - MAX_OUTAGES_SHOWN));
         }
         for (final CommandEnd command : commands) {
             lines.add("at " + seconds(command.atNs()) + ": " + command.name() + " "

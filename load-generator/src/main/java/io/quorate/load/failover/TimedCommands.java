@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimedCommands implements AutoCloseable {
 
-    /** In a run folder: the output of the commands. It has no digests, since what they have started may go on writing. */
+    /** In a run folder: the output of the commands. It has no digests, since what they have started may keep writing. */
     private static final String FOLDER = "commands";
 
     private static final List<String> SHELL =
@@ -58,12 +58,12 @@ public final class TimedCommands implements AutoCloseable {
     /**
      * Starts no more commands, and waits for those that run.
      *
-     * @param patience for all together; then they are killed
+     * @param timeout for all together; then they are killed
      * @throws InterruptedException if the thread is interrupted
      */
-    public List<CommandEnd> end(final Duration patience) throws InterruptedException {
+    public List<CommandEnd> end(final Duration timeout) throws InterruptedException {
         loadEnded.countDown();
-        final long deadlineNs = System.nanoTime() + patience.toNanos();
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
         final List<CommandEnd> ends = new ArrayList<>();
         for (final Execution execution : executions) {
             final TimedCommand command = execution.command;
@@ -132,7 +132,7 @@ public final class TimedCommands implements AutoCloseable {
 
         synchronized void kill() {
             if (process != null && process.isAlive()) {
-                // The shell first, or it would go on with its next command.
+                // The shell first, or it would continue with its next command.
                 final List<ProcessHandle> children = process.descendants().toList();
                 process.destroyForcibly();
                 children.forEach(ProcessHandle::destroyForcibly);

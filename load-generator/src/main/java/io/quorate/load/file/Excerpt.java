@@ -7,10 +7,10 @@ public final class Excerpt {
     /**
      * {@return the start of a text, with a question mark for each control character, and three dots if there is more}
      *
-     * @param mostChars how many of its characters may be shown
+     * @param maxChars how many of its characters may be shown
      */
-    public static String of(final String text, final int mostChars) {
-        final String start = text.length() <= mostChars ? text : text.substring(0, mostChars) + "...";
+    public static String of(final String text, final int maxChars) {
+        final String start = text.length() <= maxChars ? text : text.substring(0, maxChars) + "...";
         return start.replaceAll("\\p{Cc}", "?");
     }
 }

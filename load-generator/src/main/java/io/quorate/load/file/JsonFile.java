@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * <p><b>Threads.</b> Any. <b>Errors.</b> An {@link IOException} that names the file, and shows none of its content.
  */
 public final class JsonFile {
-    private static final int MOST_MEBIBYTES = 64;
+    private static final int MAX_MEBIBYTES = 64;
     private static final int HEAP_BYTES_PER_BYTE = 16;
     private static final int HEAP_BYTES_PER_VALUE = 512;
 
@@ -29,7 +29,7 @@ public final class JsonFile {
     }
 
     /**
-     * Reads a file that the heap has room to parse.
+     * Reads a file if the heap is large enough to parse it.
      *
      * @throws IOException if it cannot be read, or is too large
      */
@@ -38,15 +38,13 @@ public final class JsonFile {
     }
 
     static String text(final Path file, final long heapBytes) throws IOException {
-        final int mebibytes = (int) Math.max(1, Math.min(MOST_MEBIBYTES, (heapBytes / HEAP_BYTES_PER_BYTE) >> 20));
+        final int mebibytes = (int) Math.max(1, Math.min(MAX_MEBIBYTES, (heapBytes / HEAP_BYTES_PER_BYTE) >> 20));
         final String text = UserFile.text(
-                file,
-                mebibytes == MOST_MEBIBYTES ? "JSON" : "JSON in a Java heap of this size (-Xmx)",
-                mebibytes << 20);
-        final long mostValues = heapBytes / HEAP_BYTES_PER_VALUE;
+                file, mebibytes == MAX_MEBIBYTES ? "JSON" : "JSON in a Java heap of this size (-Xmx)", mebibytes << 20);
+        final long maxValues = heapBytes / HEAP_BYTES_PER_VALUE;
         // Every value but the outermost follows one of these.
-        if (text.chars().filter(c -> c == ',' || c == '[' || c == '{').count() > mostValues) {
-            throw new IOException(file + " has more than " + mostValues
+        if (text.chars().filter(c -> c == ',' || c == '[' || c == '{').count() > maxValues) {
+            throw new IOException(file + " has more than " + maxValues
                     + " values, the limit in a Java heap of this size (-Xmx): check that it is the right file");
         }
         return text;

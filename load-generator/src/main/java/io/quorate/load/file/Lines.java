@@ -37,8 +37,8 @@ public final class Lines implements Closeable {
     private boolean isAfterReturn;
     private boolean isEnded;
 
-    /** Each line costs its characters and {@code lineCost}; {@code tooLarge} says why the sum must not exceed {@code mostCost}. */
-    private record Limits(int longestLine, int lineCost, long mostCost, String tooLarge) {}
+    /** Each line costs its characters and {@code lineCost}; {@code tooLarge} says why the sum must not exceed {@code maxCost}. */
+    private record Limits(int longestLine, int lineCost, long maxCost, String tooLarge) {}
 
     private Lines(final Path file, final Limits limits) throws IOException {
         this.file = file;
@@ -47,7 +47,7 @@ public final class Lines implements Closeable {
             throw new IOException(file + " is a folder");
         }
         // Pipes and devices have no size, and are stopped while they are read.
-        if (Files.size(file) > limits.mostCost) {
+        if (Files.size(file) > limits.maxCost) {
             throw tooLarge();
         }
         final InputStream bytes = Files.newInputStream(file);
@@ -66,10 +66,9 @@ public final class Lines implements Closeable {
      * @return its lines, to be closed
      * @throws IOException if it cannot be read, or is too large
      */
-    public static Lines open(final Path file, final int longestLine, final int mostMebibytes) throws IOException {
+    public static Lines open(final Path file, final int longestLine, final int maxMebibytes) throws IOException {
         return new Lines(
-                file,
-                new Limits(longestLine, 1, (long) mostMebibytes << 20, "is larger than " + mostMebibytes + " MiB"));
+                file, new Limits(longestLine, 1, (long) maxMebibytes << 20, "is larger than " + maxMebibytes + " MiB"));
     }
 
     /**
@@ -79,10 +78,10 @@ public final class Lines implements Closeable {
      * @throws IOException if it cannot be read, or is too large
      */
     public static Lines ofRun(final Path file) throws IOException {
-        final long mostBytes = Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP;
-        final String tooLarge = "needs more than " + (mostBytes >> 20)
+        final long maxBytes = Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP;
+        final String tooLarge = "needs more than " + (maxBytes >> 20)
                 + " MiB, a third of the Java heap: raise -Xmx in QUORATE_JAVA_OPTS";
-        return new Lines(file, new Limits(LONGEST_OF_A_RUN, KEPT_LINE_BYTES, mostBytes, tooLarge));
+        return new Lines(file, new Limits(LONGEST_OF_A_RUN, KEPT_LINE_BYTES, maxBytes, tooLarge));
     }
 
     /**
@@ -136,7 +135,7 @@ public final class Lines implements Closeable {
         isEnded = hasEnd;
         number++;
         cost += line.length() + limits.lineCost;
-        if (cost > limits.mostCost) {
+        if (cost > limits.maxCost) {
             throw tooLarge();
         }
         return line.toString();

@@ -40,7 +40,7 @@ record CpuReading(
         return whole <= 0 ? OptionalDouble.empty() : OptionalDouble.of(share(part, whole));
     }
 
-    /** Within its bounds, which clocks that are read one after the other, and counters of hypervisors, overstep a little. */
+    /** Clamped to 0..1, because clocks that are read one after the other, and hypervisor counters, can be slightly off. */
     private static double share(final long part, final long whole) {
         return Math.max(0, Math.min(1, (double) part / whole));
     }

@@ -35,14 +35,14 @@ public final class GeneratorCeiling {
     private static final double FIRST_RATE = 200_000;
     private static final double HIGHEST_RATE = 100_000_000;
 
-    /** What a stall of the machine alone does not explain. */
+    /** A step that reaches less than this share of its rate has missed by more than a stall of the machine explains. */
     private static final double FAR_FROM_HELD = 0.6;
 
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /** What is due beyond the ceiling need not be sent. */
     private static final long DRAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private static final int LEAST_STEPS = 4;
+    private static final int MIN_STEPS = 4;
     private static final long WARMUP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LATENESS_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -89,7 +89,7 @@ public final class GeneratorCeiling {
         double rate = FIRST_RATE;
         double share = 1;
         // The lower steps also warm up what the higher ones need.
-        for (int step = 0; rate <= HIGHEST_RATE && (step < LEAST_STEPS || share > FAR_FROM_HELD); step++) {
+        for (int step = 0; rate <= HIGHEST_RATE && (step < MIN_STEPS || share > FAR_FROM_HELD); step++) {
             final double done = done(rate);
             most = Math.max(most, done);
             share = done / rate;

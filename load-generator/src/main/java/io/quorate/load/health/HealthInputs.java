@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Units.</b> Nanoseconds.
  *
  * @param offered operations of the measured load that were due
- * @param overdue those of them that were not sent in time, although the in-flight cap had room for them
+ * @param overdue those of them that were not sent in time, although the in-flight cap was not reached
  * @param lateness how late operations were sent that the cap did not hold back
  * @param response response times of all operations
  * @param health how the generator fared, null if nobody looked

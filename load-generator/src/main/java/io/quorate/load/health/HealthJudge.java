@@ -18,12 +18,12 @@ import org.HdrHistogram.Histogram;
 public final class HealthJudge {
 
     /** A load that lacks one operation in a thousand is not the load that was asked for. */
-    static final double LEAST_SENT_SHARE = 0.999;
+    static final double MIN_SENT_SHARE = 0.999;
 
     /** Starting later than this is too late if it happens to more than one operation in a hundred: arrivals then come in unplanned bursts. */
     static final long TOO_LATE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Below a millisecond lie the accuracy of timers and the interval at which stalls are looked for: not worth a word. */
+    /** Delays below a millisecond are not reported: timers and the stall meter are no more accurate than that. */
     static final long UNREMARKABLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** Lateness below this part of the response time changes a percentile by less than a tenth. */
@@ -39,13 +39,13 @@ public final class HealthJudge {
     static final double PAUSE_OF_RESPONSE = 0.5;
 
     /** Pauses that take less of the time than this meet fewer operations than there are beyond the 99.9th percentile. */
-    static final double LEAST_PAUSED_SHARE = 0.001;
+    static final double MIN_PAUSED_SHARE = 0.001;
 
     /** The kernel counts ticks, so that one or two in a hundred are noise; one moment in twenty is not. */
-    static final double MOST_STEAL = 0.05;
+    static final double MAX_STEAL = 0.05;
 
     /** Above this, operations start to wait for a processor, which the kernel also needs to send and receive. */
-    static final double MOST_OWN_CPU = 0.9;
+    static final double MAX_OWN_CPU = 0.9;
 
     private static final double P99 = 99;
     private static final double P999 = 99.9;
@@ -90,8 +90,8 @@ public final class HealthJudge {
         final List<Histogram> measured =
                 responses.stream().filter(times -> times.getTotalCount() > 0).toList();
         if (measured.isEmpty()
-                || isAbove(health.stealShare(), MOST_STEAL)
-                || isAbove(health.ownCpuShare(), MOST_OWN_CPU)) {
+                || isAbove(health.stealShare(), MAX_STEAL)
+                || isAbove(health.ownCpuShare(), MAX_OWN_CPU)) {
             return OptionalInt.empty();
         }
         // Mostly these are the same operations, so the sum errs on the safe side. Hiccups include the collector's
@@ -113,17 +113,17 @@ public final class HealthJudge {
     }
 
     private static void unsent(final HealthInputs in, final List<Finding> findings) {
-        if (in.overdue() > (1 - LEAST_SENT_SHARE) * in.offered()) {
+        if (in.overdue() > (1 - MIN_SENT_SHARE) * in.offered()) {
             add(
                     findings,
                     Finding.Severity.INVALID,
-                    "%,d of %,d operations were not sent by the end of the load, although the in-flight cap had room"
+                    "%,d of %,d operations were not sent by the end of the load, although the in-flight cap was not reached"
                             + " (%.2f%% were sent; at least %.1f%% are needed): lower the rate, or run quorate doctor to see"
                             + " what this machine can do",
                     in.overdue(),
                     in.offered(),
                     PERCENT * (in.offered() - in.overdue()) / in.offered(),
-                    PERCENT * LEAST_SENT_SHARE);
+                    PERCENT * MIN_SENT_SHARE);
         }
     }
 
@@ -134,7 +134,7 @@ public final class HealthJudge {
             add(
                     findings,
                     Finding.Severity.INVALID,
-                    "1%% of the operations started more than %s ms late, although the in-flight cap had room (limit"
+                    "1%% of the operations started more than %s ms late, although the in-flight cap was not reached (limit"
                             + " %s ms): lower the rate, or give the generator its own processors",
                     Times.ms(lateNs),
                     Times.ms(TOO_LATE_NS));
@@ -171,7 +171,7 @@ public final class HealthJudge {
         final long responseNs = response.getValueAtPercentile(P999);
         if (longestNs > UNREMARKABLE_NS
                 && longestNs > PAUSE_OF_RESPONSE * responseNs
-                && health.gcPausedNs() > LEAST_PAUSED_SHARE * health.elapsedNs()) {
+                && health.gcPausedNs() > MIN_PAUSED_SHARE * health.elapsedNs()) {
             add(
                     findings,
                     Finding.Severity.SUSPECT,
@@ -182,28 +182,28 @@ public final class HealthJudge {
                     PERCENT * health.gcPausedNs() / health.elapsedNs(),
                     PERCENT * PAUSE_OF_RESPONSE,
                     Times.ms(responseNs),
-                    PERCENT * LEAST_PAUSED_SHARE);
+                    PERCENT * MIN_PAUSED_SHARE);
         }
     }
 
     private static void processors(final HealthSummary health, final List<Finding> findings) {
-        if (isAbove(health.stealShare(), MOST_STEAL)) {
+        if (isAbove(health.stealShare(), MAX_STEAL)) {
             add(
                     findings,
                     Finding.Severity.SUSPECT,
                     "the hypervisor withheld %.1f%% of this machine's processor time (limit %.0f%%): use a machine"
                             + " that does not share its processors",
                     PERCENT * health.stealShare().getAsDouble(),
-                    PERCENT * MOST_STEAL);
+                    PERCENT * MAX_STEAL);
         }
-        if (isAbove(health.ownCpuShare(), MOST_OWN_CPU)) {
+        if (isAbove(health.ownCpuShare(), MAX_OWN_CPU)) {
             add(
                     findings,
                     Finding.Severity.SUSPECT,
                     "the load generator's process used %.0f%% of its processors (limit %.0f%%): lower the rate, or"
                             + " use more processors",
                     PERCENT * health.ownCpuShare().getAsDouble(),
-                    PERCENT * MOST_OWN_CPU);
+                    PERCENT * MAX_OWN_CPU);
         }
     }
 

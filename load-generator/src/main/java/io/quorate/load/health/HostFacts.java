@@ -26,7 +26,7 @@ public final class HostFacts {
     private static final Pattern CPU_MAX = Pattern.compile("(\\d+) (\\d+)");
     private static final Path CGROUPS = Path.of("sys/fs/cgroup");
 
-    /** Version 1 says "none" by the highest number of pages there can be. */
+    /** cgroup v1 reports "no limit" as a value above this. */
     private static final long NO_LIMIT = 1L << 62;
 
     private final Path root;
@@ -178,7 +178,7 @@ public final class HostFacts {
         try {
             return Files.readString(file);
         } catch (final IOException e) {
-            // Not told here.
+            // This system does not provide the file.
             return null;
         }
     }

@@ -16,8 +16,8 @@ import java.util.zip.ZipOutputStream;
 /** Sends a run folder through a connection, as a ZIP stream. Who receives takes nothing but plain files of a limited size. */
 final class FolderStream {
     private static final int DEPTH = 2;
-    private static final int MOST_FILES = 10_000;
-    private static final long MOST_BYTES = 4L << 30;
+    private static final int MAX_FILES = 10_000;
+    private static final long MAX_BYTES = 4L << 30;
     private static final int CHUNK_BYTES = 1 << 16;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)?");
 
@@ -44,10 +44,10 @@ final class FolderStream {
             public void close() {}
         });
         final byte[] chunk = new byte[CHUNK_BYTES];
-        long leftBytes = MOST_BYTES;
+        long leftBytes = MAX_BYTES;
         int files = 0;
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-            if (!NAME.matcher(entry.getName()).matches() || ++files > MOST_FILES) {
+            if (!NAME.matcher(entry.getName()).matches() || ++files > MAX_FILES) {
                 throw new IOException("a run folder has no file " + entry.getName());
             }
             final Path file = folder.resolve(entry.getName());
@@ -56,7 +56,7 @@ final class FolderStream {
                 for (int length = zip.read(chunk); length >= 0; length = zip.read(chunk)) {
                     leftBytes -= length;
                     if (leftBytes < 0) {
-                        throw new IOException("a run folder has at most " + MOST_BYTES + " bytes");
+                        throw new IOException("a run folder has at most " + MAX_BYTES + " bytes");
                     }
                     out.write(chunk, 0, length);
                 }

@@ -27,7 +27,7 @@ public interface Meeting extends AutoCloseable {
      * @param shards how many there are
      * @param seed the seed of this generator, which counts if it is the first
      * @param version version of this program, the same for all
-     * @param patience how long to wait for the others at each step
+     * @param timeout how long to wait for the others at each step
      * @return this generator's place
      * @throws IOException if somebody does not come, or does not fit
      * @throws InterruptedException if the thread is interrupted
@@ -38,12 +38,12 @@ public interface Meeting extends AutoCloseable {
             final int shards,
             final long seed,
             final String version,
-            final Duration patience)
+            final Duration timeout)
             throws IOException, InterruptedException {
-        final Greeting greeting = new Greeting(System.getenv().getOrDefault(TOKEN, ""), version, shard, shards);
+        final Handshake handshake = new Handshake(System.getenv().getOrDefault(TOKEN, ""), version, shard, shards);
         return shard == 1
-                ? MeetingHost.open(address, greeting, seed, patience)
-                : MeetingGuest.join(address, greeting, patience);
+                ? MeetingHost.open(address, handshake, seed, timeout)
+                : MeetingGuest.join(address, handshake, timeout);
     }
 
     /** {@return the seed of all} */

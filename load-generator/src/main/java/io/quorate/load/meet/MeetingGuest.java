@@ -24,20 +24,20 @@ final class MeetingGuest implements Meeting {
     private final DataOutputStream out;
     private final long seed;
 
-    private MeetingGuest(final HostPort host, final Socket socket, final Greeting greeting, final int patienceMs)
+    private MeetingGuest(final HostPort host, final Socket socket, final Handshake handshake, final int timeoutMs)
             throws IOException {
         this.host = host;
         this.socket = socket;
-        socket.setSoTimeout(patienceMs);
+        socket.setSoTimeout(timeoutMs);
         socket.setKeepAlive(true);
         in = new DataInputStream(socket.getInputStream());
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-        greeting.write(out);
+        handshake.write(out);
         seed = answer().readLong();
     }
 
     /** Dials until the host is there: generators start in any order. */
-    static MeetingGuest join(final HostPort host, final Greeting greeting, final Duration patience)
+    static MeetingGuest join(final HostPort host, final Handshake handshake, final Duration timeout)
             throws IOException, InterruptedException {
         final long startNs = System.nanoTime();
         while (true) {
@@ -46,14 +46,14 @@ final class MeetingGuest implements Meeting {
                 socket.connect(new InetSocketAddress(host.host(), host.port()), DIAL_MS);
             } catch (final IOException e) {
                 socket.close();
-                if (System.nanoTime() - startNs > patience.toNanos()) {
+                if (System.nanoTime() - startNs > timeout.toNanos()) {
                     throw new IOException("shard 1 does not listen at " + host + ": " + e.getMessage(), e);
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
                 continue;
             }
             try {
-                return new MeetingGuest(host, socket, greeting, (int) Math.min(Integer.MAX_VALUE, patience.toMillis()));
+                return new MeetingGuest(host, socket, handshake, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
             } catch (final IOException e) {
                 socket.close();
                 throw new IOException("shard 1 at " + host + " refused this shard: " + e.getMessage(), e);

@@ -26,28 +26,28 @@ import org.slf4j.LoggerFactory;
 /** The first generator, which the others come to. */
 final class MeetingHost implements Meeting {
     private static final Logger LOG = LoggerFactory.getLogger(MeetingHost.class);
-    private static final int GREETING_MS = 5_000;
+    private static final int HANDSHAKE_TIMEOUT_MS = 5_000;
 
-    /** Long enough for the word to reach everybody. */
+    /** The delay before the start, long enough for every generator to learn the start time. */
     private static final Duration NOTICE = Duration.ofSeconds(3);
 
     private final ServerSocket server;
     private final long seed;
-    private final int patienceMs;
+    private final int timeoutMs;
     private final Map<Integer, Guest> guests = new TreeMap<>();
 
-    private MeetingHost(final ServerSocket server, final long seed, final int patienceMs) {
+    private MeetingHost(final ServerSocket server, final long seed, final int timeoutMs) {
         this.server = server;
         this.seed = seed;
-        this.patienceMs = patienceMs;
+        this.timeoutMs = timeoutMs;
     }
 
-    static MeetingHost open(final HostPort address, final Greeting own, final long seed, final Duration patience)
+    static MeetingHost open(final HostPort address, final Handshake own, final long seed, final Duration timeout)
             throws IOException, InterruptedException {
         final InetSocketAddress place =
-                OwnAddress.await(address, InetAddress::getAllByName, System.nanoTime() + patience.toNanos());
+                OwnAddress.await(address, InetAddress::getAllByName, System.nanoTime() + timeout.toNanos());
         final ServerSocket server = new ServerSocket();
-        final MeetingHost host = new MeetingHost(server, seed, (int) Math.min(Integer.MAX_VALUE, patience.toMillis()));
+        final MeetingHost host = new MeetingHost(server, seed, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
         boolean ok = false;
         try {
             server.setReuseAddress(true);
@@ -69,8 +69,8 @@ final class MeetingHost implements Meeting {
         }
     }
 
-    private void admit(final Greeting own) throws IOException {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs);
+    private void admit(final Handshake own) throws IOException {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (guests.size() < own.shards() - 1) {
             final long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
             if (leftMs <= 0) {
@@ -87,24 +87,24 @@ final class MeetingHost implements Meeting {
         }
     }
 
-    private void admit(final Greeting own, final Socket socket) throws IOException {
-        socket.setSoTimeout(GREETING_MS);
+    private void admit(final Handshake own, final Socket socket) throws IOException {
+        socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
         final Guest guest = new Guest(socket);
-        final Greeting greeting = Greeting.read(guest.in);
-        final String objection = guests.containsKey(greeting.shard())
-                ? "shard " + greeting.shard() + " is here already"
-                : own.objection(greeting);
+        final Handshake handshake = Handshake.read(guest.in);
+        final String objection = guests.containsKey(handshake.shard())
+                ? "shard " + handshake.shard() + " is here already"
+                : own.objection(handshake);
         guest.out.writeUTF(objection);
         if (!objection.isEmpty()) {
             throw new IOException(objection);
         }
         guest.out.writeLong(seed);
-        socket.setSoTimeout(patienceMs);
+        socket.setSoTimeout(timeoutMs);
         socket.setKeepAlive(true);
-        guests.put(greeting.shard(), guest);
+        guests.put(handshake.shard(), guest);
     }
 
-    private String missing(final Greeting own) {
+    private String missing(final Handshake own) {
         final List<String> missing = new ArrayList<>();
         for (int shard = 2; shard <= own.shards(); shard++) {
             if (!guests.containsKey(shard)) {
@@ -150,8 +150,8 @@ final class MeetingHost implements Meeting {
             final Path folder = collected.resolve("shard-" + shard);
             try {
                 FolderStream.read(guest.in, folder);
-                // What a ZIP has behind its last file. A connection that is closed with something unread takes the
-                // answer along.
+                // Read the ZIP's trailer. Closing a socket with unread data resets the connection, which could lose our
+                // answer.
                 guest.in.transferTo(OutputStream.nullOutputStream());
                 guest.out.writeUTF("");
                 folders.add(folder);

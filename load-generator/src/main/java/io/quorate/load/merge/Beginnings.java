@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Beginnings {
 
     /** One interval of the recordings: smaller differences are not visible. */
-    private static final Duration MOST_APART = Duration.ofSeconds(1);
+    private static final Duration MAX_APART = Duration.ofSeconds(1);
 
     private Beginnings() {}
 
@@ -21,13 +21,13 @@ final class Beginnings {
         Instant first = Instant.MAX;
         Instant last = Instant.MIN;
         for (final Shard shard : shards) {
-            // That it is a time has been seen when the shard's timeline was read.
+            // Cannot fail: the start time was validated when the shard's timeline was read.
             final Instant began = Instant.parse(Members.text(shard.json(), "startedAt"));
             first = began.isBefore(first) ? began : first;
             last = began.isAfter(last) ? began : last;
         }
         final Duration apart = Duration.between(first, last);
-        return apart.compareTo(MOST_APART) <= 0
+        return apart.compareTo(MAX_APART) <= 0
                 ? null
                 : String.format(
                         Locale.ROOT,

@@ -99,7 +99,7 @@ public final class Merge {
             requireShards(runs, shards);
             requireComplete(shards, missing);
         }
-        // First, since it refuses a shard whose beginning is no time.
+        // First, because it also validates the start time of each shard.
         final MergedTimeline timeline = MergedTimeline.of(runs);
         final List<Objective> objectives =
                 MergedObjectives.of(Members.object(runs.get(0).json(), CONFIG));

@@ -87,7 +87,7 @@ final class MergedTimeline {
         }
     }
 
-    /** One follows the other, also where shards began apart: from the first second in which one measured to the last, all is load. */
+    /** The phase of the merged run. Even if shards started apart, its load lasts from the first to the last second in which any shard measured. */
     private LoadProgress.Phase phase(final long second) {
         if (second < firstAfterWarmup) {
             return LoadProgress.Phase.WARMUP;

@@ -25,7 +25,7 @@ record Shard(String label, int number, int of, String folder, JsonObject json) {
     private static final String FOLDER = "folder";
     private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,5})/([1-9][0-9]{0,5})");
 
-    /** Those that a run has: one, or if it was merged, those that it was merged from. */
+    /** The shards of a run: the run itself or, for a merged run, its parts. */
     static List<Shard> of(final RecordedRun run) {
         final List<Shard> shards = new ArrayList<>();
         for (final JsonElement merged : Members.array(run.json(), LIST)) {

@@ -150,7 +150,7 @@ record TargetUrl(
         try {
             return decoded(text);
         } catch (final IllegalArgumentException e) {
-            // The cause would show a part of it.
+            // No cause: its message could reveal a part of the password.
             throw new IllegalArgumentException("user or password cannot be decoded: " + ENCODE);
         }
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Outages {
 
-    /** Later failures are all part of the last one. */
-    static final int MOST = 1_000;
+    /** The limit of recorded outages. Later failures extend the last outage. */
+    static final int MAX_OUTAGES = 1_000;
 
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int QUIET_SUCCESSES = 20;
@@ -26,7 +26,7 @@ final class Outages {
     /** Takes a failure, and how many operations have succeeded so far. */
     synchronized void failed(final boolean isRead, final long sentNs, final long endedNs, final long successes) {
         final boolean isFirst = reads.isEmpty();
-        if (isFirst || (isOver(sentNs, successes) && reads.size() < MOST)) {
+        if (isFirst || (isOver(sentNs, successes) && reads.size() < MAX_OUTAGES)) {
             reads.add(new Tally());
             writes.add(new Tally());
         }

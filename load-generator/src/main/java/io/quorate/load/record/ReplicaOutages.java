@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaOutages {
 
-    /** Most that are kept one by one; a node whose connection comes and goes all the time is counted on. */
-    static final int MOST_KEPT = 1_000;
+    /** The limit of outages that are kept individually. Further outages of a flapping node are only counted. */
+    static final int MAX_KEPT = 1_000;
 
     private final List<ReplicaOutage> ended = new ArrayList<>();
     private boolean heardOf;
@@ -43,7 +43,7 @@ final class ReplicaOutages {
                 final ReplicaOutage outage = outage(nowNs, true);
                 count++;
                 endedNs += outage.durationNs();
-                if (ended.size() < MOST_KEPT) {
+                if (ended.size() < MAX_KEPT) {
                     ended.add(outage);
                 }
             }

@@ -62,14 +62,15 @@ public final class ReplicaRecorder implements Recorded {
      */
     public void startMeasuring(final long lateNs) {
         final long endedNs = clock.nanoTime() - lateNs;
-        // All is recorded from the start, and forgotten here. A flag on the hot path would make the JVM discard its
+        // All is recorded from the start, and discarded here. A flag on the hot path would make the JVM discard its
         // optimised code now, when the flag changes.
-        replicas.values().forEach(Replica::forget);
+        replicas.values().forEach(Replica::discard);
         quorum.discardInterval();
         straggler.discardInterval();
         startNs = endedNs;
         measuring = true;
-        // Last, so that a node which is first seen at this moment is told here or by who sees it.
+        // After the flag is set, so that a node that is added concurrently starts measuring either here or in the
+        // thread that adds it.
         replicas.values().forEach(replica -> replica.outages.startMeasuring(endedNs));
     }
 
@@ -206,7 +207,7 @@ public final class ReplicaRecorder implements Recorded {
     public ReplicaSummary summary(final ReplicaTraffic traffic) {
         if (!measuring) {
             // The load has ended in its warm-up.
-            replicas.values().forEach(Replica::forget);
+            replicas.values().forEach(Replica::discard);
         }
         final long nowNs = clock.nanoTime();
         final List<ReplicaSummary.Node> nodes = byName().stream()
@@ -282,7 +283,7 @@ public final class ReplicaRecorder implements Recorded {
                     request -> "node." + nameInTags + ".st." + ReplicaRequestType.values()[request].label());
         }
 
-        void forget() {
+        void discard() {
             service.discardInterval();
             for (final LongAdder count : List.of(lateReplies, repairs, slowestInQuorum, last)) {
                 count.sumThenReset();

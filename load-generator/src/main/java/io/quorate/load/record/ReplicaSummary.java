@@ -30,7 +30,7 @@ public record ReplicaSummary(
      * @param repairs read repairs that it was sent, as it was behind
      * @param slowestInQuorum successful operations that its reply decided: of the quorum it was the slowest
      * @param last operations whose very last reply was its, of those of which every send was answered
-     * @param outages when it was not connected; the first {@value ReplicaOutages#MOST_KEPT}, and the one that is not over
+     * @param outages when it was not connected; the first {@value ReplicaOutages#MAX_KEPT}, and the one that is not over
      * @param outageCount how often it was not connected
      * @param downNs how long it was not connected, in all
      */

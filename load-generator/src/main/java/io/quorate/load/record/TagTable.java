@@ -16,7 +16,8 @@ final class TagTable {
 
     TagTable(final String prefix) {
         this.prefix = prefix;
-        // Otherwise the first measured operation would wait for that, on a path that the JVM has not compiled.
+        // Create these recorders now. Otherwise the first measured operation would do it, in code that the JVM has not
+        // compiled.
         for (final OperationType type : OperationType.values()) {
             create(index(type, Outcome.OK), type, Outcome.OK);
         }

@@ -47,7 +47,7 @@ final class TaggedRecorder {
         return interval;
     }
 
-    /** Forgets the running interval. */
+    /** Discards the running interval. */
     void discardInterval() {
         for (int bucket = nextUsed(0); bucket < counts.length; bucket = nextUsed(bucket + 1)) {
             COUNT.setVolatile(counts, bucket, 0L);

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Any, as long as nobody changes what {@link #json} gives. <b>Units.</b> Nanoseconds in histograms.
  *
- * <p><b>Errors.</b> {@link IOException} whose message names the folder and says what to do, also if a file is not the one that the run wrote. A run that was killed is readable up to its last whole
- * line, and {@link #isComplete} says that it is not complete.
+ * <p><b>Errors.</b> {@link IOException} whose message names the folder and says what to do. It is also thrown if a file
+ * is not the one that the run wrote. A run that was killed is readable up to its last whole line, and
+ * {@link #isComplete} says that it is not complete.
  */
 public final class RecordedRun {
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventLog {
 
     static final String DROPPED = "events-dropped";
-    static final int MOST_WAITING = 10_000;
+    static final int MAX_WAITING = 10_000;
     private static final int MS_DIGITS = 3;
 
     private final NanoClock clock;
@@ -66,7 +66,7 @@ public final class EventLog {
      * @param detail more, for people
      */
     public void event(final String kind, final @Nullable String node, final @Nullable String detail) {
-        if (waitingCount.incrementAndGet() > MOST_WAITING) {
+        if (waitingCount.incrementAndGet() > MAX_WAITING) {
             waitingCount.decrementAndGet();
             dropped.incrementAndGet();
         } else {
@@ -84,7 +84,7 @@ public final class EventLog {
     void flush() {
         final int lost = dropped.getAndSet(0);
         if (lost > 0) {
-            event(elapsedNs(), DROPPED, lost + " events came while " + MOST_WAITING + " waited to be written");
+            event(elapsedNs(), DROPPED, lost + " events came while " + MAX_WAITING + " waited to be written");
         }
         final List<Event> events = new ArrayList<>();
         Event next = waiting.poll();

@@ -34,7 +34,7 @@ public final class Progress {
         JSON
     }
 
-    /** Starts the line of a terminal anew. */
+    /** Starts the line of a terminal again. */
     public static final String REDRAW = "\r\033[K";
 
     private static final long WARMUP_LINE_GAP_NS = TimeUnit.SECONDS.toNanos(10);

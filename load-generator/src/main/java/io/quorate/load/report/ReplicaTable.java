@@ -23,7 +23,7 @@ import org.HdrHistogram.Histogram;
 public final class ReplicaTable {
 
     private static final int WIDTH = 150;
-    private static final int MOST_OUTAGES = 3;
+    private static final int MAX_OUTAGES = 3;
     private static final double MEDIAN = 50;
     private static final double HIGH = 99;
     private static final double NS_PER_S = 1e9;
@@ -102,16 +102,16 @@ public final class ReplicaTable {
     private static String down(final ReplicaSummary.Node node) {
         final List<ReplicaOutage> outages = node.outages();
         final String shown = outages.stream()
-                .limit(MOST_OUTAGES)
+                .limit(MAX_OUTAGES)
                 .map(ReplicaTable::outage)
                 .collect(Collectors.joining(", ", "down ", ""));
-        return node.outageCount() <= MOST_OUTAGES
+        return node.outageCount() <= MAX_OUTAGES
                 ? shown
                 : String.format(
                         Locale.ROOT,
                         "%s and %,d times more, %s in all",
                         shown,
-                        node.outageCount() - MOST_OUTAGES,
+                        node.outageCount() - MAX_OUTAGES,
                         seconds(node.downNs()) + "s");
     }
 

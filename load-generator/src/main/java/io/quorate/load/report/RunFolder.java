@@ -46,7 +46,7 @@ public final class RunFolder implements AutoCloseable {
     private static final List<String> RESULTS = List.of(JSON, "search.json", "sweep.json");
 
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
-    private static final int MOST_RUNS_IN_A_SECOND = 1_000;
+    private static final int MAX_RUNS_IN_A_SECOND = 1_000;
     private static final int HGRM_TICKS_PER_HALF = 5;
     private static final double NS_PER_MS = 1e6;
 
@@ -93,13 +93,13 @@ public final class RunFolder implements AutoCloseable {
     public static RunFolder createNamedBy(final Path parent, final LocalDateTime now) throws IOException {
         Files.createDirectories(parent);
         final String name = NAME.format(now);
-        for (int i = 1; i <= MOST_RUNS_IN_A_SECOND; i++) {
+        for (int i = 1; i <= MAX_RUNS_IN_A_SECOND; i++) {
             final Path path = parent.resolve(i == 1 ? name : name + "-" + i);
             if (isCreated(path)) {
                 return writable(path, true);
             }
         }
-        throw new IOException("folders " + name + " to " + name + "-" + MOST_RUNS_IN_A_SECOND + " exist already");
+        throw new IOException("folders " + name + " to " + name + "-" + MAX_RUNS_IN_A_SECOND + " exist already");
     }
 
     /** False if it exists: another run was started in the same second. */
@@ -202,7 +202,7 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /**
-     * Writes {@code run.json}, whole or not at all, also when a version of it exists.
+     * Writes {@code run.json}, whole or not at all, and replaces any earlier version.
      *
      * @param json all of it
      * @throws IOException if it cannot be written

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Threads.</b> One; {@link #events} may be given to others.
  *
- * <p><b>Errors.</b> A file that cannot be written while the run goes on stops neither the run nor the other files: see {@link #problems}; {@link #close}
+ * <p><b>Errors.</b> A file that cannot be written during the run stops neither the run nor the other files: see {@link #problems}; {@link #close}
  * tells of it.
  */
 public final class RunReport implements AutoCloseable {
@@ -238,7 +238,7 @@ public final class RunReport implements AutoCloseable {
             eventFile.close();
             collectFaults();
             for (final String name : List.of(RunFolder.LOG, TimelineLog.FILE, EVENTS)) {
-                // A file that was deleted takes all that is written, and keeps nothing.
+                // Writes to an open file succeed even after it was deleted, so check that it still exists.
                 faults.attempt(name, () -> folder.checkExists(name));
             }
         }

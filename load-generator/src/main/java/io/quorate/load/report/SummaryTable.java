@@ -117,7 +117,7 @@ final class SummaryTable {
         rows.add(row("", "service", "", "", operation.service(), operation.shortestUnfinishedNs()));
     }
 
-    /** A time is a lower bound if it is as long as the shortest of those that had not ended, which may have become any longer one. */
+    /** Formats a row. A time is marked as a lower bound if it reaches that of the shortest unfinished operation, whose real time is unknown. */
     private static List<String> row(
             final String name,
             final String kind,

@@ -34,7 +34,7 @@ public final class TimelineLog implements AutoCloseable {
     }
 
     /**
-     * Takes the times of one tag in the interval that is going on.
+     * Takes the times of one tag in the current interval.
      *
      * @param interval the times; they carry their tag
      */

@@ -14,10 +14,10 @@ import java.util.Arrays;
  */
 final class EffectiveSize {
 
-    private static final int FIRST_ROOM = 64;
+    private static final int INITIAL_CAPACITY = 64;
 
-    private long[] misses = new long[FIRST_ROOM];
-    private long[] totals = new long[FIRST_ROOM];
+    private long[] misses = new long[INITIAL_CAPACITY];
+    private long[] totals = new long[INITIAL_CAPACITY];
     private int batches;
     private long allMisses;
     private long allTotals;

@@ -27,7 +27,7 @@ public record Probe(
     public enum Kind {
         /** To find about where the limit is. */
         PROBE,
-        /** To be sure of it. */
+        /** To confirm that limit. */
         CONFIRM,
         /** To see what one rate does. */
         SWEEP

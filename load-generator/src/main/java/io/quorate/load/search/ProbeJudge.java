@@ -27,10 +27,10 @@ final class ProbeJudge implements EarlyStop {
             .mapToDouble(degrees -> StudentT.twoSided(CONFIDENCE, degrees))
             .toArray();
 
-    private static final int LEAST_BATCHES_TO_FAIL = 3;
-    private static final int LEAST_BATCHES_TO_PASS = 5;
-    private static final double MOST_QUEUED_S = 2;
-    private static final double LEAST_QUEUED = 10;
+    private static final int MIN_BATCHES_TO_FAIL = 3;
+    private static final int MIN_BATCHES_TO_PASS = 5;
+    private static final double MAX_QUEUED_S = 2;
+    private static final double MIN_QUEUED = 10;
     private static final double GROWTH = 2;
     private static final int UNREMARKABLE_BACKLOG = 5;
     private static final double NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -40,8 +40,8 @@ final class ProbeJudge implements EarlyStop {
     private final long[] lastMisses;
     private final long[] lastTotals;
     private final List<Long> backlogs = new ArrayList<>();
-    private final int leastToPass;
-    private final double mostBacklog;
+    private final int minToPass;
+    private final double maxBacklog;
     private Probe.Early early = Probe.Early.NO;
     private boolean passedEarly;
 
@@ -56,15 +56,14 @@ final class ProbeJudge implements EarlyStop {
         this.objectives = objectives;
         this.lastMisses = new long[objectives.size()];
         this.lastTotals = new long[objectives.size()];
-        this.leastToPass =
-                mayPassEarly ? Math.max(LEAST_BATCHES_TO_PASS, (int) Math.ceil(seconds / 2)) : Integer.MAX_VALUE;
+        this.minToPass = mayPassEarly ? Math.max(MIN_BATCHES_TO_PASS, (int) Math.ceil(seconds / 2)) : Integer.MAX_VALUE;
         long longestNs = 0;
         for (final Objective objective : objectives) {
             sizes.add(new EffectiveSize());
             longestNs = Math.max(longestNs, objective.limitNs());
         }
         // Slow operations are in flight for long, which is not a queue.
-        this.mostBacklog = Math.max(LEAST_QUEUED, rate * (MOST_QUEUED_S + longestNs / NS_PER_SECOND));
+        this.maxBacklog = Math.max(MIN_QUEUED, rate * (MAX_QUEUED_S + longestNs / NS_PER_SECOND));
     }
 
     @Override
@@ -86,11 +85,11 @@ final class ProbeJudge implements EarlyStop {
                 allPass &= objective.judge(soFar).passed();
             }
         }
-        if (backlog > mostBacklog) {
+        if (backlog > maxBacklog) {
             early = Probe.Early.QUEUE;
         } else if (anyFails) {
             early = Probe.Early.DECIDED;
-        } else if (allPass && backlogs.size() >= leastToPass && !backlogGrows()) {
+        } else if (allPass && backlogs.size() >= minToPass && !backlogGrows()) {
             early = Probe.Early.DECIDED;
             passedEarly = true;
         }
@@ -101,11 +100,11 @@ final class ProbeJudge implements EarlyStop {
         if (objective.allowedShare() == 0) {
             return size.misses() > 0;
         }
-        return size.batches() >= LEAST_BATCHES_TO_FAIL && interval(size).isAbove(objective.allowedShare());
+        return size.batches() >= MIN_BATCHES_TO_FAIL && interval(size).isAbove(objective.allowedShare());
     }
 
     private boolean isClearlyMet(final Objective objective, final EffectiveSize size) {
-        return size.batches() >= leastToPass && interval(size).isBelow(objective.allowedShare());
+        return size.batches() >= minToPass && interval(size).isBelow(objective.allowedShare());
     }
 
     private static WilsonInterval interval(final EffectiveSize size) {

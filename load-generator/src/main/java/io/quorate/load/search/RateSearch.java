@@ -45,7 +45,7 @@ public final class RateSearch {
     /**
      * Searches.
      *
-     * @return what was found, also when it ended before
+     * @return what was found, even if the search ended early
      * @throws InterruptedException if the thread is interrupted
      */
     public SearchResult run() throws InterruptedException {

@@ -29,8 +29,8 @@ public record SearchPlan(
         Duration confirm,
         double resolution) {
 
-    private static final double LEAST_RESOLUTION = 0.001;
-    private static final double MOST_RESOLUTION = 0.5;
+    private static final double MIN_RESOLUTION = 0.001;
+    private static final double MAX_RESOLUTION = 0.5;
 
     /**
      * Checks the ranges.
@@ -53,9 +53,9 @@ public record SearchPlan(
             throw new IllegalArgumentException(
                     "confirm runs=" + confirmRuns + " must be at least 1 to confirm anything: use 3");
         }
-        if (!(resolution >= LEAST_RESOLUTION && resolution <= MOST_RESOLUTION)) {
-            throw new IllegalArgumentException("resolution=" + resolution + " must be " + LEAST_RESOLUTION + " to "
-                    + MOST_RESOLUTION + ": use for example 0.05");
+        if (!(resolution >= MIN_RESOLUTION && resolution <= MAX_RESOLUTION)) {
+            throw new IllegalArgumentException("resolution=" + resolution + " must be " + MIN_RESOLUTION + " to "
+                    + MAX_RESOLUTION + ": use for example 0.05");
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Settling {
 
-    private static final int MOST_TRIES = 12;
+    private static final int MAX_TRIES = 12;
     private static final double TOLERANCE = 0.2;
 
     /** Differences below this are the scheduler's. */
@@ -38,11 +38,11 @@ final class Settling {
             known = true;
             return;
         }
-        final long mostNs = limitNs();
+        final long maxNs = limitNs();
         long medianNs = Long.MAX_VALUE;
-        for (int i = 0; i < MOST_TRIES; i++) {
+        for (int i = 0; i < MAX_TRIES; i++) {
             medianNs = prober.settle(rate, measure);
-            if (medianNs <= mostNs) {
+            if (medianNs <= maxNs) {
                 return;
             }
         }
@@ -54,7 +54,7 @@ final class Settling {
                         SearchText.rate(rate),
                         ResponseTimes.ms(baselineNs),
                         ResponseTimes.ms(medianNs),
-                        MOST_TRIES,
+                        MAX_TRIES,
                         measure.toSeconds()));
     }
 

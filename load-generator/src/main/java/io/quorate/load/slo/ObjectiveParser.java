@@ -22,7 +22,7 @@ final class ObjectiveParser {
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
     private static final int PERCENT_DIGITS = 2;
     private static final int US_DIGITS = 3;
-    private static final long MOST_NS = TimeUnit.HOURS.toNanos(24);
+    private static final long MAX_NS = TimeUnit.HOURS.toNanos(24);
     private static final String EXAMPLE =
             "; use for example p99<10ms, max<1s, errors<0.1%, throughput>950 or get:p99<5ms";
 
@@ -146,7 +146,7 @@ final class ObjectiveParser {
             throw malformed("\"" + limit + "\" is not a time: use " + DurationText.ADVICE + ", for example 10ms");
         }
         final long ns = time.toNanos();
-        if (ns < 1 || ns > MOST_NS) {
+        if (ns < 1 || ns > MAX_NS) {
             throw malformed(limit + " must be from 1 ns to 24 hours");
         }
         return ns;

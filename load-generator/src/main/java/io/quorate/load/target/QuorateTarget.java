@@ -252,7 +252,7 @@ public final class QuorateTarget implements Target, ReplicaView {
                 completion.onDone(Outcomes.of(error), error.getMessage());
                 return;
             }
-            // Puts of this client that overlap are an order of its own making.
+            // Only another writer's version hides a put. Losing to a concurrent put of this client is normal.
             final boolean isHidden = !isGet && view.superseded() && view.previousWriterId() != view.writerId();
             completion.onVersion(view.timestamp(), view.writerId(), isHidden);
             if (isGet && view.exists()) {

@@ -47,7 +47,7 @@ public final class SimulatedServer extends LocalTarget {
     private final PriorityQueue<Worker> workers;
     private long arrived;
 
-    /** Of the thread that tells ends. */
+    /** Used only by the thread that completes operations. */
     private final Map<ByteBuffer, Value> values = new HashMap<>();
 
     private volatile @Nullable Thread thread;
@@ -103,7 +103,7 @@ public final class SimulatedServer extends LocalTarget {
         }
     }
 
-    /** Tells the ends that are due. Only if the server has not been connected. */
+    /** Completes the operations that are due. Call it only on a server that is not connected, and so has no thread that does it. */
     public void endDue() {
         while (true) {
             final Request ended;
@@ -114,7 +114,7 @@ public final class SimulatedServer extends LocalTarget {
                 }
                 ended = underWay.remove();
             }
-            // Without the lock: whoever is told may begin the next operation.
+            // Outside the lock: the callback may begin the next operation.
             ended.end();
         }
     }
@@ -134,7 +134,7 @@ public final class SimulatedServer extends LocalTarget {
         return clock.nanoTime() - originNs;
     }
 
-    /** False if there is no room for it. */
+    /** False if the server has no capacity for it. */
     private boolean admit(final Request request) {
         final boolean isFirst;
         synchronized (lock) {
@@ -177,7 +177,7 @@ public final class SimulatedServer extends LocalTarget {
         private long freeNs;
     }
 
-    /** Bytes of a key; room that is used again. */
+    /** The value of a key, in a buffer that is reused. */
     private static final class Value {
 
         private ByteBuffer bytes = ByteBuffer.allocate(0);

@@ -25,8 +25,8 @@ public record SimulatedService(
     public static final String PREFIX = "sim:";
 
     private static final long MAX_SERVICE_S = 1_000_000_000;
-    private static final int MOST_SERVERS = 10_000;
-    private static final double MOST_SIGMA = 5;
+    private static final int MAX_SERVERS = 10_000;
+    private static final double MAX_SIGMA = 5;
     private static final int US_DIGITS = 3;
     private static final String EXAMPLE = "; use for example sim:servers=1,service=200us,dist=fixed";
 
@@ -42,14 +42,14 @@ public record SimulatedService(
 
     /** Checks the ranges. */
     public SimulatedService {
-        if (servers < 1 || servers > MOST_SERVERS) {
-            throw new IllegalArgumentException("servers=" + servers + " must be 1 to " + MOST_SERVERS);
+        if (servers < 1 || servers > MAX_SERVERS) {
+            throw new IllegalArgumentException("servers=" + servers + " must be 1 to " + MAX_SERVERS);
         }
         if (meanNs < 1) {
             throw new IllegalArgumentException("service=" + meanNs + "ns must be at least 1 ns");
         }
-        if (!(sigma > 0 && sigma <= MOST_SIGMA)) {
-            throw new IllegalArgumentException("sigma=" + sigma + " must be above 0 and at most " + MOST_SIGMA);
+        if (!(sigma > 0 && sigma <= MAX_SIGMA)) {
+            throw new IllegalArgumentException("sigma=" + sigma + " must be above 0 and at most " + MAX_SIGMA);
         }
         if (queue < 0) {
             throw new IllegalArgumentException("queue=" + queue + " must be at least 0");

@@ -15,7 +15,7 @@ final class Cells {
 
     private static final int FIRST_CELLS = 16;
     /** As many as a spreadsheet has. */
-    private static final int MOST_CELLS = 16_384;
+    private static final int MAX_CELLS = 16_384;
 
     private static final int LONGEST_SHOWN = 40;
     private static final int LONGEST_TEXT = 256;
@@ -39,8 +39,8 @@ final class Cells {
         count = 0;
         int at = from;
         for (int cell = 0; at < to; cell++, at++) {
-            if (cell == MOST_CELLS) {
-                throw new TraceException("it has more than " + MOST_CELLS + " columns");
+            if (cell == MAX_CELLS) {
+                throw new TraceException("it has more than " + MAX_CELLS + " columns");
             }
             if (cell == starts.length) {
                 starts = Arrays.copyOf(starts, 2 * cell);
@@ -96,7 +96,7 @@ final class Cells {
         at++;
         while (at < to && bytes[at] != separator) {
             if (!isBlank(bytes[at++])) {
-                throw new TraceException("column " + (cell + 1) + " goes on after its closing quote");
+                throw new TraceException("column " + (cell + 1) + " has text after its closing quote");
             }
         }
         return at;

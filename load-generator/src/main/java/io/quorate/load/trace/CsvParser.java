@@ -7,8 +7,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 /** Reads the lines of Twitter's, CacheLib's and plain CSV traces. */
 final class CsvParser implements LineParser {
 
-    private static final int MOST_VALUE_BYTES = 512 << 20;
-    private static final int MOST_REPEATS = 1_000_000;
+    private static final int MAX_VALUE_BYTES = 512 << 20;
+    private static final int MAX_REPEATS = 1_000_000;
     private static final Long2ObjectHashMap<Action> ACTIONS = new Long2ObjectHashMap<>();
 
     static {
@@ -74,7 +74,7 @@ final class CsvParser implements LineParser {
         return true;
     }
 
-    /** A spreadsheet's #N/A is none. */
+    /** A comment needs a space or the line's end after its #, so that a spreadsheet's #N/A is not taken for one. */
     private static boolean isComment(final ByteLines line) {
         return line.bytes()[line.start()] == '#'
                 && (line.start() + 1 == line.end() || line.bytes()[line.start() + 1] == ' ');
@@ -103,7 +103,7 @@ final class CsvParser implements LineParser {
         }
         usualCount = cells.count() - extra;
         into.timeNs = hasTimes() ? time(cell(columns.time(), extra)) : 0;
-        into.repeats = number(columns.repeats(), extra, "op_count", MOST_REPEATS, 1);
+        into.repeats = number(columns.repeats(), extra, "op_count", MAX_REPEATS, 1);
         into.action = action;
         if (action != null) {
             readKey(action, extra, into);
@@ -114,9 +114,9 @@ final class CsvParser implements LineParser {
         if (cells.isEmpty(columns.key())) {
             throw new TraceException("the key is missing");
         }
-        int size = number(columns.size(), extra, "size", MOST_VALUE_BYTES, TraceReader.UNKNOWN_SIZE);
+        int size = number(columns.size(), extra, "size", MAX_VALUE_BYTES, TraceReader.UNKNOWN_SIZE);
         if (size == 0 && action == Action.GET) {
-            // Caches record what a read has found. Other people write 0 for every read.
+            // In cache traces, size 0 means a miss. Plain CSV files may have 0 for every read.
             size = isPlain ? TraceReader.UNKNOWN_SIZE : TraceReader.MISS;
         }
         if (action == Action.PUT) {

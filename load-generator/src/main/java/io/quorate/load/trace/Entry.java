@@ -74,9 +74,9 @@ final class Entry {
         database[databaseLength - 1] = ':';
     }
 
-    /** Adds a key, with dots at its end if it is shorter than {@code leastLength}. */
-    void addKey(final byte[] bytes, final int from, final int to, final int leastLength, final int size) {
-        final int length = databaseLength + Math.max(to - from, leastLength);
+    /** Adds a key, with dots at its end if it is shorter than {@code minLength}. */
+    void addKey(final byte[] bytes, final int from, final int to, final int minLength, final int size) {
+        final int length = databaseLength + Math.max(to - from, minLength);
         if (to == from) {
             throw new TraceException("the key is empty");
         }

@@ -13,7 +13,7 @@ final class Formats {
     static final String FIX = "a trace is Twitter's or CacheLib's CSV, the output of redis-cli MONITOR, or a CSV file"
             + " with the columns time,op,key,size";
 
-    private static final int MOST_SHOWN = 20;
+    private static final int MAX_SHOWN = 20;
     private static final String SEPARATORS = ",;\t| ";
 
     /**
@@ -33,7 +33,7 @@ final class Formats {
         final boolean isComment = isComment(line);
         for (final byte separator : SEPARATORS.getBytes(StandardCharsets.US_ASCII)) {
             final Cells cells = split(line, separator);
-            // Too many sentences have the words "key" and "operation".
+            // A comment is never a space-separated header: ordinary sentences contain "key" and "operation" too.
             if (cells == null || (isComment && separator == ' ')) {
                 continue;
             }
@@ -89,7 +89,7 @@ final class Formats {
     private static void noteUnused(final Columns columns, final Cells header, final Consumer<String> notes) {
         final List<String> unused = IntStream.range(0, header.count())
                 .filter(column -> !columns.uses(column) && !header.isEmpty(column))
-                .limit(MOST_SHOWN)
+                .limit(MAX_SHOWN)
                 .mapToObj(header::shown)
                 .toList();
         if (columns.format().equals(Columns.PLAIN) && !unused.isEmpty()) {

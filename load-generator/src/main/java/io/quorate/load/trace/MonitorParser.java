@@ -17,10 +17,10 @@ final class MonitorParser implements LineParser {
     private static final Pattern START = Pattern.compile("\\+?[0-9]+\\.[0-9]+ \\[[0-9]+ .*", Pattern.DOTALL);
     private static final int LONGEST_START = 64;
     private static final int FIRST_ARGUMENTS = 8;
-    private static final int MOST_ARGUMENTS = 100_000;
+    private static final int MAX_ARGUMENTS = 100_000;
     private static final int DECIMAL = 10;
     private static final int HEX = 16;
-    private static final int MOST_DIGITS = 15;
+    private static final int MAX_DIGITS = 15;
     private static final long EX = Entry.code("ex");
     private static final long PX = Entry.code("px");
     private static final long EXAT = Entry.code("exat");
@@ -41,11 +41,11 @@ final class MonitorParser implements LineParser {
         PSETEX(Action.PUT, 3);
 
         private final Action action;
-        private final int leastArguments;
+        private final int minArguments;
 
-        Command(final Action action, final int leastArguments) {
+        Command(final Action action, final int minArguments) {
             this.action = action;
-            this.leastArguments = leastArguments;
+            this.minArguments = minArguments;
         }
     }
 
@@ -110,16 +110,14 @@ final class MonitorParser implements LineParser {
         into.begin(bytes, starts[0], ends[0]);
         into.timeNs = timeNs;
         final Command command = COMMANDS.get(into.nameCode());
-        if (command != null && count > command.leastArguments) {
-            if (count > MOST_ARGUMENTS + 1) {
-                throw new TraceException(
-                        command + " has " + (count - 1) + " arguments, and can have " + MOST_ARGUMENTS);
+        if (command != null && count > command.minArguments) {
+            if (count > MAX_ARGUMENTS + 1) {
+                throw new TraceException(command + " has " + (count - 1) + " arguments, and can have " + MAX_ARGUMENTS);
             }
             readDatabase(find('[', from, to) + 1, to, into);
             read(command, into);
         } else if (command != null) {
-            throw new TraceException(
-                    command + " has " + (count - 1) + " arguments, and needs " + command.leastArguments);
+            throw new TraceException(command + " has " + (count - 1) + " arguments, and needs " + command.minArguments);
         }
         return true;
     }
@@ -158,7 +156,7 @@ final class MonitorParser implements LineParser {
     private void read(final Command command, final Entry into) {
         final boolean isPut = command.action == Action.PUT;
         final int lastKey = isPut && command != Command.MSET ? 1 : count - 1;
-        final int toValue = command.leastArguments - 1;
+        final int toValue = command.minArguments - 1;
         for (int key = 1; key <= lastKey; key += isPut ? 2 : 1) {
             if (starts[key] == ends[key] || key + toValue >= count) {
                 // An empty key, which only Redis takes, or an MSET that Redis has refused.
@@ -198,7 +196,7 @@ final class MonitorParser implements LineParser {
     private long digits(final int from, final int to) {
         long number = 0;
         for (int at = from; at < to; at++) {
-            if (!Character.isDigit(bytes[at]) || at - from == MOST_DIGITS) {
+            if (!Character.isDigit(bytes[at]) || at - from == MAX_DIGITS) {
                 return -1;
             }
             number = number * DECIMAL + (bytes[at] - '0');
@@ -236,7 +234,7 @@ final class MonitorParser implements LineParser {
         if (at == to) {
             throw new TraceException("a quote is not closed");
         }
-        if (count > MOST_ARGUMENTS) {
+        if (count > MAX_ARGUMENTS) {
             // Only counted: a command that is not replayed may have any number.
             count++;
             return at;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperationCounts {
 
     /** More than Redis has commands. Further names without a counterpart are counted together. */
-    private static final int MOST_NAMES = 500;
+    private static final int MAX_NAMES = 500;
 
     private static final long OTHERS = 0;
 
@@ -43,9 +43,10 @@ public final class OperationCounts {
         final long code = entry.action == null ? ~entry.nameCode() : entry.nameCode();
         Counter counter = counters.get(code);
         if (counter == null) {
-            final boolean hasRoom = entry.action != null || counters.size() < MOST_NAMES;
+            final boolean hasCapacity = entry.action != null || counters.size() < MAX_NAMES;
             counter = counters.computeIfAbsent(
-                    hasRoom ? code : OTHERS, unused -> new Counter(hasRoom ? entry.name() : "others", entry.action));
+                    hasCapacity ? code : OTHERS,
+                    unused -> new Counter(hasCapacity ? entry.name() : "others", entry.action));
         }
         counter.count += operations;
     }

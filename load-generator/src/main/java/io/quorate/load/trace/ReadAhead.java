@@ -18,7 +18,7 @@ final class ReadAhead implements AutoCloseable {
 
     private static final int BLOCKS = 16;
     private static final int BLOCK_BYTES = 1 << 17;
-    private static final long PATIENCE_S = 60;
+    private static final long TIMEOUT_S = 60;
 
     private final BlockingQueue<ByteBuffer> free = new ArrayBlockingQueue<>(BLOCKS);
     /** An empty block is the last. */
@@ -90,9 +90,9 @@ final class ReadAhead implements AutoCloseable {
 
     private ByteBuffer next() throws IOException {
         try {
-            final ByteBuffer block = filled.poll(PATIENCE_S, TimeUnit.SECONDS);
+            final ByteBuffer block = filled.poll(TIMEOUT_S, TimeUnit.SECONDS);
             if (block == null) {
-                throw new IOException("the disk has not answered for " + PATIENCE_S + " s");
+                throw new IOException("the disk has not answered for " + TIMEOUT_S + " s");
             }
             return block;
         } catch (final InterruptedException e) {

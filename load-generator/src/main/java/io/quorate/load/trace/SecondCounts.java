@@ -9,7 +9,7 @@ import java.util.Arrays;
 final class SecondCounts {
 
     /** 48 days. */
-    private static final int MOST_SECONDS = 1 << 22;
+    private static final int MAX_SECONDS = 1 << 22;
 
     private int[] counts = new int[1];
     private boolean isWhole = true;
@@ -19,7 +19,7 @@ final class SecondCounts {
             return;
         }
         final long second = timeNs / TimeText.SECOND_NS;
-        if (second * TimeText.SECOND_NS != timeNs || second >= MOST_SECONDS) {
+        if (second * TimeText.SECOND_NS != timeNs || second >= MAX_SECONDS) {
             isWhole = false;
             return;
         }
@@ -29,7 +29,7 @@ final class SecondCounts {
         counts[(int) second] += counts[(int) second] < Integer.MAX_VALUE ? 1 : 0;
     }
 
-    /** When an operation is replayed that has so many before it with the same time. */
+    /** The replay time of an operation; {@code before} counts the earlier operations with the same timestamp. */
     long spread(final long timeNs, final long before) {
         if (!isWhole) {
             return timeNs;

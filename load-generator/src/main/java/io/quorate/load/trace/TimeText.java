@@ -26,7 +26,7 @@ final class TimeText {
 
     private static final int DECIMAL = 10;
     private static final int THOUSAND = 1_000;
-    /** As seconds since 1970 it is in the year 5138, and as milliseconds in 1973. */
+    /** A timestamp this large must be in a finer unit: as seconds since 1970 it is in the year 5138, as milliseconds in 1973. */
     private static final long FIRST_OF_FINER_UNIT = 100_000_000_000L;
 
     private static final int DATE_CHARS = "2000-01-01T".length();

@@ -248,7 +248,7 @@ public final class Trace {
     }
 
     /** {@return the most keys of one operation} */
-    public int mostKeysAtOnce() {
+    public int maxKeysAtOnce() {
         return Math.max(1, multiGetKeys.max());
     }
 

@@ -18,12 +18,12 @@ public final class TraceKeys {
     private static final int HEAP_BYTES_PER_KEY = 200;
 
     private static final int FIRST_SLOTS = 1 << 10;
-    private static final int MOST_KEYS = 1 << 27;
+    private static final int MAX_KEYS = 1 << 27;
     private static final int ONLY_MISSED = 0;
     private static final int READ_FIRST = 1;
     private static final int WRITTEN_FIRST = 2;
 
-    private final int mostKeys;
+    private final int maxKeys;
     private long[] hashes = new long[FIRST_SLOTS];
     /** How a key was first used; after {@link #number}, its index. */
     private int[] values = new int[FIRST_SLOTS];
@@ -33,7 +33,7 @@ public final class TraceKeys {
     private int zeros;
 
     TraceKeys(final long heapBytes) {
-        this.mostKeys = (int) Long.highestOneBit(Math.max(2, Math.min(MOST_KEYS, heapBytes / HEAP_BYTES_PER_KEY)));
+        this.maxKeys = (int) Long.highestOneBit(Math.max(2, Math.min(MAX_KEYS, heapBytes / HEAP_BYTES_PER_KEY)));
     }
 
     /** Notes an operation on a key; returns whether that may be the read which makes it need a first value. */
@@ -56,7 +56,7 @@ public final class TraceKeys {
             if (hashes[slot] != 0) {
                 return slot;
             }
-            if (count == mostKeys) {
+            if (count == maxKeys) {
                 zeros++;
                 rebuild(hashes.length);
             } else if (count == hashes.length / 2) {

@@ -24,7 +24,7 @@ public final class TraceReader implements AutoCloseable {
     public static final int MISS = -2;
 
     /** How many lines of titles and comments may stand above the first header or operation. */
-    private static final int MOST_TITLE_LINES = 100;
+    private static final int MAX_TITLE_LINES = 100;
 
     private static final Hasher64 HASHER = Hashing.komihash5_0();
 
@@ -156,7 +156,7 @@ public final class TraceReader implements AutoCloseable {
     private LineParser recognise() {
         long firstOdd = 0;
         long unknownHeader = 0;
-        while (lines.number() < MOST_TITLE_LINES && nextLine()) {
+        while (lines.number() < MAX_TITLE_LINES && nextLine()) {
             final Formats.Found found;
             try {
                 found = Formats.of(lines, notes);

@@ -13,7 +13,7 @@ import java.util.List;
 final class Speeds {
 
     /** The speed of fewer operations is mostly chance. */
-    private static final int FEWEST_OPERATIONS = 20;
+    private static final int MIN_OPERATIONS = 20;
 
     private final boolean isClosed;
     private final List<Double> speeds = new ArrayList<>();
@@ -23,7 +23,7 @@ final class Speeds {
     }
 
     void add(final Pace pace, final long intervalNs) {
-        if (pace.succeeded() >= FEWEST_OPERATIONS) {
+        if (pace.succeeded() >= MIN_OPERATIONS) {
             speeds.add(isClosed ? pace.succeeded() / (double) intervalNs : 1.0 / Math.max(1, pace.medianServiceNs()));
         }
     }

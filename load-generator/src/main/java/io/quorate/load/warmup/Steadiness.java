@@ -17,7 +17,7 @@ final class Steadiness {
 
     private static final int SECONDS = 2;
 
-    private static final double MOST_GAIN = 1.1;
+    private static final double MAX_GAIN = 1.1;
 
     private record Reading(long elapsedNs, long compilingNs) {}
 
@@ -40,7 +40,7 @@ final class Steadiness {
         }
         final Reading from = readings.remove();
         return operations >= neededOperations
-                && compilingNs - from.compilingNs() <= WarmthWatch.MOST_COMPILING * (elapsedNs - from.elapsedNs())
-                && speeds.recentGain(SECONDS) <= MOST_GAIN;
+                && compilingNs - from.compilingNs() <= WarmthWatch.MAX_COMPILING * (elapsedNs - from.elapsedNs())
+                && speeds.recentGain(SECONDS) <= MAX_GAIN;
     }
 }

@@ -66,7 +66,7 @@ public final class Warming {
                 load.warmupNs(0).durationNs(limitNs - FIRST_PART_NS).build());
         final double reachable =
                 plan.schedule().ratePerSecond() * plan.totalNs() / TimeUnit.SECONDS.toNanos(1) / plan.shards();
-        // Where they would take more than half of the limit, waiting for them only costs time.
+        // Require no minimum number of operations if they would take more than half of the time limit at this rate.
         this.neededOperations = plan.closed() || reachable < 2 * Steadiness.OPERATIONS ? 0 : Steadiness.OPERATIONS;
     }
 

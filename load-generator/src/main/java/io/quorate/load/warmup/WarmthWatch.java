@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WarmthWatch {
 
-    static final double MOST_COMPILING = 0.1;
-    private static final double MOST_GAIN = 1.3;
+    static final double MAX_COMPILING = 0.1;
+    private static final double MAX_GAIN = 1.3;
     private static final long SHORTEST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final double PERCENT = 100;
 
@@ -73,20 +73,20 @@ public final class WarmthWatch {
                 isMeasuring && measuredNs > 0 ? (compilingNs.getAsLong() - compiledBeforeNs) / (double) measuredNs : 0;
         final double gain = speeds.overallGain();
         final List<String> signs = new ArrayList<>();
-        if (compiling > MOST_COMPILING) {
+        if (compiling > MAX_COMPILING) {
             signs.add(String.format(
                     Locale.ROOT,
                     "JIT compilers used %.0f%% of a processor (limit %.0f%%)",
                     PERCENT * compiling,
-                    PERCENT * MOST_COMPILING));
+                    PERCENT * MAX_COMPILING));
         }
-        if (gain > MOST_GAIN) {
+        if (gain > MAX_GAIN) {
             signs.add(String.format(
                     Locale.ROOT,
                     "%s was %.2f times as fast in the last third as in the first (limit %.1f)",
                     plan.closed() ? "the loop" : "the median operation",
                     gain,
-                    MOST_GAIN));
+                    MAX_GAIN));
         }
         return new Warmth(warmed, compiling, gain, signs);
     }

@@ -44,7 +44,7 @@ final class DrawnOperations implements Operations {
         workload.plan(index, into);
         for (int i = 0; i < into.parts(); i++) {
             if (Workload.owner(into.part(i).keyIndex(), shards) != shard) {
-                // Only its owner knows what was written to it.
+                // Only the shard that owns a key knows its writes, and can check a read of it.
                 into.part(i).leaveUnchecked();
             }
         }

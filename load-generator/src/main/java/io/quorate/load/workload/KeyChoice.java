@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code hotspot:KEYS/OPERATIONS}: for 20/80, the first 20% of the keys get 80% of the operations, and the others the rest; within
  *       both, each key is as likely as any other.
  *   <li>{@code exp:OPERATIONS/KEYS}: for 95/14, the probability falls exponentially from the first key to the last, so steeply that the
- *       first 14% of the keys get 95% of the operations: exactly, also where the tail would go on beyond the last key.
+ *       first 14% of the keys get 95% of the operations: exactly, also where the tail would continue beyond the last key.
  *   <li>{@code seq}: one key after the other, and then from the start again.
  *   <li>{@code trace:FILE}: one key index per line, from 0 on, and then from the start again.
  * </ul>

@@ -6,7 +6,7 @@ package io.quorate.load.workload;
  * <p><b>Threads.</b> Any, pure functions. <b>Allocation.</b> None.
  *
  * <p>A Feistel network over the least number of bits that hold the size, applied again while the result is not below the size, which takes
- * less than two goes on average (Black, Rogaway: Ciphers with arbitrary finite domains, CT-RSA 2002).
+ * fewer than two passes on average (Black, Rogaway: Ciphers with arbitrary finite domains, CT-RSA 2002).
  */
 final class KeyPermutation {
 

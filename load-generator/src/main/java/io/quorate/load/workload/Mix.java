@@ -20,7 +20,7 @@ public final class Mix {
     private static final String MGET_OF = "mget:";
     private static final int USUAL_MGET_KEYS = 10;
     /** As many as etcd takes in one transaction. */
-    private static final int MOST_MGET_KEYS = 128;
+    private static final int MAX_MGET_KEYS = 128;
 
     private final OperationType[] types;
     private final int[] upTo;
@@ -73,7 +73,7 @@ public final class Mix {
             }
             if (label.startsWith(MGET_OF)) {
                 mgetKeys = new SpecText("mix", text, "write for example mget:25=10")
-                        .whole("the number of keys of mget", label.substring(MGET_OF.length()), 1, MOST_MGET_KEYS);
+                        .whole("the number of keys of mget", label.substring(MGET_OF.length()), 1, MAX_MGET_KEYS);
             }
             final int weight = weight(text, label, part.substring(equals + 1).strip());
             if (type == null) {
@@ -149,7 +149,7 @@ public final class Mix {
     }
 
     /** {@return the most keys that one operation has} */
-    public int mostKeysAtOnce() {
+    public int maxKeysAtOnce() {
         return includes(OperationType.MGET) ? mgetKeys : 1;
     }
 

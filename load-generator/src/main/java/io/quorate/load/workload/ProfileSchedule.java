@@ -29,7 +29,7 @@ record ProfileSchedule(ArrivalProcess process, long seed, RateProfile profile) i
     }
 
     @Override
-    public long mostArrivals(final long untilNs) {
-        return profile.mostArrivals(untilNs);
+    public long maxArrivals(final long untilNs) {
+        return profile.maxArrivals(untilNs);
     }
 }

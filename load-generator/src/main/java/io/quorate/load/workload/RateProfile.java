@@ -22,7 +22,7 @@ public final class RateProfile {
 
     private static final int SMALL_COUNT = 100;
 
-    /** Those that end. */
+    /** The steps with a finite duration. */
     private final List<Step> steps;
 
     private final double lastRate;
@@ -75,8 +75,8 @@ public final class RateProfile {
                 return count * NS_PER_SECOND / fromRate;
             }
             final double slope = (toRate - fromRate) / (durationNs / NS_PER_SECOND);
-            // Of the two forms of the root, the one that subtracts nothing for a rising rate. The step has no more
-            // arrivals than make this 0.
+            // This form of the quadratic formula avoids cancellation for a rising rate. Within the step, only rounding
+            // can make the discriminant negative.
             final double squared = Math.max(0, fromRate * fromRate + 2 * slope * count);
             return 2 * count * NS_PER_SECOND / (fromRate + Math.sqrt(squared));
         }
@@ -118,7 +118,7 @@ public final class RateProfile {
     /**
      * One step after the other.
      *
-     * @param steps at least one; the rate at the end of the last one goes on, and must be more than 0
+     * @param steps at least one; the rate at the end of the last one continues, and must be more than 0
      */
     public static RateProfile steps(final List<Step> steps) {
         if (steps.isEmpty()) {
@@ -135,8 +135,8 @@ public final class RateProfile {
     /**
      * Reads a profile.
      *
-     * @param text steps of rate and duration, for example {@code 1k:10s,2k:10s}; {@code 0-2k:10s} is a straight line; the last step goes
-     *     on, and needs no duration if it is constant
+     * @param text steps of rate and duration, for example {@code 1k:10s,2k:10s}; {@code 0-2k:10s} is a straight line;
+     *     the last step continues, and needs no duration if it is constant
      * @throws IllegalArgumentException if it is malformed; the message names what is wrong and what would be right
      */
     public static RateProfile parseSteps(final String text) {
@@ -229,12 +229,12 @@ public final class RateProfile {
     }
 
     /**
-     * Returns a safe upper bound for the number of arrivals, whatever the process, to reserve room for all of them.
+     * Returns a safe upper bound for the number of arrivals, whatever the process, to reserve space for all of them.
      *
      * @param untilNs from the start to this time, at least 0
      * @return a number of arrivals not much above the mean
      */
-    public long mostArrivals(final long untilNs) {
+    public long maxArrivals(final long untilNs) {
         final double mean = meanArrivals(untilNs);
         return (long) (mean + DEVIATIONS * Math.sqrt(mean)) + SMALL_COUNT;
     }

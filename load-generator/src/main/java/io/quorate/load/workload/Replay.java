@@ -82,7 +82,7 @@ public record Replay(Trace trace, double speed, ValueSizes otherSizes, boolean i
     Mix mix() {
         final Map<OperationType, Long> counts = new EnumMap<>(OperationType.class);
         trace.counts().byAction().forEach((action, count) -> counts.put(type(action), count));
-        return Mix.ofCounts(counts, trace.mostKeysAtOnce());
+        return Mix.ofCounts(counts, trace.maxKeysAtOnce());
     }
 
     static OperationType type(final Action action) {

@@ -35,8 +35,8 @@ final class ReplayedFirstValues implements FirstValues {
         this.shard = shard;
         this.shards = shards;
         this.operationsLeft = keys.oneIn() == 1 && keys.sampledReadFirst() == 0 ? 0 : trace.operations();
-        final long mostBits = Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP * Byte.SIZE);
-        this.filterBits = keys.oneIn() == 1 ? 1 : (int) Math.min(mostBits, 1 + keys.all() * FILTER_BITS_PER_KEY);
+        final long maxBits = Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP * Byte.SIZE);
+        this.filterBits = keys.oneIn() == 1 ? 1 : (int) Math.min(maxBits, 1 + keys.all() * FILTER_BITS_PER_KEY);
         this.filter = new BitSet(filterBits);
         this.reader = trace.read();
     }

@@ -38,7 +38,7 @@ public interface Schedule {
      * @param untilNs time from the start
      * @return count
      */
-    long mostArrivals(long untilNs);
+    long maxArrivals(long untilNs);
 
     /**
      * Independent arrivals at a constant mean rate.

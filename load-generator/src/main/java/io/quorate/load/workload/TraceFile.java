@@ -18,13 +18,13 @@ import java.util.List;
 final class TraceFile {
     static final String FIX = "write one key index per line, from 0 to the number of keys, exclusive";
 
-    private static final int MOST_KEYS = 100_000_000;
-    private static final int MOST_MEBIBYTES = 2_048;
+    private static final int MAX_KEYS = 100_000_000;
+    private static final int MAX_MEBIBYTES = 2_048;
     private static final int LONGEST_LINE = 4_096;
     private static final int LONGEST_SHOWN = 40;
     private static final int PARTS_OF_HEAP = 3;
 
-    /** Keys are kept in blocks, because one array would need twice its room while it grows. */
+    /** Keys are kept in blocks, because one array would need twice its memory while it grows. */
     private static final int BLOCK_KEYS = 1 << 12;
 
     private final SpecText spec;
@@ -52,8 +52,8 @@ final class TraceFile {
             throw spec.wrong(String.valueOf(e.getMessage()));
         }
         final TraceFile trace = new TraceFile(spec);
-        try (Lines lines = Lines.open(path, LONGEST_LINE, MOST_MEBIBYTES)) {
-            trace.read(lines, Math.min(MOST_KEYS, heapBytes / PARTS_OF_HEAP / Integer.BYTES));
+        try (Lines lines = Lines.open(path, LONGEST_LINE, MAX_MEBIBYTES)) {
+            trace.read(lines, Math.min(MAX_KEYS, heapBytes / PARTS_OF_HEAP / Integer.BYTES));
         } catch (final NoSuchFileException e) {
             throw spec.wrong("there is no such file");
         } catch (final AccessDeniedException e) {
@@ -64,11 +64,11 @@ final class TraceFile {
         return trace;
     }
 
-    private void read(final Lines lines, final long mostKeys) throws IOException {
+    private void read(final Lines lines, final long maxKeys) throws IOException {
         for (String line = lines.next(); line != null; line = lines.next()) {
             final int key = TraceLine.key(line);
             if (key >= 0) {
-                if (count == mostKeys) {
+                if (count == maxKeys) {
                     throw tooMany();
                 }
                 add(key, lines.number());
@@ -83,7 +83,7 @@ final class TraceFile {
     }
 
     private IllegalArgumentException tooMany() {
-        final String fix = count == MOST_KEYS
+        final String fix = count == MAX_KEYS
                 ? "shorten it"
                 : "that fills a third of the Java heap, so shorten it, or raise -Xmx in QUORATE_JAVA_OPTS";
         return new SpecText(spec.option(), spec.text(), fix).wrong("the file has more than " + count + " keys");

@@ -12,7 +12,7 @@ import java.util.List;
  *   <li>{@code uniform:A-B}: each length from A to B, both inclusive, is as likely as any other.
  *   <li>{@code lognormal:MEDIAN,P99}: half of the values are longer than the median, one in a hundred is longer than P99. What would be
  *       longer than 1 MiB, or than the longest permitted value, has exactly that length; {@code lognormal:MEDIAN,P99,MAX} sets another
- *       limit. Every operation in flight has room for the longest value.
+ *       limit. Every operation in flight has a buffer for the longest value.
  *   <li>{@code list:SIZE*WEIGHT,...}: these lengths, in proportion to their weights.
  * </ul>
  *

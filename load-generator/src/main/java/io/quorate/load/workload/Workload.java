@@ -31,7 +31,7 @@ public final class Workload {
     /** As long as the other prefix. Most targets have one key space for counters and values. */
     private static final byte[] COUNTER_PREFIX = "count".getBytes(StandardCharsets.US_ASCII);
 
-    private static final int MOST_KEY_DIGITS = 10;
+    private static final int MAX_KEY_DIGITS = 10;
     private static final int DECIMAL = 10;
     private static final long INSERT_SALT = 0x696E73657274L;
     private static final long LOAD_SALT = 0x6C6F6164L;
@@ -79,7 +79,7 @@ public final class Workload {
                 builder.valueSizes == null ? ValueSizes.fixed(Builder.DEFAULT_VALUE_BYTES) : builder.valueSizes;
         this.valueText = new ValueText(builder.seed, builder.compressible);
         this.keySize = builder.keySize;
-        this.mgetKeys = mix.mostKeysAtOnce();
+        this.mgetKeys = mix.maxKeysAtOnce();
         this.ttlMs = builder.ttlMs;
         this.replay = builder.replay;
         this.firstWriteId = 0;
@@ -129,12 +129,12 @@ public final class Workload {
         return new Builder();
     }
 
-    /** {@return a new object for {@link #plan} to fill, with room for the longest key and value} */
+    /** {@return a new object for {@link #plan} to fill, with space for the longest key and value} */
     public PlannedOperation newOperation() {
         return replay == null ? new PlannedOperation(keySize, valueSizes.max()) : newOutline();
     }
 
-    /** {@return a new object that only {@link #outline} can fill, without room for key and value} */
+    /** {@return a new object that only {@link #outline} can fill, without space for key and value} */
     public PlannedOperation newOutline() {
         return new PlannedOperation(0, 0);
     }
@@ -406,7 +406,7 @@ public final class Workload {
         private double compressible;
         private long ttlMs;
         private @Nullable Replay replay;
-        private int keySize = KEY_PREFIX.length + MOST_KEY_DIGITS;
+        private int keySize = KEY_PREFIX.length + MAX_KEY_DIGITS;
 
         private Builder() {}
 
@@ -554,7 +554,7 @@ public final class Workload {
                 throw new IllegalArgumentException("compressible=" + compressible + " must be 0 to 1");
             }
             final int digits = mix.hasInserts()
-                    ? MOST_KEY_DIGITS
+                    ? MAX_KEY_DIGITS
                     : Integer.toString(keyCount - 1).length();
             final int least = KEY_PREFIX.length + digits;
             if (replay == null && (keySize < least || keySize > MAX_KEY_SIZE)) {

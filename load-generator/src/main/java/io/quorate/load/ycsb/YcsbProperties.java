@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class YcsbProperties {
 
     private static final int LONGEST_LINE = 1 << 16;
-    private static final int MOST_MEBIBYTES = 1;
+    private static final int MAX_MEBIBYTES = 1;
     private static final int LONGEST_SHOWN = 60;
     private static final Pattern NUMBER =
             Pattern.compile("\\+?([0-9]{1,18}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})([eE]-?[0-9]{1,2})?");
@@ -32,7 +32,7 @@ final class YcsbProperties {
 
     static YcsbProperties read(final Path file) throws IOException {
         final YcsbProperties all = new YcsbProperties();
-        try (Lines lines = Lines.open(file, LONGEST_LINE, MOST_MEBIBYTES)) {
+        try (Lines lines = Lines.open(file, LONGEST_LINE, MAX_MEBIBYTES)) {
             final StringBuilder text = new StringBuilder();
             for (String line = lines.next(); line != null; line = lines.next()) {
                 // Text from web pages has blanks that the JDK does not know, and joined files have marks within them.

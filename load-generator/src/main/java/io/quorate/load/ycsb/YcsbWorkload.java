@@ -51,9 +51,9 @@ public final class YcsbWorkload {
     private static final int PERCENT = 100;
     private static final int WEIGHT_DIGITS = 6;
     private static final int PERCENT_DIGITS = 7;
-    private static final int MOST_KEYS = 100_000_000;
-    private static final int MOST_FIELDS = 1 << 20;
-    private static final int MOST_FIELD_BYTES = 1 << 26;
+    private static final int MAX_KEYS = 100_000_000;
+    private static final int MAX_FIELDS = 1 << 20;
+    private static final int MAX_FIELD_BYTES = 1 << 26;
     private static final int LONGEST_S = 86_400;
     private static final double THETA = 0.99;
     private static final double HALF = 0.5;
@@ -149,14 +149,14 @@ public final class YcsbWorkload {
                     "insertstart", "is not supported: keys begin at 0; share them out with --shard, and set --keys");
         }
         return unlessZero(
-                properties.whole(properties.has("insertcount") ? "insertcount" : "recordcount", 0, MOST_KEYS), "");
+                properties.whole(properties.has("insertcount") ? "insertcount" : "recordcount", 0, MAX_KEYS), "");
     }
 
     private String mix() {
         if (properties.number(SCANS, "0").signum() > 0) {
             throw properties.wrong(SCANS, "needs range scans, which no target has: set it to 0, or give --mix");
         }
-        // Forks add operations. Without them, the others would get their share.
+        // Forks of YCSB add operation types. Ignoring one would silently raise the shares of the others.
         for (final String name : properties.names()) {
             if (name.toLowerCase(Locale.ROOT).endsWith("proportion")
                     && !SOURCES.getOrDefault("mix", List.of()).contains(name)
@@ -244,7 +244,7 @@ public final class YcsbWorkload {
     }
 
     private long fields() {
-        return properties.whole("fieldcount", DECIMAL, MOST_FIELDS);
+        return properties.whole("fieldcount", DECIMAL, MAX_FIELDS);
     }
 
     /** Whether records vary in a way that no option describes. */
@@ -255,7 +255,7 @@ public final class YcsbWorkload {
 
     /** A record is one value. */
     private String valueSize() {
-        final long longest = properties.whole("fieldlength", PERCENT, MOST_FIELD_BYTES);
+        final long longest = properties.whole("fieldlength", PERCENT, MAX_FIELD_BYTES);
         final String lengths = properties.text(FIELD_LENGTHS, "constant");
         if (lengths.equals("constant")) {
             return Long.toString(fields() * longest);

@@ -387,7 +387,7 @@
 
   const MARKER_ROWS = 2;
 
-  /** Draws a vertical line for each event, with its name above if there is room. */
+  /** Draws a vertical line for each event, with its name above if there is space. */
   const drawMarkers = (u, markers, names) => {
     const ctx = u.ctx;
     const ratio = uPlot.pxRatio;

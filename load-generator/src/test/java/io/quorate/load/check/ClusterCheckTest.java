@@ -70,7 +70,7 @@ class ClusterCheckTest {
             final LyingTarget target = new LyingTarget(quorate);
             final RegisterCheck check = new RegisterCheck(
                     CheckSettings.of(CheckMode.ATOMIC, true, RUN, KEYS, VALUE_BYTES)
-                            .withRingEntries(CheckSettings.LEAST_RING_ENTRIES),
+                            .withRingEntries(CheckSettings.MIN_RING_ENTRIES),
                     ViolationSink.NONE,
                     System.nanoTime());
             assertNull(new Preload(workload, target, 8, 30 * SECOND_NS).run(key -> {}, () -> false));

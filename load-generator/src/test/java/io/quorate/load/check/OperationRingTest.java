@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class OperationRingTest {
 
-    private static final int SIZE = CheckSettings.LEAST_RING_ENTRIES;
+    private static final int SIZE = CheckSettings.MIN_RING_ENTRIES;
 
     private final OperationRing ring = new OperationRing(SIZE);
 

@@ -123,7 +123,7 @@ class ReadBackTest {
     @Test
     void shouldNotCallAPhantomWhatHasLeftTheRing() throws IOException {
         final Script script = new Script(CheckMode.REGULAR).preloaded().put(0, 1, 10, 20);
-        for (int i = 1; i < 3 * CheckSettings.LEAST_RING_ENTRIES; i++) {
+        for (int i = 1; i < 3 * CheckSettings.MIN_RING_ENTRIES; i++) {
             script.begin(i, OperationType.GET, 2, 100 + i);
         }
         final ReadBack back = saved(script);

@@ -283,7 +283,7 @@ class RegisterCheckTest {
     @Test
     void shouldNotJudgeValuesThatAreTooShortToTell() {
         final Script script = new Script(CheckSettings.of(CheckMode.ATOMIC, true, Script.RUN, Script.KEYS, 10)
-                        .withRingEntries(CheckSettings.LEAST_RING_ENTRIES))
+                        .withRingEntries(CheckSettings.MIN_RING_ENTRIES))
                 .preloaded();
         script.begin(1, OperationType.GET, 1, 10).found(1, 20, ByteBuffer.allocate(10), 10);
 
@@ -474,7 +474,7 @@ class RegisterCheckTest {
                         Script.RUN,
                         Script.KEYS,
                         Values.BYTES,
-                        CheckSettings.LEAST_RING_ENTRIES))
+                        CheckSettings.MIN_RING_ENTRIES))
                 .preloaded();
     }
 
@@ -531,20 +531,20 @@ class RegisterCheckTest {
                 .preloaded()
                 .put(1, 1, 10, 20)
                 .put(2, 1, 30, 40);
-        final int faults = Violations.MOST_KEPT + 500;
+        final int faults = Violations.MAX_KEPT + 500;
         for (int i = 0; i < faults; i++) {
             script.get(3 + i, 1, 50, 60, 1);
         }
 
         assertEquals(faults, script.check.summary().violationCount());
-        assertEquals(Violations.MOST_KEPT, script.kinds().size());
-        assertEquals(Violations.MOST_KEPT, script.check.violations().size());
+        assertEquals(Violations.MAX_KEPT, script.kinds().size());
+        assertEquals(Violations.MAX_KEPT, script.check.violations().size());
     }
 
     @Test
     void shouldStillFindStaleReadsByABoundWhenTheWriteHasLeftTheRing() {
         final Script script = new Script(CheckMode.REGULAR).preloaded().put(0, 1, 10, 20);
-        final int size = CheckSettings.LEAST_RING_ENTRIES;
+        final int size = CheckSettings.MIN_RING_ENTRIES;
         for (int i = 1; i <= size; i++) {
             script.begin(i, OperationType.GET, 2, i);
         }
@@ -565,7 +565,7 @@ class RegisterCheckTest {
                 .put(0, 1, 1, 2)
                 .begin(1, OperationType.PUT, 1, 3)
                 .end(1, Outcome.TIMEOUT, 4);
-        final int size = CheckSettings.LEAST_RING_ENTRIES;
+        final int size = CheckSettings.MIN_RING_ENTRIES;
         for (int i = 2; i <= size + 1; i++) {
             script.begin(i, OperationType.GET, 2, i);
         }

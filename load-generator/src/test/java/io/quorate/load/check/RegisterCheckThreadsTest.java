@@ -36,7 +36,7 @@ class RegisterCheckThreadsTest {
         // Small, so that entries change hands all the time.
         final RegisterCheck check = new RegisterCheck(
                 CheckSettings.of(CheckMode.ATOMIC, true, 1, KEYS, Values.BYTES)
-                        .withRingEntries(CheckSettings.LEAST_RING_ENTRIES),
+                        .withRingEntries(CheckSettings.MIN_RING_ENTRIES),
                 ViolationSink.NONE,
                 System.nanoTime());
         for (int key = 0; key < KEYS; key++) {

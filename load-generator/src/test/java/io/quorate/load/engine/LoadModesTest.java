@@ -274,14 +274,14 @@ class LoadModesTest {
         final SlotPool[] pool = new SlotPool[1];
         final Target target = TestTarget.of((completion, key) -> {
             completion.onDone(Outcome.OK, null);
-            hadRoom.add(pool[0].hasRoom());
+            hadRoom.add(pool[0].hasCapacity());
         });
         pool[0] = new SlotPool(plan, target, OperationCheck.NONE, recorder, () -> 0);
 
         new ClosedPacer(plan, 0, pool[0], () -> 0, 0).run();
 
         assertEquals(List.of(false), hadRoom, "the call may still read key and value");
-        assertTrue(pool[0].hasRoom());
+        assertTrue(pool[0].hasCapacity());
     }
 
     @Test

@@ -123,10 +123,10 @@ class MeetingTest {
 
     private Future<Meeting> join(
             final int shard, final int shards, final long seed, final String token, final Duration patience) {
-        final Greeting greeting = new Greeting(token, "1", shard, shards);
+        final Handshake handshake = new Handshake(token, "1", shard, shards);
         return threads.submit(() -> shard == 1
-                ? MeetingHost.open(address, greeting, seed, patience)
-                : MeetingGuest.join(address, greeting, patience));
+                ? MeetingHost.open(address, handshake, seed, patience)
+                : MeetingGuest.join(address, handshake, patience));
     }
 
     private static String causeOf(final Future<?> failing) {

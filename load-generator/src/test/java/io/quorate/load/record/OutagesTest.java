@@ -44,16 +44,16 @@ class OutagesTest {
 
     @Test
     void shouldCountEveryFailureWhenThereAreTooManyOutagesToKeep() {
-        for (int i = 0; i < 2 * Outages.MOST; i++) {
+        for (int i = 0; i < 2 * Outages.MAX_OUTAGES; i++) {
             outages.failed(false, START + 2L * i * S, START + 2L * i * S, 100L * i);
         }
 
         final List<Outage> found = outages.list(START, START, 0);
 
-        assertEquals(Outages.MOST, found.size());
+        assertEquals(Outages.MAX_OUTAGES, found.size());
         assertEquals(
-                2 * Outages.MOST,
+                2 * Outages.MAX_OUTAGES,
                 found.stream().mapToLong(each -> each.writes().count()).sum());
-        assertFalse(found.get(Outages.MOST - 1).isOver());
+        assertFalse(found.get(Outages.MAX_OUTAGES - 1).isOver());
     }
 }

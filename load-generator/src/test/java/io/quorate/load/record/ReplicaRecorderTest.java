@@ -213,7 +213,7 @@ class ReplicaRecorderTest {
     void shouldCountOutagesBeyondThoseThatItKeeps() {
         recorder.startMeasuring(0);
         recorder.seen(N1, true, null);
-        final int times = ReplicaOutages.MOST_KEPT + 7;
+        final int times = ReplicaOutages.MAX_KEPT + 7;
         for (int i = 0; i < times; i++) {
             recorder.disconnected(N1, null);
             clock.ns += 2;
@@ -223,7 +223,7 @@ class ReplicaRecorderTest {
         final ReplicaSummary.Node node =
                 recorder.summary(ReplicaTraffic.NONE).nodes().get(0);
 
-        assertEquals(ReplicaOutages.MOST_KEPT, node.outages().size());
+        assertEquals(ReplicaOutages.MAX_KEPT, node.outages().size());
         assertEquals(times, node.outageCount());
         assertEquals(2L * times, node.downNs());
     }

@@ -87,18 +87,18 @@ class EventLogTest {
 
     @Test
     void shouldCountWhatThereIsNoRoomFor() {
-        for (int i = 0; i < EventLog.MOST_WAITING + 3; i++) {
+        for (int i = 0; i < EventLog.MAX_WAITING + 3; i++) {
             log.event("flap", "n1", null);
         }
         log.flush();
         final List<String> lines = lines();
-        assertEquals(EventLog.MOST_WAITING + 1, lines.size());
+        assertEquals(EventLog.MAX_WAITING + 1, lines.size());
         final String last = lines.get(lines.size() - 1);
         assertTrue(last.contains(EventLog.DROPPED) && last.contains("3 events"), last);
 
         log.event("later", null, null);
         log.flush();
-        assertEquals(EventLog.MOST_WAITING + 2, lines().size(), "there is room again");
+        assertEquals(EventLog.MAX_WAITING + 2, lines().size(), "there is room again");
     }
 
     private List<String> lines() {

@@ -100,8 +100,8 @@ class RateProfileTest {
             while (arrivals.nextNs() < 10 * SECOND_NS) {
                 count++;
             }
-            assertTrue(count <= profile.mostArrivals(10 * SECOND_NS), "arrivals: " + count);
+            assertTrue(count <= profile.maxArrivals(10 * SECOND_NS), "arrivals: " + count);
         }
-        assertEquals(2_900, (double) profile.mostArrivals(10 * SECOND_NS), 800);
+        assertEquals(2_900, (double) profile.maxArrivals(10 * SECOND_NS), 800);
     }
 }

@@ -20,7 +20,7 @@ public enum Outcome {
     QUORUM_NOT_MET("quorum-not-met"),
     /** A get found a value that could not be confirmed. */
     UNCONFIRMED("unconfirmed"),
-    /** Client or servers had no room for it. */
+    /** Client or servers had no capacity for it. */
     OVERLOADED("overloaded"),
     /** The ring has too few members. */
     NO_NODES("no-nodes"),

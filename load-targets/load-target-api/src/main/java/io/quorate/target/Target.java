@@ -29,7 +29,7 @@ public interface Target extends AutoCloseable {
     /** {@return what it promises about reads, under its options} */
     Promise promise();
 
-    /** {@return which keys its servers may delete to make room; none by default} */
+    /** {@return which keys its servers may delete to free memory; none by default} */
     default Eviction eviction() {
         return Eviction.NONE;
     }

@@ -272,9 +272,9 @@ public final class NodeServer implements AutoCloseable {
         if (stopping) {
             return;
         }
-        // Probes hear of it first, while the node still answers what is under way.
+        // Fail the readiness probe first, while the node still answers requests in flight.
         stopping = true;
-        // With the flag set, no part would wait, and the JVM could exit before the last sync.
+        // Clear the interrupt flag. Otherwise no close would wait, and the JVM could exit before the last sync.
         final boolean wasInterrupted = Thread.interrupted();
         close(server, GrpcNodeServer::close);
         close(metrics, MetricsEndpoint.Running::close);

@@ -180,7 +180,7 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Turns atomic keys on for a cluster that an older release has founded, once all its members are upgraded. The
+     * Turns atomic keys on for a cluster that an older release has bootstrapped, once all its members are upgraded. The
      * cluster remembers it, so one start of one node is enough. A new cluster has them anyway. Default: false.
      *
      * @param value whether to turn them on; false turns nothing off

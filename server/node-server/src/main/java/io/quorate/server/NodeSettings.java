@@ -126,7 +126,7 @@ record NodeSettings(
         }
     }
 
-    /** Members must be able to tell each other from strangers. */
+    /** Members must be able to tell each other from untrusted clients. */
     void checkTlsForPeers(final GrpcNodeServerOptions options, final NodeConfig config) {
         final GrpcTls tls = options.tls();
         if (tls == null && peerCa != null) {

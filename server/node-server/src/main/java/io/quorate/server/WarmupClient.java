@@ -50,16 +50,16 @@ final class WarmupClient implements ReplicaListener {
     int send(final Transport transport, final NodeDescriptor node, final int requests) throws InterruptedException {
         final ReplicaConnection connection = transport.open(node, this);
         connection.connect();
-        boolean goesOn = dialled.await(leftNs(), TimeUnit.NANOSECONDS);
+        boolean continues = dialled.await(leftNs(), TimeUnit.NANOSECONDS);
         int sent = 0;
-        for (int burst = 0; goesOn && sent < requests; burst++) {
+        for (int burst = 0; continues && sent < requests; burst++) {
             final int size = BURSTS[burst % BURSTS.length];
-            for (int i = 0; i < size && goesOn; i++) {
-                goesOn = connection.send(sent, request(sent), deadlineNs) == ReplicaConnection.ACCEPTED;
+            for (int i = 0; i < size && continues; i++) {
+                continues = connection.send(sent, request(sent), deadlineNs) == ReplicaConnection.ACCEPTED;
                 sent++;
             }
             connection.flush();
-            goesOn = goesOn && ended.tryAcquire(size, leftNs(), TimeUnit.NANOSECONDS) && leftNs() > 0;
+            continues = continues && ended.tryAcquire(size, leftNs(), TimeUnit.NANOSECONDS) && leftNs() > 0;
         }
         return answered.get();
     }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Another one, with {@code .history}, holds the cluster's history.
  *
  * <p><b>Threads.</b> As {@link RingSource}; one more thread per watch. <b>Guarantee.</b> The file is replaced as a whole and synced, so that a
- * crash leaves either the old ring or the new one. File systems of a network may not keep the lock's promise.
+ * crash leaves either the old ring or the new one. The lock may not work on network file systems.
  */
 public final class FileRingSource implements RingSource {
 

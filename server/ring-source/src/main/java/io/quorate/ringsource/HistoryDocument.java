@@ -21,7 +21,8 @@ import java.util.UUID;
  * The text form of a cluster's history, in JSON. It is a document of its own beside the ring, because older releases refuse a ring with fields
  * that they do not know.
  *
- * <p><b>Threads.</b> Thread-safe; pure functions. <b>Guarantee.</b> Unknown fields are skipped. What a reader must understand raises the format.
+ * <p><b>Threads.</b> Thread-safe; pure functions. <b>Guarantee.</b> Unknown fields are skipped. A new field that
+ * readers must understand needs a new format version.
  */
 public final class HistoryDocument {
     private static final int FORMAT = 1;

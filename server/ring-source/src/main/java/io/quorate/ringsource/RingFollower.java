@@ -30,14 +30,14 @@ import org.slf4j.LoggerFactory;
  * Makes a node follow the ring of a source, and keeps the cluster's history there.
  *
  * <p><b>Threads.</b> {@link #awaitMembership} blocks; after {@link #follow}, a thread of its own does the work. <b>Guarantee.</b> The node takes over
- * a ring soon after it was published: on a hint of the source, and without one after about 30 s. While the source is away, the node serves the
+ * a ring soon after it was published: on a hint of the source, and without one after about 30 s. While the source is down, the node serves the
  * last ring.
  */
 public final class RingFollower implements HistorySource, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingFollower.class);
-    private static final long LEAST_PAUSE_MS = 24_000;
-    private static final long MOST_PAUSE_MS = 36_000;
+    private static final long MIN_PAUSE_MS = 24_000;
+    private static final long MAX_PAUSE_MS = 36_000;
     private static final long RETRY_MS = 1_000;
     private static final long STOP_MS = 5_000;
 
@@ -101,7 +101,7 @@ public final class RingFollower implements HistorySource, AutoCloseable {
             String obstacle;
             try {
                 final RingState ring = source.read();
-                obstacle = ring == null ? "there is no ring in " + source + " yet" : strangerTo(ring, config);
+                obstacle = ring == null ? "there is no ring in " + source + " yet" : whyNotMember(ring, config);
                 if (ring != null && obstacle == null) {
                     checkSettings(ring, config);
                     latest = source.readHistory();
@@ -122,7 +122,7 @@ public final class RingFollower implements HistorySource, AutoCloseable {
         }
     }
 
-    private @Nullable String strangerTo(final RingState ring, final NodeConfig config) {
+    private @Nullable String whyNotMember(final RingState ring, final NodeConfig config) {
         final boolean isMember = Stream.concat(ring.nodes().stream(), ring.former().stream())
                 .map(NodeDescriptor::name)
                 .anyMatch(config.selfName()::equals);
@@ -172,7 +172,7 @@ public final class RingFollower implements HistorySource, AutoCloseable {
         return source.historyLocation();
     }
 
-    /** Reads the history, and adds what it lacks. A node that may not write goes on: it is then as safe as one without a source. */
+    /** Reads the history, and adds what it lacks. A node that may not write continues: it is then as safe as one without a source. */
     private void updateHistory() throws IOException {
         final HistoryRecord more;
         final List<Runnable> served;
@@ -204,7 +204,7 @@ public final class RingFollower implements HistorySource, AutoCloseable {
     private void run(final StorageNode node) {
         try {
             while (!closed) {
-                await(update(node) ? ThreadLocalRandom.current().nextLong(LEAST_PAUSE_MS, MOST_PAUSE_MS) : RETRY_MS);
+                await(update(node) ? ThreadLocalRandom.current().nextLong(MIN_PAUSE_MS, MAX_PAUSE_MS) : RETRY_MS);
             }
         } catch (final InterruptedException e) {
             LOG.debug("{} is followed no more", source);

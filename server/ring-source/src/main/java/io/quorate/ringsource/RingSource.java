@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. {@link #read} and {@link #publish} wait for a disk or a network, but only for a limited time.
  *
  * <p><b>Guarantee.</b> {@link #read} returns the ring that was in force at some moment during the call. Of several callers that publish a
- * successor of the same ring, one succeeds. While a source is away, the ring cannot change, and the cluster works on.
+ * successor of the same ring, one succeeds. While a source is down, the ring cannot change, and the cluster keeps working.
  *
  * <p>Rings here have no {@linkplain RingState#selfName() own name}, and each member counts as active.
  */
@@ -21,7 +21,7 @@ public interface RingSource extends AutoCloseable {
      * Reads the ring in force.
      *
      * @return the ring, or null if the cluster has none yet
-     * @throws IOException if the source is away, or what it keeps is not a ring
+     * @throws IOException if the source is down, or what it keeps is not a ring
      */
     @Nullable
     RingState read() throws IOException;
@@ -31,15 +31,16 @@ public interface RingSource extends AutoCloseable {
      *
      * @param next the successor
      * @return true if it is in force now; false if another ring is, and nothing was changed
-     * @throws IOException if the source is away; the successor may be in force all the same, which {@link #read} tells
+     * @throws IOException if the source is down; the successor may be in force all the same, which {@link #read} tells
      */
     boolean publish(RingState next) throws IOException;
 
     /**
-     * Reads what the source remembers of the cluster's history. A source that keeps none cannot stop empty disks from founding the cluster again.
+     * Reads what the source remembers of the cluster's history. A source that keeps none cannot stop empty disks from
+     * bootstrapping the cluster again.
      *
      * @return the record; {@link HistoryRecord#EMPTY} if there is none
-     * @throws IOException if the source is away, or what it keeps is not a history
+     * @throws IOException if the source is down, or what it keeps is not a history
      */
     default HistoryRecord readHistory() throws IOException {
         return HistoryRecord.EMPTY;
@@ -50,16 +51,16 @@ public interface RingSource extends AutoCloseable {
      *
      * @param more what to add
      * @return the record in force afterwards
-     * @throws IOException if the source is away, or may not be written
+     * @throws IOException if the source is down, or may not be written
      */
     default HistoryRecord rememberHistory(final HistoryRecord more) throws IOException {
         return HistoryRecord.EMPTY;
     }
 
     /**
-     * Deletes the history, so that a new cluster can be founded here.
+     * Deletes the history, so that a new cluster can be bootstrapped here.
      *
-     * @throws IOException if the source is away, or may not be written
+     * @throws IOException if the source is down, or may not be written
      */
     default void forgetHistory() throws IOException {
         // It keeps none.

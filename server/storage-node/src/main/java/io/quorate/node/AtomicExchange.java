@@ -102,7 +102,7 @@ final class AtomicExchange implements ReplySink {
     }
 
     private void readTwin() {
-        // Otherwise the processor may read the twin before other threads can see the store.
+        // The write must be visible to other threads before the key's other record (state or promise) is read.
         VarHandle.fullFence();
         if (kind == ReplicaRequest.PREPARE) {
             read(ReplicaRequest.READ, AtomicNames.stateOf(key));
@@ -124,7 +124,7 @@ final class AtomicExchange implements ReplySink {
     }
 
     private void finish() {
-        // Again: the promise that stands against this ballot may have been purged meanwhile.
+        // Check the age again: a promise that outranks this ballot may have been purged meanwhile.
         if (kind != ReplicaRequest.READ_PAIR && grace.isTooOldForBallot(timestamp)) {
             answerTooOld();
         } else {
@@ -132,7 +132,7 @@ final class AtomicExchange implements ReplySink {
         }
     }
 
-    /** The age limit stands in for all promises that have been purged, so it is told as one. */
+    /** Rejects a ballot that is too old. The age limit stands in for all purged promises, so the reply looks like a higher promise. */
     private void answerTooOld() {
         answer.clear();
         answer.setHeld(ReplicaReply.STORED, grace.youngTimestampAbove(timestamp), -1);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param writeQuorum the smallest W that an operator has declared; 0 if none has
  * @param purgedUpTo no tombstone with a higher timestamp has been purged, compared unsigned; 0 if none has
  * @param lossAcceptedMs when a store last got its vote without all its data, in milliseconds since 1970; 0 if none has
- * @param allowsAtomicKeys whether an operator has turned atomic keys on; a cluster that was founded with its ID needs none
+ * @param allowsAtomicKeys whether an operator has turned atomic keys on; a cluster that was bootstrapped with its ID needs none
  */
 public record ClusterHistory(
         UUID id, Origin origin, int writeQuorum, long purgedUpTo, long lossAcceptedMs, boolean allowsAtomicKeys) {
@@ -30,9 +30,9 @@ public record ClusterHistory(
     public enum Origin {
         /** The ID is only a proposal, as far as this store knows. */
         PROPOSED,
-        /** The cluster got its ID when it was founded. So all its folders and backups have it. */
+        /** The cluster got its ID when it was bootstrapped. So all its folders and backups have it. */
         FOUNDED,
-        /** An older release founded the cluster, which got its ID later. Its older backups have no ID. */
+        /** An older release bootstrapped the cluster, which got its ID later. Its older backups have no ID. */
         UPGRADED
     }
 

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the ring's source records about its cluster: that it has been founded, and by which stores. It outlives all
+ * What the ring's source records about its cluster: that it has been bootstrapped, and by which stores. It outlives all
  * disks.
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param history the history; not settled until the cluster has been founded
- * @param stores the latest store of each member that has been recorded; at first, the founders
+ * @param history the history; not settled until the cluster has been bootstrapped
+ * @param stores the latest store of each member that has been recorded; at first, the initial members
  */
 public record HistoryRecord(ClusterHistory history, List<StoreRecord> stores) {
 
@@ -28,7 +28,7 @@ public record HistoryRecord(ClusterHistory history, List<StoreRecord> stores) {
     }
 
     /**
-     * Adds to this record. The first settled history stays for ever, which is why a cluster is founded only once.
+     * Adds to this record. The first settled history stays for ever, which is why a cluster is bootstrapped only once.
      *
      * @param more what a node or an operator wants to add
      * @return the record with both; this one if the other belongs to another cluster

@@ -59,7 +59,7 @@ public final class InProcessSweep {
             return false;
         }
         // A node may have been starting while the floor rose.
-        final boolean mayForget =
+        final boolean mayPurge =
                 areAll && nodes.stream().allMatch(node -> node.store().grace().purgedUpTo() == floor);
         final StorageNode node = nodes.get(position);
         final PageReader.Page page = node.store().mayHaveAtomicKeys()
@@ -78,8 +78,8 @@ public final class InProcessSweep {
             } else if (node.wallMs() - HybridLogicalClock.wallMsOf(entry.timestamp()) > GRACE_MS
                     && isDead(entry, nodes)) {
                 nextFloor = Math.max(nextFloor, entry.timestamp());
-                if (mayForget && entry.timestamp() <= floor) {
-                    node.store().forgetAll(List.of(entry), count -> {});
+                if (mayPurge && entry.timestamp() <= floor) {
+                    node.store().dropAll(List.of(entry), count -> {});
                 }
             }
         }

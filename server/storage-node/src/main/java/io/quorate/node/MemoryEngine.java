@@ -47,7 +47,7 @@ public final class MemoryEngine implements StorageEngine {
      * bits of this instance, so attackers cannot choose colliding keys. Scans need order, and sorting a snapshot for
      * each page would make a full scan quadratic. So a skip list orders the same entries. It shares their arrays and
      * costs one node of about 40 bytes per key, which ENTRY_OVERHEAD_BYTES includes. It changes only when a key is
-     * first seen or forgotten, under the monitor of its stripe.
+     * first seen or dropped, under the monitor of its stripe.
      */
     private static final int STRIPES = 64;
 
@@ -157,7 +157,7 @@ public final class MemoryEngine implements StorageEngine {
         final KeyTable stripe = stripe(keyHash);
         final MemoryEntry present = stripe.find(slotHash(keyHash), key, offset, length);
         if ((request.flags() & FLAG_FORGET) != 0) {
-            forget(stripe, present, request, reply);
+            drop(stripe, present, request, reply);
         } else if (present == null && StorageEngine.refusesLateValue(request.flags(), ReplicaReply.ABSENT, true)) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
         } else if (present == null) {
@@ -250,14 +250,14 @@ public final class MemoryEngine implements StorageEngine {
         return hash.hash(key, offset, request.keyLength());
     }
 
-    private void forget(
+    private void drop(
             final KeyTable stripe,
             final @Nullable MemoryEntry entry,
             final ReplicaRequest request,
             final NodeReply reply) {
         reply.setHeld(ReplicaReply.KEPT_NEWER, 0, 0);
         synchronized (stripe) {
-            if (entry != null && entry.forget(request, reply, capacity)) {
+            if (entry != null && entry.drop(request, reply, capacity)) {
                 stripe.remove(entry);
                 index.remove(entry.place());
             }
@@ -271,7 +271,7 @@ public final class MemoryEngine implements StorageEngine {
             reply.complete();
         } else if ((request.flags() & FLAG_IF_HELD) != 0) {
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
-        } else if (entry.isForgotten()) {
+        } else if (entry.isDropped()) {
             storeNew(stripe, entry.hash(), request, reply);
         } else {
             capacity.refuse(reply);
@@ -311,7 +311,7 @@ public final class MemoryEngine implements StorageEngine {
     private void add(final KeyTable stripe, final MemoryEntry added) {
         boolean done = false;
         try {
-            stripe.ensureRoom();
+            stripe.ensureCapacity();
             index.put(added.place(), added);
             stripe.add(added);
             done = true;

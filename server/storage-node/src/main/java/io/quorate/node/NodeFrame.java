@@ -32,7 +32,7 @@ public final class NodeFrame {
          * @param source array with the value
          * @param offset start of the value
          * @param length length in bytes
-         * @return false if there is no room, so that the reply has to keep the value
+         * @return false if there is no space, so that the reply has to keep the value
          */
         boolean place(NodeReply reply, boolean isStore, byte[] source, int offset, int length);
     }
@@ -43,7 +43,7 @@ public final class NodeFrame {
     private final KeyBatch keys = new KeyBatch();
     private final LongSupplier wallClock = this::wallMs;
     private final RequestValidator validator;
-    /** Set from begin to end. Other threads read it without order: whatever they see, it is not themselves. */
+    /** The owner, from {@link #begin} to {@link #end}. Not volatile: another thread may read a stale value, but never itself. */
     private @Nullable Thread thread;
 
     private long wallMs;
@@ -74,7 +74,7 @@ public final class NodeFrame {
     }
 
     /**
-     * Forgets the announced requests, to announce the next ones.
+     * Clears the announced requests, to announce the next ones.
      *
      * @param bytes their buffer, which has an array and must not change until the next call; null if none follow
      */

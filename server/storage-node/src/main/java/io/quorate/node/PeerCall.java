@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request from one node to a peer, in the flat form that networks carry. It is a greeting, a fence, or a request for
+ * A request from one node to a peer, in the flat form that networks carry. It is a handshake, a fence, or a request for
  * a page, for a comparison of digests, or about single keys.
  *
  * @param from the caller's store

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface StorageEngine extends AutoCloseable {
     /**
-     * Flag of a {@link #store} that only the node itself sets: the engine forgets the key if it holds exactly this
+     * Flag of a {@link #store} that only the node itself sets: the engine drops the key if it holds exactly this
      * version.
      */
     int FLAG_FORGET = 1 << 16;
@@ -92,10 +92,10 @@ public interface StorageEngine extends AutoCloseable {
      * calls {@link NodeReply#complete} once the outcome is durable. Without space, it changes nothing and calls
      * {@link NodeReply#fail} with {@link ReplicaListener#OVERLOADED}.
      *
-     * <p>With {@link ReplicaRequest#FLAG_PURGE}, the engine forgets the version if it holds it; the key is then absent
+     * <p>With {@link ReplicaRequest#FLAG_PURGE}, the engine drops the version if it holds it; the key is then absent
      * until the next write. Later writes of the purged version change nothing, as if they had lost against a newer one.
      *
-     * <p>With {@link #FLAG_FORGET}, the engine forgets the key completely if it holds the version, as if nothing had
+     * <p>With {@link #FLAG_FORGET}, the engine drops the key completely if it holds the version, as if nothing had
      * ever been stored, and changes nothing otherwise. With {@link #FLAG_IF_HELD}, it fails the write as
      * {@link ReplicaListener#OVERLOADED} if {@link #refusesLateValue} says so.
      *
@@ -115,7 +115,7 @@ public interface StorageEngine extends AutoCloseable {
     default void beginFrame() {}
 
     /**
-     * Ends what {@link #beginFrame} has begun on the calling thread, also if no request came or one has failed. Must
+     * Ends what {@link #beginFrame} has begun on the calling thread, even if no request came or one has failed. Must
      * not block or throw.
      */
     default void endFrame() {}

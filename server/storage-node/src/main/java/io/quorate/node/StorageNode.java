@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class StorageNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StorageNode.class);
     private static final String ATOMIC_KEYS_ARE_OFF =
-            "atomic keys are off, since an older release founded this cluster:"
+            "atomic keys are off, since an older release bootstrapped this cluster:"
                     + " upgrade all nodes, then restart one with --atomic";
 
     private final NodeConfig config;
@@ -58,7 +58,7 @@ public final class StorageNode implements AutoCloseable {
     private volatile @Nullable PeerProtocol sync;
     private volatile @Nullable String whyNoAtomicKeys;
 
-    /** Without a {@link StoreSync} no older release copies its records, so nothing speaks against them. */
+    /** True by default: without a {@link StoreSync}, no node of an older release can copy this node's atomic records. */
     private volatile boolean hasClusterAtomicKeys = true;
     /**
      * Creates a node that is ready to serve.
@@ -157,7 +157,7 @@ public final class StorageNode implements AutoCloseable {
     }
 
     private void handleAtomic(final ReplicaRequest request, final NodeReply reply, final ServedRing current) {
-        // Not as a store, which a joining node would take: each of these requests contains a read.
+        // Every atomic request includes a read. So it is not admitted as a write, which a joining node would accept.
         if (!validator.admitsAtomic(request, reply, current.epoch) || !current.admits(request, reply, false)) {
             return;
         }
@@ -171,7 +171,7 @@ public final class StorageNode implements AutoCloseable {
 
     /**
      * Makes the node refuse requests for atomic keys. Call it if the engine can lose a write that it has acknowledged,
-     * and keep its identity: a forgotten promise lets two clients win.
+     * and keep its identity: a lost promise lets two clients win.
      *
      * @param reason what clients are told, with what the operator can do
      */
@@ -254,13 +254,13 @@ public final class StorageNode implements AutoCloseable {
     }
 
     /**
-     * Forgets a key that this node no longer owns, unless it has another version by now.
+     * Drops a key that this node no longer owns, unless it has another version by now.
      *
      * @param entry the key and the version; its value does not matter
      * @param sink gets the outcome, on any thread; a failure means that the key may still be there
      */
     public void forget(final PeerEntry entry, final ReplySink sink) {
-        store.forget(entry, sink);
+        store.drop(entry, sink);
     }
 
     /** {@return whether the node votes; without a {@link StoreSync} it always does} */

@@ -31,7 +31,7 @@ public interface StoreFacts {
      * keys.
      *
      * @param name letters, digits, {@code .} and {@code -}
-     * @param value the fact, or null to forget it
+     * @param value the fact, or null to remove it
      * @throws java.io.UncheckedIOException if the fact may not be durable
      */
     void remember(String name, @Nullable String value);

@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.history.Lineage;
+import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.PeerRequestHandler;
@@ -69,10 +69,10 @@ public final class StoreSync {
                 known -> publish(known, options, node));
         history.declare(
                 ClientQuorums.declaredWriteQuorum(options, config.placement().replicationFactor()));
-        final Lineage lineage = new Lineage(store.engine(), roster, history);
+        final ClusterIdentity identity = new ClusterIdentity(store.engine(), roster, history);
         final Peers peers = new Peers(network, roster, history, env);
-        this.handler = new PeerRequestHandler(store, ring, roster, history, lineage, env);
-        this.machine = new SyncMachine(store, ring, options, roster, history, peers, lineage, source);
+        this.handler = new PeerRequestHandler(store, ring, roster, history, identity, env);
+        this.machine = new SyncMachine(store, ring, options, roster, history, peers, identity, source);
         ring.revokeAcceptance();
         ring.onLaterRing(machine::onLaterRing);
         node.attach(new Attached());
@@ -98,7 +98,7 @@ public final class StoreSync {
     }
 
     /**
-     * Turns atomic keys on for a cluster that an older release has founded, for good. They are on once all members have
+     * Turns atomic keys on for a cluster that an older release has bootstrapped, for good. They are on once all members have
      * run this release. A new cluster has them anyway. Call it before {@link #start}, which tells the other members.
      *
      * @throws java.io.UncheckedIOException if the store cannot remember it
@@ -112,7 +112,7 @@ public final class StoreSync {
         machine.start();
     }
 
-    /** Stops pulling and calling peers. The node keeps its standing. */
+    /** Stops pulling and calling peers. Whether the node votes does not change. */
     public void close() {
         machine.close();
     }

@@ -871,11 +871,11 @@ class StoreSyncTest extends SyncedNodes {
         start(4, slow);
         // The last member is pulled from, so that the pull from it goes on at once.
         run(neededNs / 10 * 8);
-        final int[] greetings = new int[1];
+        final int[] handshakes = new int[1];
         fails = call -> {
             final boolean isPage = call.limitCount() > 0;
-            greetings[0] += isPage || call.fence() ? 0 : 1;
-            return isPage ? greetings[0] == 0 : greetings[0] == 2 && !call.fence();
+            handshakes[0] += isPage || call.fence() ? 0 : 1;
+            return isPage ? handshakes[0] == 0 : handshakes[0] == 2 && !call.fence();
         };
         run(neededNs / 10 * 2 - SECOND_NS);
         assertEquals(Standing.JOINING, node(4).standing(), "two pulls at once: one may end before the other has all");

@@ -52,7 +52,7 @@ final class BackupRequests {
                     maker.copyTo(Path.of(target));
                     LOG.info("made a backup in {}", target);
                 } catch (final Throwable e) {
-                    // Whatever it is, somebody waits for the answer.
+                    // Catch everything: the backup command waits for an answer.
                     problem = problemOf(e);
                     LOG.warn("no backup was made: {}", problem);
                     LOG.debug("the backup ended here", e);
@@ -132,7 +132,7 @@ final class BackupRequests {
         }
     }
 
-    /** So that nobody reads half of it. */
+    /** Writes a file by an atomic rename, so that no reader sees half of it. */
     private static void put(final Path file, final String text) throws IOException {
         final Path next = file.resolveSibling(file.getFileName() + ".next");
         Files.writeString(next, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);

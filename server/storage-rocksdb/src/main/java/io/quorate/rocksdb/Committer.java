@@ -80,7 +80,7 @@ final class Committer implements Runnable {
     /** What each store of the batch does to the tree, once it is written. */
     private final long[] treeChanges = new long[StoreBatch.MAX_STORES];
 
-    private final AtomicLong forgottenCount = new AtomicLong();
+    private final AtomicLong droppedCount = new AtomicLong();
 
     private final long bootCount;
     private volatile long keyCount;
@@ -175,14 +175,14 @@ final class Committer implements Runnable {
         return commitCount;
     }
 
-    /** Has all stores since the start; {@link TreeBuilder} adds what was there before. */
+    /** The hash tree of all writes since the start; {@link TreeBuilder} adds the older keys. */
     HashTree tree() {
         return tree;
     }
 
-    /** About how many keys were forgotten since the start. */
-    long forgottenCount() {
-        return forgottenCount.get();
+    /** About how many keys were dropped since the start. */
+    long droppedCount() {
+        return droppedCount.get();
     }
 
     boolean isFailed() {
@@ -214,7 +214,7 @@ final class Committer implements Runnable {
             try {
                 commit(committing, replies);
             } catch (final Throwable e) {
-                // Whether the batch was written is not known, and neither is what comes of the next one.
+                // The batch may or may not be on disk, and later writes cannot be trusted either.
                 fail(e);
                 answerAll(committing, ReplicaListener.MAYBE_APPLIED, "the disk failed: " + e.getMessage());
             }
@@ -280,7 +280,7 @@ final class Committer implements Runnable {
             }
             keys = decideAll(batch);
         } catch (final Throwable e) {
-            // For want of memory, for example. Nothing was written.
+            // Out of memory, for example. Nothing was written.
             LOG.warn("{} stores were refused", count, e);
             answerAll(batch, ReplicaListener.OVERLOADED, "the stores cannot be prepared: " + e);
             return;
@@ -368,9 +368,9 @@ final class Committer implements Runnable {
     /** Decides what becomes of a store, and fills its reply. Returns how many keys it adds: 1, 0 or -1. */
     private int decide(final StoreBatch batch, final int store) throws RocksDBException {
         final NodeReply reply = batch.reply(store);
-        final boolean isForget = (batch.requestFlags(store) & StorageEngine.FLAG_FORGET) != 0;
-        // What is forgotten frees space, with what is kept free for that.
-        if (!hasSpace && !isForget) {
+        final boolean isDrop = (batch.requestFlags(store) & StorageEngine.FLAG_FORGET) != 0;
+        // Dropping a key frees space, so it may use the disk's reserve.
+        if (!hasSpace && !isDrop) {
             batch.takeReply(store);
             refuse(reply, ReplicaListener.CODE_NODE_FAULT, space.problem());
             return 0;
@@ -385,8 +385,8 @@ final class Committer implements Runnable {
             reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_NODE_FAULT, damages.tell(e));
             return 0;
         }
-        if (isForget) {
-            return forget(batch, store, slot, held, reply);
+        if (isDrop) {
+            return drop(batch, store, slot, held, reply);
         }
         final int order = compare(batch.record(store, sent), held);
         if (StorageEngine.refusesLateValue(batch.requestFlags(store), held.state(), order > 0)) {
@@ -422,7 +422,7 @@ final class Committer implements Runnable {
                 : Versions.compare(request.timestamp(), request.writerId(), held.timestamp(), held.writerId());
     }
 
-    private int forget(
+    private int drop(
             final StoreBatch batch, final int store, final int slot, final StoredRecord held, final NodeReply reply)
             throws RocksDBException {
         final StoredRecord request = batch.record(store, sent);
@@ -433,8 +433,8 @@ final class Committer implements Runnable {
             return 0;
         }
         treeChanges[store] = held.digest(batch.token(store));
-        forgottenCount.incrementAndGet();
-        batch.forget(store, writes);
+        droppedCount.incrementAndGet();
+        batch.drop(store, writes);
         recent.evict(batch.token(store));
         changed[slot] = store + 1;
         reply.setHeld(ReplicaReply.STORED, 0, 0);
@@ -449,10 +449,10 @@ final class Committer implements Runnable {
         final long writerId = request.writerId();
         final boolean isPurged = held.isPurged(timestamp, writerId);
         if ((batch.requestFlags(store) & ReplicaRequest.FLAG_PURGE) != 0) {
-            final boolean forgets = order == 0;
-            final boolean isEmpty = forgets || held.state() == ReplicaReply.ABSENT;
+            final boolean dropsHeld = order == 0;
+            final boolean isEmpty = dropsHeld || held.state() == ReplicaReply.ABSENT;
             reply.setHeld(ReplicaReply.STORED, isEmpty ? 0 : held.timestamp(), isEmpty ? 0 : held.writerId());
-            if (isPurged && !forgets) {
+            if (isPurged && !dropsHeld) {
                 return false;
             }
             if (!isEmpty && !batch.admitsCopy(held.valueLength())) {
@@ -508,7 +508,7 @@ final class Committer implements Runnable {
         try {
             reason = reasonOf(cause);
         } catch (final Throwable e) {
-            // For want of memory, for example. The store must stop all the same.
+            // Out of memory, for example. The store must stop anyway.
             LOG.warn("the cause of the failure cannot be looked into", e);
         }
         stop(reason);

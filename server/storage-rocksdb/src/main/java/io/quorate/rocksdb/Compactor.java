@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the space of forgotten keys back. RocksDB compacts only as writes come, so a quiet store would keep it for ever.
+ * Gives the space of dropped keys back. RocksDB compacts only as writes come, so a quiet store would keep it for ever.
  *
- * <p>It rewrites the store when a tenth of the keys are gone and no more are going. So a forgotten key costs at most nine rewritten ones.
+ * <p>It rewrites the store when a tenth of the keys are gone and no more are going. So a dropped key costs at most nine rewritten ones.
  */
 final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long QUIET_S = 2;
     private static final long AGAIN_S = 600;
-    private static final int KEPT_PER_FORGOTTEN = 9;
+    private static final int KEPT_PER_DROPPED = 9;
     /** The old files of a slice stay until the new ones are complete. */
     private static final long SLICE_BYTES = 256L << 20;
     /** RocksDB's limit for one compaction, with a margin. A small file may span the ring, and draws the files below it into a slice. */
@@ -45,32 +45,32 @@ final class Compactor {
     }
 
     void run(final CountDownLatch closing) throws InterruptedException {
-        long compacted = -forgottenBeforeStart();
+        long compacted = -droppedBeforeStart();
         long seen = 0;
         long pauseS = QUIET_S;
         while (!closing.await(pauseS, TimeUnit.SECONDS) && !committer.isFailed() && !damages.hasDamagedBlock()) {
-            final long forgotten = committer.forgottenCount();
+            final long dropped = committer.droppedCount();
             pauseS = QUIET_S;
-            if (forgotten == seen && (forgotten - compacted) * KEPT_PER_FORGOTTEN > committer.keyCount()) {
+            if (dropped == seen && (dropped - compacted) * KEPT_PER_DROPPED > committer.keyCount()) {
                 try {
                     compact();
-                    compacted = forgotten;
+                    compacted = dropped;
                 } catch (final RocksDBException | IOException e) {
-                    LOG.warn("forgotten keys keep their space for now: {}", e.getMessage());
+                    LOG.warn("dropped keys keep their space for now: {}", e.getMessage());
                     pauseS = AGAIN_S;
                 }
             }
-            seen = forgotten;
+            seen = dropped;
         }
     }
 
-    private long forgottenBeforeStart() {
+    private long droppedBeforeStart() {
         try {
             return database.db().getPropertiesOfAllTables().values().stream()
                     .mapToLong(TableProperties::getNumDeletions)
                     .sum();
         } catch (final RocksDBException e) {
-            LOG.warn("keys that were forgotten before the start may keep their space: {}", e.getMessage());
+            LOG.warn("keys that were dropped before the start may keep their space: {}", e.getMessage());
             return 0;
         }
     }

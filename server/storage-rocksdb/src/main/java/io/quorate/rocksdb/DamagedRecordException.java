@@ -4,7 +4,7 @@ package io.quorate.rocksdb;
 final class DamagedRecordException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Says what is wrong; the message goes on from "the record". */
+    /** Says what is wrong; the message continues from "the record". */
     DamagedRecordException(final String message) {
         super(message);
     }

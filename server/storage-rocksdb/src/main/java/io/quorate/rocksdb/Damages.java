@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hears of keys that are there but cannot be read, and keeps the store running in spite of them. Logs ever more seldom, since a key may be asked for
- * again and again. Thread-safe.
+ * Tracks keys that exist but cannot be read, and keeps the store running despite them. Logs less and less often, since
+ * clients may ask for such a key repeatedly. Thread-safe.
  */
 final class Damages {
     private static final Logger LOG = LoggerFactory.getLogger(Damages.class);
@@ -66,7 +66,7 @@ final class Damages {
         try {
             database.setCompacting(false);
         } catch (final RocksDBException e) {
-            LOG.warn("compactions go on, and the node stops if one meets the damage: {}", e.getMessage());
+            LOG.warn("compactions continue, and the node stops if one meets the damage: {}", e.getMessage());
         }
     }
 

@@ -96,15 +96,15 @@ final class Database implements AutoCloseable {
                 .setFilterPolicy(own(new BloomFilter(BLOOM_BITS)));
         final Options options = own(new Options());
         if (access == Access.READ_ONLY) {
-            // Its own would be a file beside the database.
+            // RocksDB's default logger would write a file into the folder.
             options.setLogger(own(new SilentLogger()));
         }
         return options.setCreateIfMissing(access == Access.CREATE)
                 .setErrorIfExists(access == Access.CREATE)
                 .setParanoidChecks(true)
                 .setDisableAutoCompactions(!compacts)
-                // Every crash may tear the last write of the log, which nobody was told of. WriteAheadLogs looks for
-                // damage before that.
+                // A crash may tear the log's last write, which was never acknowledged. WriteAheadLogs detects damage
+                // earlier in the log.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setWriteBufferManager(own(new WriteBufferManager(memoryBytes / 4, cache)))
                 .setWriteBufferSize(writeBuffer)

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Refuses stores before the disk is full: RocksDB needs room to compact, and what is read must go on being served. One thread.
+ * Refuses stores before the disk is full: RocksDB needs space to compact, and reads must still be served. One thread.
  */
 final class DiskSpace {
     private static final int COMMITS_PER_CHECK = 64;
@@ -47,7 +47,7 @@ final class DiskSpace {
         commits++;
     }
 
-    /** The disk refused a write although there seemed to be room: look again before the next one. */
+    /** The disk refused a write although there seemed to be space: look again before the next one. */
     void reportFull() {
         isFull = true;
         wasRefused = true;
@@ -64,7 +64,7 @@ final class DiskSpace {
         try {
             return disk.getUsableSpace();
         } catch (final IOException e) {
-            // Writing tells.
+            // Assume that there is space: if the disk is full, the write itself fails.
             return Long.MAX_VALUE;
         }
     }

@@ -85,7 +85,8 @@ final class FolderLock implements AutoCloseable {
         boolean ok = false;
         try {
             if (file.tryLock(0, Long.MAX_VALUE, isShared) == null) {
-                // Readers do not sign, so the file names the last node, whose process id may be another's by now.
+                // Readers do not record their process id. If one holds the lock, the id in the file is stale, and must
+                // not be reported.
                 if (isLast && !isShared && file.tryLock(0, Long.MAX_VALUE, true) != null) {
                     throw new StoreRefusedException(folder + HELD_BY_READER);
                 }

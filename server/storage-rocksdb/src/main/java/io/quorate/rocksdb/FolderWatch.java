@@ -10,10 +10,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that the folder of a running node is no longer the one that it has opened. Writes to open files go on working then, but the next start
+ * Notices that the folder of a running node is no longer the one that it has opened. Writes to open files keep working then, but the next start
  * would not find them. Thread-safe.
  *
- * <p>It watches RocksDB's lock file. Nothing writes to that, and since it stays open, no other file can get its number.
+ * <p>It watches RocksDB's lock file. Nothing writes to that, and since it stays open, no other file can get its inode number.
  */
 final class FolderWatch {
     private static final String GONE = "was deleted, moved or unmounted";
@@ -50,7 +50,7 @@ final class FolderWatch {
         } catch (final NoSuchFileException e) {
             return lost(GONE);
         } catch (final IOException e) {
-            // That look opens no file, so it does not fail for want of descriptors. The next start would fail too.
+            // The check opens no file, so the cause is not a lack of descriptors. The next start would fail too.
             return lost("was replaced, or can no longer be entered (" + e + ")");
         }
         try {

@@ -67,7 +67,7 @@ final class LogPadding {
         return IS_SUPPORTED && bytes[bytes.length - 1] == 0;
     }
 
-    /** Makes room for a batch that is about to be written and synced. Never throws. */
+    /** Pads the log for a batch that is about to be written and synced. Never throws. */
     void prepare(final long batchBytes) {
         final long bytes = WriteAheadLog.HEADER_BYTES + batchBytes;
         writtenBytes += bytes;
@@ -85,7 +85,7 @@ final class LogPadding {
     private long pad() {
         try {
             if (watch.glance() != null) {
-                // The name of a folder that is lost may lead into another store.
+                // The folder was moved or replaced, so its path may now lead to another store's log.
                 return STEP_BYTES;
             }
             final List<Path> logs = LogSync.logsOf(database);

@@ -29,18 +29,18 @@ final class Lookup {
         this.found = allocator.apply(1 << 12);
     }
 
-    /** Aims at the key of a request. */
+    /** Sets the key to read to that of a request. */
     Lookup aimAt(final KeyHash ringHash, final ReplicaRequest request, final NodeReply reply) {
         final int length = request.keyLength();
         final byte[] key = reply.keyScratch(length);
         request.bytes().get(request.keyOffset(), key, 0, length);
-        room(Long.BYTES + length).putLong(ringHash.hash(key, 0, length)).put(key, 0, length);
+        placeBuffer(Long.BYTES + length).putLong(ringHash.hash(key, 0, length)).put(key, 0, length);
         return this;
     }
 
-    /** Aims at a place, which is read by absolute index. */
+    /** Sets the place (token and key) to read, without moving the position of {@code bytes}. */
     Lookup aimAt(final ByteBuffer bytes, final int at, final int length) {
-        room(length).put(0, bytes, at, length);
+        placeBuffer(length).put(0, bytes, at, length);
         return this;
     }
 
@@ -74,7 +74,7 @@ final class Lookup {
         return db.get(options, place.position(0), found.clear());
     }
 
-    private ByteBuffer room(final int length) {
+    private ByteBuffer placeBuffer(final int length) {
         if (place.capacity() < length) {
             place = allocator.apply(length);
         }

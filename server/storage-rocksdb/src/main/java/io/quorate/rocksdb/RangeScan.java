@@ -32,7 +32,7 @@ final class RangeScan {
         try (Slice bound = new Slice(end);
                 ReadOptions options =
                         new ReadOptions().setFillCache(limitCount <= FEW_KEYS).setSnapshot(snapshot);
-                // Without the bound, it would step over all forgotten keys behind the range in search of the next one.
+                // Without the bound, it would step over all dropped keys behind the range in search of the next one.
                 RocksIterator at =
                         database.db().newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound))) {
             at.seek(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);

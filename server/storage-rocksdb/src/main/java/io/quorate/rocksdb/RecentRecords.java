@@ -20,7 +20,7 @@ final class RecentRecords {
     private static final int WORDS_PER_BUCKET = 4;
 
     /** So that a few large values do not evict all others. */
-    private static final int LEAST_RECORDS = 256;
+    private static final int MIN_RECORDS = 256;
 
     private final byte[] ring;
     private final ByteBuffer view;
@@ -42,7 +42,7 @@ final class RecentRecords {
         ring = new byte[bytes];
         view = ByteBuffer.wrap(ring);
         index = new long[bytes / BYTES_PER_INDEX_WORD];
-        wanted = new byte[bytes / LEAST_RECORDS];
+        wanted = new byte[bytes / MIN_RECORDS];
         end = 2L * bytes;
     }
 
@@ -69,7 +69,7 @@ final class RecentRecords {
         }
     }
 
-    /** Adds a record that the database now has. Skips one that is large, or empty because its key was forgotten. */
+    /** Adds a record that the database now has. Skips one that is large, or empty because its key was dropped. */
     void add(
             final long token,
             final ByteBuffer from,

@@ -71,7 +71,7 @@ final class ReservedKeys {
                         + ", which this release does not find, since its last 8 bytes are now reserved for atomic keys";
         final StoreOrigin origin = StoreOrigin.of(folder.identity());
         if (folder.identity().allowsAtomicRecords() || !origin.predatesAtomicKeys()) {
-            // The last release has hidden it already, and there may be no way back.
+            // Only warn: the previous release could not find the key either, and a downgrade may no longer be possible.
             LOG.warn("{}: only release 3a2051a3 reads it, from a folder or backup of format 1", found);
             return;
         }

@@ -99,7 +99,7 @@ final class RocksEngine implements StorageEngine {
                 new ArrayBlockingQueue<>(DISK_READS_WAITING),
                 threads("quorate-disk-read"));
         diskReaders.allowCoreThreadTimeOut(true);
-        // Two: a long copy must not keep the other from syncing.
+        // Two threads, so that a long backup does not delay the periodic sync.
         this.keeper = Executors.newScheduledThreadPool(2, threads("quorate-store"));
         this.compactor = new Compactor(
                 database, committer, damages, () -> folder.path().toFile().getUsableSpace() - reserveBytes);
@@ -194,7 +194,7 @@ final class RocksEngine implements StorageEngine {
         } catch (final RocksDBException | DamagedRecordException e) {
             problem = e;
         } catch (final Throwable e) {
-            // For want of memory, for example. Nobody else on this thread would answer.
+            // Out of memory, for example. The request must still get an answer.
             LOG.error("a read from the disk failed", e);
             reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_NODE_FAULT, "the read failed: " + e);
             return;
@@ -308,7 +308,7 @@ final class RocksEngine implements StorageEngine {
         }
     }
 
-    /** In this order, since the snapshot for the tree keeps forgotten keys on disk. */
+    /** In this order, since the snapshot for the tree keeps dropped keys on disk. */
     private void keepUp(final Env env) {
         try {
             treeBuilder.run(env, closing);
@@ -367,7 +367,7 @@ final class RocksEngine implements StorageEngine {
                     damages.contain();
                 }
             } catch (final Throwable e) {
-                // Thrown, it would end the repetition.
+                // An uncaught exception would cancel this periodic task.
                 LOG.warn("the folder of the store cannot be looked at", e);
             } finally {
                 users.leave();
@@ -385,7 +385,7 @@ final class RocksEngine implements StorageEngine {
         try {
             database.leaveFilesAlone();
         } catch (final RocksDBException e) {
-            LOG.warn("RocksDB may go on writing to {}", folder.path(), e);
+            LOG.warn("RocksDB may keep writing to {}", folder.path(), e);
         }
         return true;
     }
@@ -395,7 +395,7 @@ final class RocksEngine implements StorageEngine {
             try {
                 BackupRequests.serve(folder.path(), target -> StoreBackup.ofOpen(folder, database, target, env));
             } catch (final Throwable e) {
-                // Thrown, it would end the repetition, and nobody would serve the next request.
+                // An uncaught exception would cancel this periodic task, and no later request would be served.
                 LOG.warn("requests for backups cannot be served", e);
             } finally {
                 users.leave();

@@ -60,7 +60,7 @@ public final class RocksEngines implements DiskEngines {
 
     @Override
     public void backup(final Path folder, final Path target) throws IOException {
-        // Here too, so that the answer comes at once, and also if the node is of an earlier release.
+        // Here too, so that the answer comes at once, and even if the node is of an earlier release.
         StoreBackup.requirePossible(folder, StoreFolder.identityOf(folder), target);
         if (FolderLock.isTaken(folder)) {
             StoreBackup.requireVote(folder, StoreFolder.identityOf(folder));

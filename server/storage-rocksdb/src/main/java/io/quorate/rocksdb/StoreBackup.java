@@ -78,9 +78,10 @@ final class StoreBackup {
                 requireVote(folder.path(), identity);
                 final long timeMs = env.wallMs();
                 copy(database, target);
-                // The later facts, since the copy may lack tombstones that were forgotten meanwhile.
+                // The later facts, since the copy may lack tombstones that were purged meanwhile.
                 final Map<String, String> facts = StoreOrigin.factsOfBackup(identity);
-                // Otherwise nobody knows whether the data is that of the facts before or after.
+                // If the store's cluster, ring or completeness changed during the copy, it is unknown which facts
+                // describe the copied data.
                 if (before.hasSameKeysAs(StoreOrigin.of(identity))) {
                     identity.writeCopy(target, facts, OptionalLong.of(timeMs));
                     return;
@@ -152,11 +153,11 @@ final class StoreBackup {
     }
 
     private static void copyFile(final Path file, final Path copy, final UserPrincipal owner) throws IOException {
-        // Only sorted files never change again. Whoever gave a backup with links to its owner would take the node's
-        // files away.
+        // Hard-link only SST files, which are immutable, and only for the same owner: a later chown of the backup would
+        // also change the node's files.
         if (!file.toString().endsWith(".sst") || !owner.equals(Files.getOwner(file)) || !link(file, copy)) {
             Files.copy(file, copy);
-            // All that tells the age of a backup without a time.
+            // If a backup records no time, only the modification times tell its age.
             Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
             try (FileChannel written = FileChannel.open(copy)) {
                 written.force(true);

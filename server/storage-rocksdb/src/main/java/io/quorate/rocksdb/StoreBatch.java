@@ -125,7 +125,7 @@ final class StoreBatch {
         return place(places, store).equals(place(records, other));
     }
 
-    /** Aims at the key of a store. */
+    /** Points the lookup at the key of a store. */
     Lookup aim(final Lookup lookup, final int store) {
         return lookup.aimAt(bytes, fields[store * FIELDS + PLACE_AT], fields[store * FIELDS + PLACE_LENGTH]);
     }
@@ -153,7 +153,7 @@ final class StoreBatch {
     }
 
     /**
-     * Whether there is room for the value that a key holds, which a purge writes again. These values come on top of what was sent, and together have
+     * Whether there is space for the value that a key holds, which a purge writes again. These values come on top of what was sent, and together have
      * the size of a batch at most; a larger one is taken alone.
      */
     boolean admitsCopy(final int length) {
@@ -210,7 +210,7 @@ final class StoreBatch {
     }
 
     /** Adds to what is written that the key of a store has no record any more. */
-    void forget(final int store, final WriteBatch from) throws RocksDBException {
+    void drop(final int store, final WriteBatch from) throws RocksDBException {
         fields[store * FIELDS + RECORD_LENGTH] = 0;
         from.delete(place(places, store));
     }
@@ -224,7 +224,7 @@ final class StoreBatch {
         to.put(place(places, store), records);
     }
 
-    /** Forgets all stores. Never throws: the committer would end, and leave all later stores without an answer. */
+    /** Drops all stores. Never throws: the committer would end, and leave all later stores without an answer. */
     void clear() {
         Arrays.fill(replies, 0, count, null);
         count = 0;

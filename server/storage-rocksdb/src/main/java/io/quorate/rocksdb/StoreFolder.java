@@ -207,7 +207,7 @@ final class StoreFolder implements AutoCloseable {
     /** What to say about a database that does not open. To open one takes space, and a full disk is no damage. */
     static IOException cannotOpen(final Path path, final RocksDBException e) {
         final String what = String.valueOf(e.getMessage());
-        // By the text, since RocksDB reports a file that it cannot open as corruption.
+        // Match the message, because RocksDB's status is "corruption" even for a file that it cannot open.
         if (what.contains("Permission denied") || what.contains("Too many open files")) {
             return new IOException(
                     path + " cannot be opened: " + what + "; check the owner of its files, and 'ulimit -n'", e);
@@ -256,7 +256,7 @@ final class StoreFolder implements AutoCloseable {
             return now;
         } catch (final RocksDBException e) {
             if (DamageMark.isDamage(e)) {
-                // A compaction was faster than this write.
+                // A compaction has hit damage before this write.
                 throw new IOException(damageMark().stopped(e), e);
             }
             throw diskFails(path, e);

@@ -45,7 +45,7 @@ final class StoreIdentity implements StoreFacts {
     private static final String ALWAYS_SYNCED = "always-synced";
     private static final String GRACE = "shortest-tombstone-grace-ms";
     private static final String FACT = "fact.";
-    /** Among the facts, since earlier versions would copy any other line into later backups. */
+    /** Stored as a fact, because earlier releases would copy any other line into later backups. */
     private static final String BACKUP_TIME = FACT + "backup-time-ms";
 
     /** The last start that knew all names to be checked. Earlier releases count starts without it. */
@@ -250,7 +250,7 @@ final class StoreIdentity implements StoreFacts {
         try {
             write();
         } catch (final IOException e) {
-            // The file is the old one still, or may be.
+            // The file may still have the old content, so undo the change in memory.
             if (before == null) {
                 lines.remove(FACT + name);
             } else {

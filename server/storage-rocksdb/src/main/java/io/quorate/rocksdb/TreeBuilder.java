@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 final class TreeBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(TreeBuilder.class);
     private static final int PAGE_KEYS = 1_000;
-    /** So many times as long as a page took. */
+    /** The pause after a page, as a multiple of the time that the page took. */
     private static final int PAUSE_FACTOR = 4;
 
     private static final byte[] NO_BOUND = new byte[0];

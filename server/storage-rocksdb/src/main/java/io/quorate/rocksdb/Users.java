@@ -35,7 +35,7 @@ final class Users {
         }
     }
 
-    /** Lets nobody in any more. Idempotent. */
+    /** Refuses new users. The database closes when the last one has left. Idempotent. */
     void shut() {
         final long before = state.getAndUpdate(now -> now | Long.MIN_VALUE);
         if (before == 0) {

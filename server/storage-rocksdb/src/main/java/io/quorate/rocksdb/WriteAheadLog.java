@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  * What a log of RocksDB holds: whole writes, and perhaps damage.
  *
  * <p>A log is a row of blocks of 32 KiB. A write is one fragment or several; each has a checksum, a length and a type, and lies in one block. A write
- * begins with the number of its first change and the count of its changes. Numbers go on from write to write.
+ * begins with the number of its first change and the count of its changes. Numbers continue from write to write.
  *
  * <p>Zeros count as damage, also those of {@link LogPadding} at the end: only what follows tells whether they have replaced a write.
  */

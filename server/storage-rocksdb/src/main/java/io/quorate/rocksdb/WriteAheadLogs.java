@@ -8,10 +8,10 @@ import java.util.function.Consumer;
  * Tells logs that a crash has torn from those that were damaged later.
  *
  * <p>RocksDB reads a log up to the first write that is not whole, and takes the rest for the work of a crash. That is right for the last write,
- * which nobody was told of. But each write is synced before the next one begins. So where a write begins behind damage, the damage came after the
+ * which was never acknowledged. But each write is synced before the next one begins. So where a write begins behind damage, the damage came after the
  * sync, and what RocksDB would drop was acknowledged.
  *
- * <p>The next write may be in the next log. It goes on at the number where the whole writes before it end, if nothing is missing between them: a
+ * <p>The next write may be in the next log. It continues at the number where the whole writes before it end, if nothing is missing between them: a
  * crash, or a full disk, leaves part of a write that never got a number.
  */
 final class WriteAheadLogs {

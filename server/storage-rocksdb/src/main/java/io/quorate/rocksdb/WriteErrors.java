@@ -10,7 +10,7 @@ import org.rocksdb.Status;
  * behind it, unless {@linkplain LogPadding#canComplete padding completes it}.
  *
  * <p>A sync that fails is another matter: the batch may be whole on the disk, and no later sync tells whether it is, because the kernel
- * reports a lost page once and then forgets it. Whatever is not known to be the first is taken for the second.
+ * reports a lost page once and then clears the error. So any error other than a refused append counts as "may have happened".
  */
 final class WriteErrors {
     private static final String APPENDING = "While appending to file";

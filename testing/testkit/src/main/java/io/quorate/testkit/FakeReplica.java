@@ -38,7 +38,7 @@ public final class FakeReplica implements ReplicaConnection {
     private @Nullable String refusal;
     private boolean connected;
     private boolean closed;
-    private int room = Integer.MAX_VALUE;
+    private int capacity = Integer.MAX_VALUE;
 
     FakeReplica(final long capabilities) {
         this.ownCapabilities = capabilities;
@@ -84,7 +84,7 @@ public final class FakeReplica implements ReplicaConnection {
      * @param maxOpen most open sends
      */
     public synchronized void limitOpen(final int maxOpen) {
-        room = maxOpen;
+        capacity = maxOpen;
     }
 
     /** Breaks the connection: open sends end as {@link ReplicaListener#MAYBE_APPLIED}, and the state is told. */
@@ -176,7 +176,7 @@ public final class FakeReplica implements ReplicaConnection {
             if (!connected) {
                 return NOT_CONNECTED;
             }
-            if (open.size() >= room) {
+            if (open.size() >= capacity) {
                 return BACK_PRESSURED;
             }
             sent = new Sent(correlationId, TestRequest.copyOf(request), deadlineNs);

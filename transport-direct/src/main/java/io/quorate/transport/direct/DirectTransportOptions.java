@@ -71,7 +71,7 @@ public final class DirectTransportOptions {
         return new Builder();
     }
 
-    /** {@return the longest that one dial may take, with name resolution, TLS and greeting, in nanoseconds; default 5 s} */
+    /** {@return the timeout of one dial, with name resolution, TLS and handshake, in nanoseconds; default 5 s} */
     public long dialTimeoutNs() {
         return dialTimeoutNs;
     }

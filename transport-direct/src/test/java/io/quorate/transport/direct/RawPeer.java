@@ -128,7 +128,7 @@ final class RawPeer implements AutoCloseable {
             if (count < 0) {
                 return false;
             }
-            packet.room(count).put(bytes, 0, count);
+            packet.space(count).put(bytes, 0, count);
         }
         return true;
     }

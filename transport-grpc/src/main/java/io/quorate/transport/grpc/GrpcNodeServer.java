@@ -82,7 +82,7 @@ public final class GrpcNodeServer implements AutoCloseable {
     /** The name under which the health service tells, on nodes with TLS, whether the certificate is valid for two more weeks; no gRPC service. */
     public static final String CERTIFICATE = "quorate.Certificate";
 
-    /** Room in a message for everything except key and value. */
+    /** Space in a message for everything except key and value. */
     private static final int MESSAGE_OVERHEAD_BYTES = 64 << 10;
 
     /** After that, gRPC asks the client to connect again, so that it shows its credentials again. */
@@ -235,7 +235,7 @@ public final class GrpcNodeServer implements AutoCloseable {
         return address;
     }
 
-    /** {@return the port that the server listens on, also if 0 was requested} */
+    /** {@return the port that the server listens on, even if 0 was requested} */
     public int port() {
         return address.getPort();
     }

@@ -166,7 +166,10 @@ public final class GrpcNodeServerOptions {
         return maxInboundMetadataBytes;
     }
 
-    /** {@return how long a new connection may take to start HTTP/2 or to greet, in nanoseconds; default 10 s} */
+    /**
+     * {@return how long a new connection may take to start HTTP/2 or the direct transport's handshake, in nanoseconds;
+     * default 10 s}
+     */
     public long handshakeTimeoutNs() {
         return handshakeTimeoutNs;
     }

@@ -84,7 +84,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         try {
             thread.schedule(() -> guarded(action), delayNs, TimeUnit.NANOSECONDS);
         } catch (final RejectedExecutionException e) {
-            LOG.debug("nothing is done any more, because the node stops", e);
+            LOG.debug("a task was dropped, because the node is stopping", e);
         }
     }
 
@@ -92,7 +92,7 @@ public final class GrpcPeers implements PeerNetwork, AutoCloseable {
         try {
             action.run();
         } catch (final Throwable e) {
-            LOG.error("the sync of the store failed; restart the node if it does not go on", e);
+            LOG.error("the sync of the store failed; restart the node if the sync does not continue", e);
         }
     }
 

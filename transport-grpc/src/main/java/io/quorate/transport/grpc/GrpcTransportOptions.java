@@ -103,8 +103,9 @@ public final class GrpcTransportOptions {
 
     /**
      * The number of requests that one connection accepts at a time. Further sends return
-     * {@link io.quorate.transport.ReplicaConnection#BACK_PRESSURED}. Requests wait on the client side until the node has room. The default is
-     * higher than the client's default limit of operations in flight, so that the client's limit applies first.
+     * {@link io.quorate.transport.ReplicaConnection#BACK_PRESSURED}. Requests wait on the client side until the node
+     * has capacity. The default is higher than the client's default limit of operations in flight, so that the client's
+     * limit applies first.
      *
      * @return count, default 16,384
      */
@@ -113,9 +114,10 @@ public final class GrpcTransportOptions {
     }
 
     /**
-     * Limits the memory that a slow node costs: the value bytes of puts on one connection that wait for room at the node, or travel as unary
-     * calls. Puts do so if they are too large for a stream frame, or if there is no stream. Beyond the limit, a put returns
-     * {@link io.quorate.transport.ReplicaConnection#BACK_PRESSURED}, unless it is the only one.
+     * Limits the memory that a slow node costs: the value bytes of puts on one connection that wait for capacity at the
+     * node, or travel as unary calls. Puts do so if they are too large for a stream frame, or if there is no stream.
+     * Beyond the limit, a put returns {@link io.quorate.transport.ReplicaConnection#BACK_PRESSURED}, unless it is the
+     * only one.
      *
      * @return bytes, default 64 MiB
      */

@@ -40,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> One at a time; calls block. <b>Ownership.</b> The caller closes the transport, after this.
  *
- * <p><b>Errors.</b> Once the node has answered, calls are repeated while it is away or busy. What remains is an {@link IOException} with a message
- * for people. <b>Guarantee.</b> All records are of one store, or go to one: a call fails if the node has another one than before.
+ * <p><b>Errors.</b> Once the node has answered, calls are repeated while it is down or busy. What remains is an
+ * {@link IOException} with a message for people. <b>Guarantee.</b> All records are of one store, or go to one: a call
+ * fails if the node has another one than before.
  */
 public final class RestoreCalls implements AutoCloseable {
     private static final long FIRST_PAUSE_MS = 10;
@@ -52,7 +53,8 @@ public final class RestoreCalls implements AutoCloseable {
      *
      * @param store the UUID of its store
      * @param history the history ID of its cluster; null if it has none
-     * @param tombstoneGraceMs for how long the cluster remembers a deleted key, in milliseconds; 0 if it has never forgotten any
+     * @param tombstoneGraceMs for how long the cluster remembers a deleted key, in milliseconds; 0 if it has never
+     *     purged any
      * @param maxKeyBytes the longest key that it takes
      * @param maxValueBytes the longest value
      */
@@ -71,7 +73,7 @@ public final class RestoreCalls implements AutoCloseable {
     public record Page(List<PeerEntry> records, byte @Nullable [] next, UUID store, long ringEpoch) {}
 
     private final Supplier<ManagedChannel> dial;
-    private final Duration patience;
+    private final Duration timeout;
     private ManagedChannel channel;
     private boolean hasAnswered;
     private @Nullable UUID store;
@@ -81,11 +83,11 @@ public final class RestoreCalls implements AutoCloseable {
      *
      * @param transport how to reach the node
      * @param node the node
-     * @param patience the longest wait for each call, with its repetitions
+     * @param timeout the longest wait for each call, with its repetitions
      */
-    public RestoreCalls(final GrpcTransport transport, final NodeDescriptor node, final Duration patience) {
+    public RestoreCalls(final GrpcTransport transport, final NodeDescriptor node, final Duration timeout) {
         this.dial = () -> transport.newChannel(node, false, () -> {});
-        this.patience = patience;
+        this.timeout = timeout;
         this.channel = dial.get();
     }
 
@@ -187,7 +189,7 @@ public final class RestoreCalls implements AutoCloseable {
     }
 
     private <T> T call(final String ifUnknown, final Function<Deadline, T> call) throws IOException {
-        final Deadline deadline = Deadline.after(patience.toNanos(), TimeUnit.NANOSECONDS);
+        final Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
         StatusRuntimeException earlier = null;
         for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
             try {
@@ -233,7 +235,7 @@ public final class RestoreCalls implements AutoCloseable {
             TimeUnit.MILLISECONDS.sleep(ms);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while it was waited for");
+            throw new InterruptedIOException("interrupted while waiting for the node");
         }
     }
 

@@ -106,7 +106,7 @@ class OddServersTest {
 
         final String cause = new Wire(transport, server.address()).dialInVain();
 
-        assertEquals("two kinds of servers answer at this address by turns", cause);
+        assertEquals("two kinds of servers answer at this address alternately", cause);
     }
 
     @Test

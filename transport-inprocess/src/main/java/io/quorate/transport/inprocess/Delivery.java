@@ -41,7 +41,7 @@ final class Delivery extends TimedTask implements ReplySink {
         request.copyOf(source);
     }
 
-    void forget() {
+    void reset() {
         call = null;
         detail = null;
         request.trim(LARGEST_POOLED_BYTES);

@@ -24,7 +24,7 @@ final class DeliveryPool {
         this.target = target;
     }
 
-    /** Returns a delivery with a copy of the request, or null if there is no room. */
+    /** Returns a delivery with a copy of the request, or null if there is no capacity. */
     @Nullable
     Delivery take(final ReplicaRequest request) {
         final long bytes = (long) request.keyLength() + request.valueLength();
@@ -51,7 +51,7 @@ final class DeliveryPool {
         }
     }
 
-    /** Counts the bytes of a reply; false if there is no room. */
+    /** Counts the bytes of a reply; false if there is no capacity. */
     synchronized boolean tryGrow(final Delivery delivery, final long bytes) {
         if (bytesUnderWay + bytes > 2 * MAX_BYTES_UNDER_WAY) {
             return false;
@@ -63,7 +63,7 @@ final class DeliveryPool {
 
     void release(final Delivery delivery) {
         final long bytes = delivery.bytes;
-        delivery.forget();
+        delivery.reset();
         synchronized (this) {
             underWay--;
             bytesUnderWay -= bytes;

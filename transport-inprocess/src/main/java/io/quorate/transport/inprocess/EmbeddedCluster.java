@@ -313,7 +313,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         return storages.stream().anyMatch(storage -> storage.entryCount() > 0);
     }
 
-    void forget(final InProcessTransport transport) {
+    void unregister(final InProcessTransport transport) {
         synchronized (transports) {
             transports.remove(transport);
         }

@@ -122,7 +122,7 @@ final class InProcessConnection implements ReplicaConnection {
             try {
                 closeQuietly();
                 states.tell();
-                transport.forget(this);
+                transport.unregister(this);
             } finally {
                 transport.guard().exit(stack);
             }
@@ -191,7 +191,7 @@ final class InProcessConnection implements ReplicaConnection {
         }
         final NodePort port = transport.cluster().port(node.address());
         if (port != null) {
-            port.forget(this);
+            port.unregister(this);
         }
         endAll(transport.stack(), pending, ReplicaListener.CODE_CLOSED, "the connection was closed");
     }

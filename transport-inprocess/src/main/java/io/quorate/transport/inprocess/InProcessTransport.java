@@ -95,7 +95,7 @@ public final class InProcessTransport implements Transport {
         } finally {
             guard.exit(stack);
         }
-        cluster.forget(this);
+        cluster.unregister(this);
         if (!guard.awaitQuiet(stack)) {
             LOG.warn("a callback of a closed transport is still running: listeners must not block");
         }
@@ -117,7 +117,7 @@ public final class InProcessTransport implements Transport {
         return stacks.get();
     }
 
-    void forget(final InProcessConnection connection) {
+    void unregister(final InProcessConnection connection) {
         synchronized (connections) {
             connections.remove(connection);
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The sync lasts only as long as the join. It belongs to a second {@link StorageNode} in front of the rebuilt one,
  * and its facts stay in memory. So the nodes of an embedded cluster need no roster numbers, no thread and no peers to
- * vote, and they start without greeting each other. Instead of roster numbers, a new epoch keeps
+ * vote, and they start without a handshake between them. Instead of roster numbers, a new epoch keeps
  * operations from counting on the lost store.
  *
  * <p><b>Threads.</b> Create and run it on one thread. Clients may use {@link #joiner()} meanwhile.

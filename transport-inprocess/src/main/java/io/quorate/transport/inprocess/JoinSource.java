@@ -7,7 +7,7 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.StorageNode;
-import io.quorate.node.internal.history.Lineage;
+import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.PeerRequestHandler;
@@ -45,7 +45,7 @@ final class JoinSource {
                 new NodeRing(config, new MemoryFacts(), env.wallMs()),
                 roster,
                 history,
-                new Lineage(engine, roster, history),
+                new ClusterIdentity(engine, roster, history),
                 env);
     }
 

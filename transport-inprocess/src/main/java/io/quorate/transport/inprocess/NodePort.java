@@ -147,7 +147,7 @@ final class NodePort {
     }
 
     /** Removes a closed connection. */
-    void forget(final InProcessConnection connection) {
+    void unregister(final InProcessConnection connection) {
         synchronized (lock) {
             connections.remove(connection);
             dialling.remove(connection);

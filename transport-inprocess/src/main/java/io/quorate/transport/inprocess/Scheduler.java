@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * has grown.
  */
 final class Scheduler {
-    private static final int INITIAL_ROOM = 64;
+    private static final int INITIAL_CAPACITY = 64;
 
     private final Env env;
     private final LoopFaults faults = new LoopFaults(Scheduler.class);
     private final Object lock = new Object();
     /** A binary heap. Each task knows its index, so that it can be removed from the middle. */
-    private @Nullable TimedTask[] heap = new TimedTask[INITIAL_ROOM];
+    private @Nullable TimedTask[] heap = new TimedTask[INITIAL_CAPACITY];
 
     private int size;
     private long nextOrder;

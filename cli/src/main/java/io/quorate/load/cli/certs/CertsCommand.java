@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class CertsCommand implements Callable<Integer> {
-    private static final int MOST_DAYS = 3_650;
+    private static final int MAX_DAYS = 3_650;
 
     @Spec
     private CommandSpec spec;
@@ -74,8 +74,8 @@ public final class CertsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (days < 1 || days > MOST_DAYS) {
-            throw new UsageError(spec, "--days=" + days + " must be 1 to " + MOST_DAYS);
+        if (days < 1 || days > MAX_DAYS) {
+            throw new UsageError(spec, "--days=" + days + " must be 1 to " + MAX_DAYS);
         }
         final String password = passwordFile == null ? null : PasswordFile.read(spec, "--password-file", passwordFile);
         final PrintWriter out = spec.commandLine().getOut();

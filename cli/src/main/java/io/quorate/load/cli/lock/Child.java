@@ -10,7 +10,7 @@ interface Child {
         NONE,
         /** That they end, in their own time. */
         ASKED,
-        /** Lock was killed, so no second signal can come. */
+        /** That they end; {@code quorate lock} itself was killed, so no second signal can follow. */
         ABANDONED,
         /** That they are killed. */
         FORCED

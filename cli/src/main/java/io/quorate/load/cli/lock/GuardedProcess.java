@@ -18,13 +18,13 @@ import java.util.function.Consumer;
 final class GuardedProcess {
     static final String TOKEN_VARIABLE = "QUORATE_LEASE_TOKEN";
 
-    /** How often descendants are listed. One without parent and mark can be found only if it was seen before. */
+    /** How often descendants are listed. An orphan without the mark can be found only if an earlier listing saw it. */
     private static final Duration WATCH = Duration.ofMillis(500);
 
     private static final Duration WATCH_WHILE_STOPPING = Duration.ofMillis(50);
 
     /** A process that waits for a dead disk outlives even KILL. */
-    private static final Duration KILL_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
     /** From the command's own end to TERM, so that a consumer of its output can finish. */
     private static final Duration LINGER = Duration.ofSeconds(10);
@@ -73,9 +73,9 @@ final class GuardedProcess {
         if (!lease.isHeld()) {
             awaitEnd(tree, grace, () -> {});
         }
-        if (!awaitEnd(tree, KILL_PATIENCE, tree::kill)) {
+        if (!awaitEnd(tree, KILL_TIMEOUT, tree::kill)) {
             say.accept("the processes " + tree.pids() + " of the command cannot be killed, and "
-                    + (lease.isHeld() ? "keep the lease until they end" : "go on without the lease"));
+                    + (lease.isHeld() ? "keep the lease until they end" : "keep running without the lease"));
             awaitUnderLease(tree, () -> true);
         }
         final boolean isLost = !lease.isHeld();
@@ -90,8 +90,9 @@ final class GuardedProcess {
         return isLost ? ExitCode.LEASE_LOST : child.exitCode();
     }
 
-    private void awaitUnderLease(final ProcessTree tree, final BooleanSupplier isPatient) throws InterruptedException {
-        while (lease.isHeld() && isPatient.getAsBoolean() && tree.isAlive()) {
+    private void awaitUnderLease(final ProcessTree tree, final BooleanSupplier keepsWaiting)
+            throws InterruptedException {
+        while (lease.isHeld() && keepsWaiting.getAsBoolean() && tree.isAlive()) {
             awaitNews(WATCH_WHILE_STOPPING);
         }
     }

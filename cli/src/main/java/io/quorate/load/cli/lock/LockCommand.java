@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
                     + " TERM, and KILL after 5s. If lock was interrupted, they get TERM as the command ends, and KILL only at a second signal.",
             "All that needs the script quorate, on Linux with bash 4.4. Elsewhere, and with java -jar, the command gets"
                     + " no QUIT and no descriptors above 2, may get Ctrl-C twice, and its descendants survive kill -9 of lock.",
-            "If the JVM of lock is paused, or all its processes are killed at once, the command may go on beside the next"
+            "If the JVM of lock is paused, or all its processes are killed at once, the command may keep running beside the next"
                     + " holder. Only a resource that refuses a lower token than it has seen is safe from that."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -61,7 +61,7 @@ public final class LockCommand implements Callable<Integer> {
     private static final Duration SHORTEST_TTL = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofHours(24);
 
-    /** A lease is called lost a tenth of its TTL before another can have it. Half of that is for TERM. */
+    /** A lease counts as lost a tenth of its TTL before another client can acquire it. Half of that time passes between TERM and KILL. */
     private static final int GRACES_PER_TTL = 20;
 
     @Spec
@@ -115,7 +115,8 @@ public final class LockCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         check();
         final Interruption interruption = Interruption.listen(message -> {});
-        // The launcher and its end may both ask to stop. That must not skip the release of a lease.
+        // A signal and the launcher's exit may both request a stop. A second request must not force an exit before the
+        // lease is released.
         Signals.handle(signal -> interruption.request());
         final String launcher = System.getenv(LauncherChild.VARIABLE);
         final Child child =

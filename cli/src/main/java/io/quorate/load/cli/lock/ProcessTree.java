@@ -31,7 +31,7 @@ final class ProcessTree {
         known.add(root);
     }
 
-    /** Forgets the processes that have ended, and finds new ones. */
+    /** Drops the processes that have ended, and finds new ones. */
     void refresh() {
         known.removeIf(process -> !isRunning(process));
         final Set<ProcessHandle> found = new LinkedHashSet<>();

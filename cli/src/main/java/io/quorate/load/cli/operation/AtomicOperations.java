@@ -95,7 +95,7 @@ final class AtomicOperations {
         }
     }
 
-    /** The key's value, if one of these attempts has written it. An attempt with one change has the version of that. */
+    /** Returns the key's value if one of these attempts wrote it, else null. An attempt with a single change has that change's version. */
     private static @Nullable AtomicValue writtenBy(
             final AtomicKeys keys, final byte[] key, final List<Version> attempts) {
         try {

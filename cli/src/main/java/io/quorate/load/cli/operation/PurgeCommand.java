@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
                     + " is down, purge fails: run it again when all are back.",
             "",
             "An atomic key has two records, its state and its promise, and either can block it. Stop its writers before you"
-                    + " purge it: its guarantees begin anew, and its fencing tokens may go back."
+                    + " purge it: its guarantees start over, and its fencing tokens may go back."
         })
 public final class PurgeCommand extends KeyCommand {
 

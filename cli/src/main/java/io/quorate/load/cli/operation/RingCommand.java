@@ -93,7 +93,7 @@ public final class RingCommand implements Callable<Integer> {
         }
     }
 
-    /** Each look is a new client's, which asks all members. */
+    /** Checks the ring once, with a new client, because a new client asks all members. */
     private int look(final byte @Nullable [] bytes, final boolean mustBeHealthy, final boolean isLast)
             throws InterruptedException {
         try (QuorateClient client = target.connect(reach)) {

@@ -57,8 +57,8 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class SimulateCommand implements Callable<Integer> {
 
-    private static final int MOST_EVENTS = 120;
-    private static final int MOST_SEEDS = 1_000_000_000;
+    private static final int MAX_EVENTS = 120;
+    private static final int MAX_SEEDS = 1_000_000_000;
 
     @Spec
     private CommandSpec spec;
@@ -108,8 +108,8 @@ public final class SimulateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         choice.check();
-        if (seeds < 1 || seeds > MOST_SEEDS) {
-            throw new UsageError(spec, "--seeds=" + seeds + " must be 1 to " + MOST_SEEDS);
+        if (seeds < 1 || seeds > MAX_SEEDS) {
+            throw new UsageError(spec, "--seeds=" + seeds + " must be 1 to " + MAX_SEEDS);
         }
         final int count = threads == null
                 ? Math.min(SuiteOptions.MAX_THREADS, Runtime.getRuntime().availableProcessors())
@@ -183,7 +183,7 @@ public final class SimulateCommand implements Callable<Integer> {
             SimulateText.failure(smallest).forEach(out::println);
         }
         if (!smallest.violations().isEmpty()) {
-            final List<String> events = EventLog.of(smallest, MOST_EVENTS);
+            final List<String> events = EventLog.of(smallest, MAX_EVENTS);
             out.println();
             out.println("events of key " + smallest.violations().get(0).key() + " in this run:");
             events.forEach(out::println);

@@ -26,7 +26,7 @@ final class SimulateOptions {
 
     private static final int DEFAULT_N = 3;
     private static final int MOST = 1_000;
-    private static final int MOST_OPERATIONS = 100_000;
+    private static final int MAX_OPERATIONS = 100_000;
     private static final Duration LONGEST_SKEW = Duration.ofHours(24);
     private static final long NS_PER_MS = 1_000_000;
 
@@ -105,7 +105,7 @@ final class SimulateOptions {
 
     @Option(
             names = "--end-tombstones",
-            description = "Let nodes forget tombstones after some seconds. That needs clocks that are right, so clock"
+            description = "Let nodes purge tombstones after some seconds. That needs clocks that are right, so clock"
                     + " faults are left out, and --skew defaults to 0s.")
     private boolean endTombstones;
 
@@ -130,7 +130,7 @@ final class SimulateOptions {
         range("--clients", clients, MOST);
         range("--lanes", lanes, MOST);
         range("--keys", keys, MOST);
-        range("--operations", operations, MOST_OPERATIONS);
+        range("--operations", operations, MAX_OPERATIONS);
         if (nodes != null) {
             if (!namesQuorums()) {
                 throw new UsageError(spec, "--nodes=" + nodes + " needs --n: set the copies of each key too");

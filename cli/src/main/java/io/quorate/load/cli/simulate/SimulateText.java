@@ -21,7 +21,7 @@ final class SimulateText {
     private static final double PERCENT = 100;
     private static final double P50 = 0.5;
     private static final double P99 = 0.99;
-    private static final int MOST_VIOLATIONS = 3;
+    private static final int MAX_VIOLATIONS = 3;
 
     private SimulateText() {}
 
@@ -127,11 +127,11 @@ final class SimulateText {
         lines.add(failure.options().toString());
         lines.add(failure.problem());
         final List<Violation> violations = failure.violations();
-        for (int i = 0; i < Math.min(MOST_VIOLATIONS, violations.size()); i++) {
+        for (int i = 0; i < Math.min(MAX_VIOLATIONS, violations.size()); i++) {
             lines.add(violations.get(i).toString());
         }
-        if (violations.size() > MOST_VIOLATIONS) {
-            lines.add(format("and %,d more violations", violations.size() - MOST_VIOLATIONS));
+        if (violations.size() > MAX_VIOLATIONS) {
+            lines.add(format("and %,d more violations", violations.size() - MAX_VIOLATIONS));
         }
         return lines;
     }

@@ -363,7 +363,7 @@ class RestoreCommandTest {
         }
         final Cli.Result again = restore(backup);
 
-        assertSays(again, isWiped ? "begins at the start" : "goes on behind the ");
+        assertSays(again, isWiped ? "begins at the start" : "resumes after the ");
         assertSays(again, "restored 300 keys into 4 nodes");
         cluster.assertHolds(RECORDS);
     }

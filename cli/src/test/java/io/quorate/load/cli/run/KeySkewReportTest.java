@@ -30,7 +30,7 @@ class KeySkewReportTest {
         assertEquals(
                 1_700, KeySkewReport.of(plan(1_000).operations(700).build()).operations());
         assertEquals(
-                KeySkewReport.MOST_COUNTED,
+                KeySkewReport.MAX_COUNTED,
                 KeySkewReport.of(plan(1_000_000).build()).operations());
     }
 

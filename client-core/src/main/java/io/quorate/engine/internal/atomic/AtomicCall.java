@@ -1,7 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedTrace;
-import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.OperationLimits;
@@ -20,13 +20,13 @@ public final class AtomicCall extends Proposal {
 
         void onError(QuorateException error);
 
-        /** Whether it keeps or ends a lease, and so must not wait behind other calls. */
+        /** Whether the call renews or releases a lease, and so must not wait behind other calls. */
         default boolean isUrgent() {
             return false;
         }
 
-        /** Null unless the caller waits for room. */
-        default @Nullable Patient patient() {
+        /** Null unless the caller waits for capacity. */
+        default @Nullable WaitingCaller caller() {
             return null;
         }
     }

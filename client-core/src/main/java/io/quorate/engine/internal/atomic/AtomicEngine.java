@@ -2,13 +2,13 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
-import io.quorate.engine.internal.operation.Entrance;
+import io.quorate.engine.internal.operation.AdmissionGate;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.slot.InFlight;
-import io.quorate.engine.internal.slot.Patient;
 import io.quorate.engine.internal.slot.Shards;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
@@ -35,7 +35,7 @@ public final class AtomicEngine {
     private final KeyValuePolicy policy;
     private final Env env;
     private final AtomicBoolean running;
-    private final Entrance entrance;
+    private final AdmissionGate gate;
     private final LongConsumer onTimeout;
     private final OperationAccounting accounting;
     private final ClientMetrics metrics;
@@ -48,7 +48,7 @@ public final class AtomicEngine {
             final KeyValuePolicy policy,
             final Env env,
             final AtomicBoolean running,
-            final Entrance entrance,
+            final AdmissionGate gate,
             final InFlight inFlight,
             final LongConsumer onTimeout,
             final PhaseStart phases,
@@ -60,7 +60,7 @@ public final class AtomicEngine {
         this.policy = policy;
         this.env = env;
         this.running = running;
-        this.entrance = entrance;
+        this.gate = gate;
         this.onTimeout = onTimeout;
         this.accounting = accounting;
         this.metrics = metrics;
@@ -129,12 +129,12 @@ public final class AtomicEngine {
         final long bytes = (long) key.length + (value == null ? 0 : value.length);
         final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler);
         QuorateException error = refusal;
-        final boolean isOpen = entrance.isOpen();
-        if (error == null && !(isOpen && entrance.enter(bytes, handler.patient()))) {
-            if (Patient.turnAway(handler.patient())) {
+        final boolean isOpen = gate.isOpen();
+        if (error == null && !(isOpen && gate.enter(bytes, handler.caller()))) {
+            if (WaitingCaller.tryDefer(handler.caller())) {
                 return call;
             }
-            error = entrance.refusal(handler.patient(), isOpen);
+            error = gate.refusal(handler.caller(), isOpen);
         }
         if (error != null) {
             accounting.refused(kind.code(), error);

@@ -55,7 +55,7 @@ final class AtomicErrors {
                 "the change may have been applied (" + Outcome.INDETERMINATE + "): " + cause.getMessage(),
                 new KeyAttempts(call.key, attempts),
                 cause);
-        // Callers that are interrupted rely on the class.
+        // A cancellation keeps its exception class, because interrupted callers check for it.
         return cause instanceof OperationCancelledException
                 ? new OperationCancelledException(
                         String.valueOf(doubt.getMessage()),
@@ -105,7 +105,7 @@ final class AtomicErrors {
 
     static QuorateException broken(final AtomicCall call, final Throwable fault) {
         return new OverloadedException(
-                describe(call) + " could not go on, for example for lack of memory: " + fault,
+                describe(call) + " could not continue, for example for lack of memory: " + fault,
                 new ErrorDetails(Outcome.NOT_APPLIED, null, true, List.of(), fault));
     }
 

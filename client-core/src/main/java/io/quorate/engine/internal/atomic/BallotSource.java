@@ -26,7 +26,8 @@ final class BallotSource {
     Version next(final long aboveTimestamp) {
         final HybridLogicalClock clock = stamps.clock();
         final long wallMs = env.wallMs();
-        // The phase that has found the timestamp has compared it with the nodes' clocks.
+        // The nodes' time is not needed here: the phase that found the timestamp has already checked it against their
+        // clocks.
         clock.observe(aboveTimestamp, Clocks.followFromMs(wallMs, Long.MAX_VALUE));
         return ballotOf(clock.next(wallMs), clock);
     }
@@ -40,7 +41,7 @@ final class BallotSource {
         salt = env.random();
     }
 
-    /** With the clock's own id, because a clock that replaces another may repeat its timestamps. */
+    /** The ballot includes the clock's writer id, because a clock that replaces another may repeat its timestamps. */
     private Version ballotOf(final long timestamp, final HybridLogicalClock clock) {
         return Ballots.of(timestamp, clock.writerId() ^ salt);
     }

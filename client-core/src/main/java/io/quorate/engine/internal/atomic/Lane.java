@@ -30,7 +30,7 @@ final class Lane implements KeyEffects {
 
     private long phaseId = Engine.NO_OPERATION;
 
-    /** Whether it is among those that {@link Lanes} lets proceed next. */
+    /** Whether this lane is queued in {@link Lanes} to proceed. */
     boolean isDue;
 
     Lane(final byte[] key, final KeyMachine machine, final Lanes lanes) {

@@ -92,7 +92,9 @@ final class Lanes {
         return phases.hasCapacityBeside(reading.size() + writing.size());
     }
 
-    /** The next lane to proceed. Once none is due, those that have retired make way for the backlog. */
+    /**
+     * The next lane to proceed, or null. If none is due, first starts calls from the backlog while there is capacity.
+     */
     private @Nullable Lane nextDue() {
         if (due.isEmpty()) {
             while (!backlog.isEmpty() && hasCapacity()) {
@@ -135,7 +137,8 @@ final class Lanes {
     }
 
     private void proceed() {
-        // Handlers may run meanwhile, and a loop would not see the deadlines of what a burst holds back.
+        // No burst with event loops: handlers may run meanwhile, and a loop would not see the deadlines of the
+        // operations that the burst holds back.
         final boolean hasBurst = due.size() > 1 && !shards.hasLoops() && shards.beginBurst();
         try {
             for (Lane lane = nextDue(); lane != null; lane = nextDue()) {

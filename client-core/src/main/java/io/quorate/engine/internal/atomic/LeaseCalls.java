@@ -1,6 +1,6 @@
 package io.quorate.engine.internal.atomic;
 
-import io.quorate.engine.internal.slot.Patient;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Verdict;
@@ -68,8 +68,8 @@ final class LeaseCalls {
     private CompletableFuture<Verdict> start(
             final byte[] key, final Change change, final long limitNs, final boolean isUrgent) {
         final CompletableFuture<Verdict> future = new CompletableFuture<>();
-        final Patient patient = new Patient();
-        patient.turn(Patient.Turn.HOLDS_ROOM);
+        final WaitingCaller caller = new WaitingCaller();
+        caller.admissionState(WaitingCaller.AdmissionState.HOLDS_CAPACITY);
         last = engine.beginUnchecked(key, change, Math.min(timeoutNs, limitNs), new AtomicCall.Handler() {
             @Override
             public void onVerdict(final Verdict verdict) {
@@ -87,8 +87,8 @@ final class LeaseCalls {
             }
 
             @Override
-            public Patient patient() {
-                return patient;
+            public WaitingCaller caller() {
+                return caller;
             }
         });
         return future;

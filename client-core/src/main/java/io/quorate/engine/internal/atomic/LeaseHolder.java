@@ -60,7 +60,10 @@ public final class LeaseHolder {
     private CompletableFuture<?> leftQueue = CompletableFuture.completedFuture(null);
     private Runnable cancelTimer = () -> {};
 
-    /** The monotonic clock stops in a suspend, and the wall clock can be set back. So the one that says more has passed counts. */
+    /**
+     * An instant on both clocks. The monotonic clock stops during a suspend, and the wall clock can be set back, so the
+     * longer of the two elapsed times counts.
+     */
     private record Moment(long ns, long wallMs) {
         static Moment now(final Env env) {
             return new Moment(env.nowNs(), env.wallMs());

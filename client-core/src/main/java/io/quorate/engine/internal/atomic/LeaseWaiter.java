@@ -61,7 +61,10 @@ public final class LeaseWaiter {
 
     private static final long LONGEST_PAUSE_PER_PLACE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** A place ends a little early, so that whoever comes right after this waiter has given up does not wait for it. */
+    /**
+     * A waiter's queue entry expires this much early, so that the next caller does not wait behind one that has just
+     * timed out.
+     */
     private static final long EARLY_MS = 10;
 
     private final LeaseCalls calls;
@@ -104,7 +107,10 @@ public final class LeaseWaiter {
     /** For how long the lease was seen to be free since {@link #head} is first in the queue. */
     private long freeNs;
 
-    /** The most clients that were ahead in that time. If it shrank, two waiters could be due at once. */
+    /**
+     * How many grace periods to wait: the most clients that were ahead while the lease was free. If this number shrank,
+     * two waiters could claim the lease at once.
+     */
     private long graceCount;
 
     LeaseWaiter(final LeaseCalls calls, final byte[] key, final UUID id, final Request request) {
@@ -164,7 +170,8 @@ public final class LeaseWaiter {
                         onFree(lease, clientsAhead());
                     },
                     error -> {
-                        // The queue has replicas of its own. Their outage must not be that of the lease.
+                        // The queue is another key, with its own replicas. The lease must stay available if those are
+                        // down.
                         hasQueue = mayPass(error);
                         onFree(lease, isQueued ? clientsAhead() : hasQueue && leftNs() > 0 ? 1 : 0);
                     });
@@ -327,7 +334,7 @@ public final class LeaseWaiter {
             return;
         }
         hasFailed = true;
-        // First, or the clean-up could overtake a claim or a join that waits in the backlog.
+        // Cancel first, or the clean-up could overtake a claim or a join that waits in the backlog.
         calls.cancelLast();
         final Throwable told =
                 mayHold && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error;

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 
 /**
  * Runs tasks and timers one at a time, without a thread or a lock. The thread that posts a task runs it, unless another
- * one is at work already; that one runs it then. So all state of atomic keys is confined to whoever has the turn.
+ * one is at work already; that one runs it then. So all state of atomic keys is confined to the thread that is running
+ * tasks.
  *
  * <p><b>Threads.</b> {@link #post}, {@link #postLast}, {@link #onTick} and {@link #isCurrent} on any; the rest only within a task.
  */
@@ -56,7 +57,7 @@ final class Mailbox {
         work();
     }
 
-    /** The timer thread has woken up, and has forgotten all requests. */
+    /** The timer thread has woken up, and has cleared all wake-up requests. */
     void onTick() {
         if (hasTimers) {
             post(() -> {});
@@ -92,7 +93,7 @@ final class Mailbox {
 
     private void work() {
         int passes = 0;
-        // Checks again after it has left: a thread that posted just before has not got the turn.
+        // Check again after leaving: a thread that posted just before has left its task to this one.
         while (!tasks.isEmpty() && worker.compareAndSet(null, Thread.currentThread())) {
             try {
                 pass();

@@ -65,8 +65,8 @@ public final class Node {
 
     /** Whether the connection has broken, and no dial was refused since. */
     private volatile boolean isReconnecting;
-    /** How often its roster was wanted since it was last asked for it. */
-    private final AtomicInteger rosterWishes = new AtomicInteger();
+    /** How many roster refreshes were requested since the node's last ring answer. */
+    private final AtomicInteger rosterRequests = new AtomicInteger();
 
     private final AtomicLong refusedEpoch = new AtomicLong();
     private final AtomicBoolean isRingWanted = new AtomicBoolean();
@@ -201,7 +201,7 @@ public final class Node {
         if (before != null && before.trust.isFrom(high, low)) {
             return true;
         }
-        trust.doubt();
+        trust.suspend();
         probes.planSoon();
         return false;
     }
@@ -231,14 +231,14 @@ public final class Node {
      * answer may be from before.
      */
     public void askAtOnce() {
-        if (rosterWishes.getAndIncrement() == 0) {
+        if (rosterRequests.getAndIncrement() == 0) {
             rings.ask(this);
         }
     }
 
     /** Asks for its ring state at the next probe. */
     public void askLater() {
-        rosterWishes.incrementAndGet();
+        rosterRequests.incrementAndGet();
         probes.planSoon();
     }
 
@@ -269,7 +269,7 @@ public final class Node {
 
     /** Handles the end of a ring request. {@code problem} says why there is no usable ring, or is null. */
     public void ringAnswered(final @Nullable String problem) {
-        final int wishes = rosterWishes.getAndSet(0);
+        final int requests = rosterRequests.getAndSet(0);
         if (connected && !trust.isOpen()) {
             if (Capabilities.has(lastCapabilities, Capabilities.EPOCH)) {
                 trust.distrust(problem);
@@ -280,11 +280,11 @@ public final class Node {
         }
         ringProblem = problem;
         ringAnswered = true;
-        if (problem == null && wishes > 1) {
+        if (problem == null && requests > 1) {
             askAtOnce();
-        } else if (problem != null && wishes > 0 && connected) {
-            // Operations wait for the answer. The probe asks again.
-            rosterWishes.incrementAndGet();
+        } else if (problem != null && requests > 0 && connected) {
+            // The refresh has failed, but operations still wait for the roster, so the next probe asks again.
+            rosterRequests.incrementAndGet();
             probes.planSoon();
         }
     }
@@ -311,7 +311,10 @@ public final class Node {
         return isReliable;
     }
 
-    /** Whether nothing shows that a late answer is still to come. Where messages get lost, other answers do not. */
+    /**
+     * Whether the node has shown no sign of life for an attempt timeout. Answers to other requests count only on a
+     * reliable connection: on any other, the missing answer may be lost.
+     */
     public boolean isSilent(final long nowNs) {
         final long periodNs = timing.attemptTimeoutNs();
         return !(isReliable && health.hasSucceededSince(nowNs - periodNs))
@@ -322,8 +325,8 @@ public final class Node {
         return recovery;
     }
 
-    public boolean isSick() {
-        return health.isSick();
+    public boolean isUnhealthy() {
+        return health.isUnhealthy();
     }
 
     public @Nullable String lastProblem() {
@@ -380,7 +383,7 @@ public final class Node {
     }
 
     /** Closes the connection because the node has left the ring. */
-    public void forget() {
+    public void closeAndUnregister() {
         close();
         metrics.removeNode(name());
     }
@@ -399,7 +402,7 @@ public final class Node {
         if (!connected) {
             // A dial without a reported outcome by then counts as failed too.
             dial(probes.failures() + (probes.isDialling() ? 1 : 0));
-        } else if (isSick() || rosterWishes.get() > 0 || (!trust.isOpen() && ringAnswered)) {
+        } else if (isUnhealthy() || rosterRequests.get() > 0 || (!trust.isOpen() && ringAnswered)) {
             metrics.increment(Counter.PROBES);
             probes.planNext();
             rings.ask(this);
@@ -422,9 +425,12 @@ public final class Node {
         }
     }
 
-    /** Leaves a peer of another cluster at the next probe. Only a dial resolves the address, which may lead elsewhere by now. */
-    public void redialIfAtStranger() {
-        isRedialWanted.set(connected && trust.isStranger() && hasLedNowhere());
+    /**
+     * If the peer belongs to another cluster, makes the next probe reconnect. Only a dial resolves the address again,
+     * which may lead elsewhere by now.
+     */
+    public void redialIfForeign() {
+        isRedialWanted.set(connected && trust.isForeign() && hasLedNowhere());
     }
 
     private void reroute(final String other, final boolean toOwn) {
@@ -433,7 +439,7 @@ public final class Node {
         // As at the start, a certificate at the user's address has to name that address.
         final Route opened = new Route(toOwn ? next : NodeDescriptor.of(other));
         synchronized (this) {
-            trust.doubt();
+            trust.suspend();
             descriptor = next;
             route = opened;
             connected = false;
@@ -452,7 +458,7 @@ public final class Node {
     /** Records an answer, even if it does not belong to an operation. */
     public void answered(final long nowNs) {
         if (health.succeeded(nowNs)) {
-            probes.forgetFailures();
+            probes.resetFailures();
             metrics.increment(Counter.NODES_RECOVERED);
             listener.onRecovered(name());
         }
@@ -480,7 +486,10 @@ public final class Node {
         }
     }
 
-    /** If it has refused the epoch, operations wait for its ring: asks ahead of the next refresh. Once for each epoch, since the node may lie. */
+    /**
+     * If the node has refused the epoch as stale, asks for its ring at once, because operations wait for it. Asks only
+     * once per epoch, since the node may be wrong.
+     */
     public void failedInEpoch(final long epoch, final int code) {
         if (code == ReplicaListener.CODE_STALE_EPOCH && refusedEpoch.getAndAccumulate(epoch, Math::max) < epoch) {
             isRingWanted.set(true);
@@ -500,7 +509,7 @@ public final class Node {
                 descriptor.address(),
                 connected,
                 everConnected && !Capabilities.has(lastCapabilities, Capabilities.EPOCH),
-                isSick(),
+                isUnhealthy(),
                 health.failuresInRow(),
                 health.everSucceeded() ? Math.max(0, nowNs - health.lastSuccessNs()) : -1,
                 lastProblem(),
@@ -522,12 +531,12 @@ public final class Node {
         }
         lastProblem = null;
         probes.dialEnded();
-        probes.forgetFailures();
+        probes.resetFailures();
         probes.cancel();
         metrics.increment(Counter.CONNECTS);
         rings.onWarning(this, warning);
         listener.onConnected(name());
-        // A sick node has recovered once it answers; the ring request finds that out.
+        // An unhealthy node has recovered once it answers; the ring request finds that out.
         rings.onConnected(this);
     }
 
@@ -549,8 +558,8 @@ public final class Node {
         if (state == ReplicaListener.CLOSED || closed) {
             return;
         }
-        // First, because the rest may run out of memory. Also before the dial counts as ended, so that no other
-        // dial precedes the scheduled one.
+        // Schedule the next dial first: the rest may run out of memory, and once this dial counts as ended, another
+        // could start ahead of the schedule.
         probes.planNext();
         probes.dialEnded();
         if (was) {

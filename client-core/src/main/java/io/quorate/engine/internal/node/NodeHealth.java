@@ -35,7 +35,7 @@ final class NodeHealth {
         this.failuresUntilSick = failuresUntilSick;
     }
 
-    /** Records a success; true if the node was sick until now. */
+    /** Records a success; true if the node was unhealthy until now. */
     boolean succeeded(final long nowNs) {
         LAST_SUCCESS_NS.setRelease(this, nowNs);
         if (!everSucceeded) {
@@ -47,7 +47,7 @@ final class NodeHealth {
         return failuresInRow.get() != 0 && failuresInRow.getAndSet(0) >= failuresUntilSick;
     }
 
-    /** Records a failure; true if this one makes the node sick. */
+    /** Records a failure; true if this one makes the node unhealthy. */
     boolean failed() {
         return failuresInRow.incrementAndGet() == failuresUntilSick;
     }
@@ -61,7 +61,10 @@ final class NodeHealth {
         return nowNs - silentSinceNs;
     }
 
-    /** Whether to log that the node became sick. Limits the log if it keeps switching between sick and healthy. */
+    /**
+     * Whether to log that the node became unhealthy. Limits the log if it keeps switching between unhealthy and
+     * healthy.
+     */
     boolean isWorthALine(final long nowNs) {
         if (logged && nowNs - loggedNs < LOG_GAP_NS) {
             return false;
@@ -71,7 +74,7 @@ final class NodeHealth {
         return true;
     }
 
-    boolean isSick() {
+    boolean isUnhealthy() {
         return failuresInRow.get() >= failuresUntilSick;
     }
 

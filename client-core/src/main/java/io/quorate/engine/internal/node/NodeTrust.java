@@ -20,8 +20,9 @@ public final class NodeTrust {
      * Addresses outlive processes: a node restarts with an empty disk, two nodes swap addresses, or a node of another cluster takes over an
      * address. The transport cannot see that, and the ack of such a process would be worthless.
      *
-     * A replica must not forget what it has acknowledged. Nodes that keep track of stores see to that themselves: a store without its data gets
-     * it back before it votes. All that is left to do here is not to fall back to a store that has been replaced.
+     * A replica must not lose what it has acknowledged. Nodes that keep track of stores see to that themselves: a store
+     * without its data gets it back before it votes. All that is left to do here is not to fall back to a store that
+     * has been replaced.
      *
      * Other replicas do not. With linearizable puts, the store of such a member is pinned for the epoch: a store with another UUID lacks its
      * predecessor's data, and gets no vote until the operator raises the epoch.
@@ -47,7 +48,7 @@ public final class NodeTrust {
     private volatile boolean refuted;
     private long pinnedEpoch;
 
-    private volatile boolean isStranger;
+    private volatile boolean isForeign;
 
     NodeTrust(final BooleanSupplier isPinned) {
         this.isPinned = isPinned;
@@ -82,8 +83,8 @@ public final class NodeTrust {
         return history != null && history.equals(votedHistory);
     }
 
-    /** Forgets what the peer has told of stores: generations of two histories cannot be compared. */
-    public void forgetStores() {
+    /** Clears what the peer has reported about stores: generations of two histories cannot be compared. */
+    public void clearStores() {
         own = null;
         told = List.of();
     }
@@ -175,7 +176,7 @@ public final class NodeTrust {
     }
 
     /** Handles an answer from a store other than the one that reported the ring: nothing more is sent until the peer reports again. */
-    public void doubt() {
+    public void suspend() {
         open = false;
     }
 
@@ -191,11 +192,11 @@ public final class NodeTrust {
     }
 
     /** Records whether the peer has last answered as a node of another cluster. */
-    public void noteStranger(final boolean newIsStranger) {
-        isStranger = newIsStranger;
+    public void noteForeign(final boolean newIsForeign) {
+        isForeign = newIsForeign;
     }
 
-    boolean isStranger() {
-        return isStranger;
+    boolean isForeign() {
+        return isForeign;
     }
 }

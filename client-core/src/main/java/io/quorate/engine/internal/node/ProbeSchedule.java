@@ -75,7 +75,7 @@ final class ProbeSchedule {
     }
 
     /** The node answers again. */
-    void forgetFailures() {
+    void resetFailures() {
         failures = 0;
     }
 

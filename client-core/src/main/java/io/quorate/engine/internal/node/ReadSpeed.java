@@ -47,8 +47,8 @@ public final class ReadSpeed {
     }
 
     /**
-     * Moves a little towards the time of a lighter read. A node that is never asked for reads of this kind thereby
-     * looks better and better, and is tried again after a few hundred of the others.
+     * Decays the average towards the latency of a lighter kind of read. So a node that gets no reads of this kind is
+     * tried again after a few hundred lighter ones.
      */
     public void fadeTo(final long lighterNs) {
         final long current = averageNs;

@@ -34,11 +34,11 @@ public final class Topology {
         return capacity;
     }
 
-    /** Whether so many nodes are sick that some keys may lack a quorum of this size. */
+    /** Whether so many nodes are unhealthy that some keys may lack a quorum of this size. */
     public boolean mayLackQuorum(final int quorum) {
         int count = 0;
         for (final Node node : nodes) {
-            count += node.isSick() ? 1 : 0;
+            count += node.isUnhealthy() ? 1 : 0;
         }
         return ring.replicaCount() - count < quorum;
     }
@@ -64,7 +64,7 @@ public final class Topology {
     }
 
     private boolean isUsual(final Node node) {
-        return node.capabilities(quorate) == Capabilities.QUORATE_NODE && !node.isSick();
+        return node.capabilities(quorate) == Capabilities.QUORATE_NODE && !node.isUnhealthy();
     }
 
     public boolean includes(final Node node) {

@@ -268,7 +268,7 @@ public final class GuardedListener implements ReplyListener {
             metrics.increment(Counter.LISTENER_FAULTS);
             LOG.error("the listener's {} threw", method, fault);
         } catch (final Throwable another) {
-            // If there is no memory for a log line, the engine goes on without it.
+            // If there is no memory for a log line, the engine continues without it.
         }
     }
 }

@@ -153,7 +153,7 @@ final class Failures {
                     permanent);
         }
         if (overloaded > 0 && overloaded == failed) {
-            return new OverloadedException(what + " met nodes without room" + list(details.answers()), details);
+            return new OverloadedException(what + " met overloaded nodes" + list(details.answers()), details);
         }
         return quorumNotMet(facts, state, what, isDenied ? permanent : details);
     }

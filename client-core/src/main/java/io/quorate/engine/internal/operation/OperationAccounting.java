@@ -111,7 +111,10 @@ public final class OperationAccounting {
         }
     }
 
-    /** Learns what is equal for the replies of one frame to requests that left together. */
+    /**
+     * Records what the replies of one frame share if their requests were sent together: the node is alive, the latency,
+     * and its ring epoch.
+     */
     void heard(final Node node, final long nowNs, final long replyNs, final long ringEpoch) {
         node.answered(nowNs);
         median.record(replyNs);

@@ -12,7 +12,7 @@ interface OperationFacts {
 
     int replicaCount();
 
-    /** Whether it has only waited for the send window. */
+    /** Whether the operation is still queued for the send window, and so has sent nothing. */
     boolean isQueued();
 
     Node node(int replica);

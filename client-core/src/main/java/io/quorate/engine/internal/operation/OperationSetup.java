@@ -123,8 +123,8 @@ public final class OperationSetup {
         final long newestMs = Math.max(
                 wallMs,
                 Math.max(HybridLogicalClock.wallMsOf(clock.latest()), HybridLogicalClock.wallMsOf(aboveTimestamp)));
-        // Before the clock is touched: a time that the nodes refuse would stay in it after the wall clock has been
-        // corrected.
+        // Check before the logical clock advances: a time that the nodes refuse would stay in it after the wall clock
+        // has been corrected.
         if (nodeWallMs != 0 && newestMs - nodeWallMs > HybridLogicalClock.DEFAULT_MAX_AHEAD_MS) {
             return false;
         }

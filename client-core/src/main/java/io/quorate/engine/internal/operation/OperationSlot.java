@@ -93,7 +93,10 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
 
     private boolean hasPermit;
 
-    /** Whether it has waited, or anything has failed. Only then are {@link #ticket}, {@link #failures} and the error of {@link #view} in use. */
+    /**
+     * Whether the operation was queued, or anything has failed. Only then are {@link #ticket}, {@link #failures} and
+     * the error of {@link #view} in use.
+     */
     private boolean isTroubled;
 
     private QuorumMachine machine = GetMachine.INSTANCE;
@@ -103,7 +106,10 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     /** The hash of a get's key. */
     private long keyHash;
 
-    /** Outlasts its operation, as the next one mostly has the same. What belongs to one call is in the attachment. */
+    /**
+     * Not cleared between operations, since the next one usually has the same handler. The state of a single call is in
+     * the attachment.
+     */
     private @Nullable DecisionHandler handler;
 
     private @Nullable Object attachment;
@@ -181,7 +187,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                     nodeIndex,
                     Capabilities.has(capabilities, Capabilities.WRITER_ID),
                     Capabilities.has(capabilities, Capabilities.OWN_TIMESTAMPS),
-                    node.isSick());
+                    node.isUnhealthy());
         }
     }
 
@@ -199,7 +205,10 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         }
     }
 
-    /** Call it first: the fence of the garbage collector then has no other stores to wait for. */
+    /**
+     * Sets who gets the result. Call it before the other setters, so that the garbage collector's write barrier has no
+     * pending stores to wait for.
+     */
     void answerTo(final @Nullable DecisionHandler newHandler, final Object newAttachment) {
         // Stored only if it differs, like other references: with G1, a store into an old object costs a fence.
         if (handler != newHandler) {
@@ -240,7 +249,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             readClock();
             final long timeoutNs = request.finalDeadlineNs() - beginNs;
             if (isStartedByOwner() && operation <= OperationCodes.DELETE) {
-                // It has waited for callbacks to return, which must not use up its timeout.
+                // Restart the timeout: the operation has waited for callbacks to return, and that time must not count.
                 state.deadlineNs(state.nowNs() + timeoutNs);
                 request.limits(setup.attemptTimeoutNs(), state.nowNs() + timeoutNs);
             }
@@ -299,21 +308,24 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             begin();
             return;
         } else {
-            // Ever more rarely, since a burst may queue very many.
+            // The interval between checks doubles, since a burst may queue very many operations.
             wakeAt((state.nowNs() + elapsedNs()) | Shard.COARSE_TICK_MASK_NS);
         }
         state.awaitBegin(this);
     }
 
-    /** Whether other operations may lack their quorum while this one has it. They then fill the send window. */
+    /**
+     * Whether this operation has a quorum of healthy replicas while others may not. It then bypasses the send window,
+     * which those others fill.
+     */
     private boolean isBesideAnOutage() {
         return Objects.requireNonNull(topology.get()).mayLackQuorum(setup.largestQuorum())
-                && replicas.count() - replicas.countSick() >= state.needed();
+                && replicas.count() - replicas.countUnhealthy() >= state.needed();
     }
 
     /** Releases the slot without an operation, if preparing or starting it has failed. */
     void giveUp() {
-        forgetOperation();
+        clearOperation();
         slots.release(this);
     }
 
@@ -586,7 +598,10 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         afterEvent();
     }
 
-    /** The time of a frame may be from before the operation's last event. */
+    /**
+     * Advances the operation's time, but never backwards: the shard's cached time may be older than the operation's
+     * last event.
+     */
     private void readClock() {
         final long nowNs = shard.nowNs();
         if (nowNs - state.nowNs() > 0) {
@@ -703,7 +718,8 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             sends.claim(correlationIdOf(send));
             machine.onFailure(state, Sends.replicaOf(send), sends.attempt(send), ReplicaListener.MAYBE_APPLIED, this);
             final Node node = sends.node(send, replicas);
-            // At high rates no operation lingers for an attempt timeout. The silence still counts.
+            // Count the silence against the node's health now: at high rates, no operation lingers until its attempt
+            // timeout.
             if (node.isSilent(state.nowNs())) {
                 node.unanswered(sends.sentNs(send), state.nowNs());
             }
@@ -775,7 +791,8 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             shard.reserves().leave(accountedBytes);
         }
         try {
-            // Whoever cancels a burst in order must not thereby send the rest of it.
+            // A cancelled operation does not release its permit here. Otherwise cancelling a burst in order would admit
+            // and send the rest of it.
             if (decision != Decision.CANCELLED) {
                 leaveWindow();
             }
@@ -811,7 +828,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
-        forgetOperation();
+        clearOperation();
         shard.onEnded(this);
     }
 
@@ -855,7 +872,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     }
 
     /** Clears everything, but keeps buffers of normal size. */
-    private void forgetOperation() {
+    private void clearOperation() {
         final int keptBytes = index < USUAL_SLOTS ? KEPT_BYTES_USUALLY : KEPT_BYTES_AFTER_BURST;
         attachment = null;
         if (isTroubled) {

@@ -10,11 +10,11 @@ import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.slot.InFlight;
-import io.quorate.engine.internal.slot.Patient;
 import io.quorate.engine.internal.slot.Reserves;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
@@ -40,14 +40,14 @@ public final class OperationStart {
         NEW,
         /** Writes a version that was chosen before. */
         RESUME,
-        /** Makes all replicas forget a version. */
+        /** Makes all replicas discard a version. */
         PURGE,
         /** Reads a confirmed result, whatever the client's consistency level. */
         CONFIRM
     }
 
     private final CurrentReplication replication;
-    private final Entrance entrance;
+    private final AdmissionGate gate;
     private final Protocol protocol;
     private final Env env;
     private final AtomicBoolean running;
@@ -68,7 +68,7 @@ public final class OperationStart {
     public OperationStart(
             final EngineConfig config,
             final CurrentReplication replication,
-            final Entrance entrance,
+            final AdmissionGate gate,
             final Protocol protocol,
             final Env env,
             final AtomicBoolean running,
@@ -83,7 +83,7 @@ public final class OperationStart {
             final Shards shards,
             final GuardedListener listener) {
         this.replication = replication;
-        this.entrance = entrance;
+        this.gate = gate;
         this.protocol = protocol;
         this.env = env;
         this.running = running;
@@ -130,7 +130,7 @@ public final class OperationStart {
         final boolean hasVersion = resumed || intent == Intent.PURGE;
         QuorateException error = admission.invalid(
                 operation, intent == Intent.PURGE, key, keyOffset, keyLength, value, valueOffset, valueLength);
-        if (error == null && !entrance.isOpen()) {
+        if (error == null && !gate.isOpen()) {
             return keepOut(false, operation, resumed, givenTimestamp, givenWriterId, handler, attachment);
         }
         final Topology current = topology.get();
@@ -245,8 +245,8 @@ public final class OperationStart {
     }
 
     private boolean enter(final @Nullable Reserves reserves, final long bytes, final Object attachment) {
-        return (reserves != null && !(attachment instanceof Patient) && reserves.tryEnter(bytes))
-                || entrance.enter(bytes, attachment);
+        return (reserves != null && !(attachment instanceof WaitingCaller) && reserves.tryEnter(bytes))
+                || gate.enter(bytes, attachment);
     }
 
     private long keepOut(
@@ -257,11 +257,11 @@ public final class OperationStart {
             final long writerId,
             final DecisionHandler handler,
             final Object attachment) {
-        return Patient.turnAway(attachment)
+        return WaitingCaller.tryDefer(attachment)
                 ? Engine.NO_OPERATION
                 : refuse(
                         operation,
-                        refusal(entrance.refusal(attachment, wasOpen), resumed, timestamp, writerId),
+                        refusal(gate.refusal(attachment, wasOpen), resumed, timestamp, writerId),
                         handler,
                         attachment);
     }

@@ -54,7 +54,8 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
             silenceNs = attemptTimeoutNs;
             return endNs;
         }
-        // A slow node's queue stays short: what leaves it unsent returns only if the operation still needs it.
+        // A request expires in the connection's queue after an attempt timeout, and is sent again only if the operation
+        // still needs it. That keeps a slow node's queue short.
         silenceNs = SoftDeadline.ANY_SILENCE_NS;
         return nowNs + Math.min(attemptTimeoutNs, endNs - nowNs);
     }
@@ -73,7 +74,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
 
     /** Adds a value to the request that {@link #key} has started, which makes it a store. */
     void value(final byte[] value, final int offset, final int length, final boolean isTombstone) {
-        System.arraycopy(value, offset, withRoomForValue(length), valueOffset(), length);
+        System.arraycopy(value, offset, withSpaceForValue(length), valueOffset(), length);
         isGet = false;
         tombstone = isTombstone;
     }
@@ -90,7 +91,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         return nextOwnId;
     }
 
-    /** Gives the request an id that means something to who follows the operation. */
+    /** Replaces the request id with one that a tracing listener has chosen. */
     void requestId(final long newRequestId) {
         requestId = newRequestId;
     }
@@ -143,7 +144,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         if (isGet && kind == REPAIR && !writeBackReady) {
             final ValueBuffer candidate = state.candidateValue();
             final int length = candidate.length();
-            candidate.view().get(0, withRoomForValue(length), valueOffset(), length);
+            candidate.view().get(0, withSpaceForValue(length), valueOffset(), length);
             tombstone = state.writtenBack().result() == ReplicaReply.TOMBSTONE;
             writeBackReady = true;
         }
@@ -154,7 +155,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
     void release(final int largestKeptBytes) {
         if (buffer.capacity() > largestKeptBytes) {
             buffer.release(largestKeptBytes);
-            forgetEntry();
+            releaseEntry();
         }
     }
 
@@ -170,7 +171,7 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         return value;
     }
 
-    private byte[] withRoomForValue(final int length) {
+    private byte[] withSpaceForValue(final int length) {
         final byte[] before = buffer.resize(valueOffset());
         final byte[] bytes = buffer.resize(valueOffset() + length);
         if (bytes != before) {

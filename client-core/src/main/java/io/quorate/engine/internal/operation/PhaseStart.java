@@ -32,7 +32,7 @@ public final class PhaseStart {
         void onEnd(PhaseResult result);
     }
 
-    /** Each of its two phases touches two records, where a plain operation touches one. */
+    /** The cost of an atomic round, in plain operations: each of its two phases touches two records. */
     private static final int RECORDS_PER_ROUND = 4;
 
     private static final byte[] NO_BYTES = {};
@@ -122,7 +122,7 @@ public final class PhaseStart {
         try {
             return ((DecisionView) view).phaseResult();
         } catch (final OutOfMemoryError e) {
-            // Operations wait for the end of their phase, not for a timer.
+            // The phase must still end with a result: its operations wait for that, and have no timer.
             return new PhaseResult.Failed(Admission.overloaded("there is no memory for a reply"), true);
         }
     }

@@ -86,11 +86,11 @@ final class Replicas {
         return false;
     }
 
-    int countSick() {
-        int sick = 0;
+    int countUnhealthy() {
+        int unhealthy = 0;
         for (int i = 0; i < count(); i++) {
-            sick += node(i).isSick() ? 1 : 0;
+            unhealthy += node(i).isUnhealthy() ? 1 : 0;
         }
-        return sick;
+        return unhealthy;
     }
 }

@@ -32,7 +32,7 @@ final class Sends {
     private long firstKinds;
 
     // Bit masks of sends.
-    /** Those that {@link #firstNs} and {@link #firstKinds} describe. */
+    /** The sends that {@link #firstNs} and {@link #firstKinds} describe. */
     private long first;
 
     private long used;
@@ -83,7 +83,7 @@ final class Sends {
             facts[2 * send] = nowNs;
             facts[2 * send + 1] = kind;
         } catch (final OutOfMemoryError e) {
-            // The send goes on.
+            // The send continues.
         }
     }
 

@@ -10,6 +10,9 @@ public final class FrameCosts {
 
     final long[] byNode = new long[MAX_NODES];
 
-    /** The time of the frame. Should the ring change within it, some gets only ask a slower node. */
+    /**
+     * The time of the frame that the costs are for. If the ring changes during the frame, some gets at worst ask a
+     * slower node.
+     */
     long frameNs;
 }

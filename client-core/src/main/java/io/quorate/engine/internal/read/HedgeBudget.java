@@ -15,7 +15,10 @@ final class HedgeBudget {
 
     private static final long MAX_SAVED_GETS = (long) MAX_SAVED_HEDGES * GETS_PER_HEDGE;
 
-    /** The number of gets whose share is used up. Counting that way, a get that does not hedge does nothing here. */
+    /**
+     * Each get earns a fraction of a hedge; this counts the gets whose fraction is spent. So a get that does not hedge
+     * need not update the budget.
+     */
     private final AtomicLong spentGets = new AtomicLong(-MAX_SAVED_GETS);
 
     /** Takes one hedge, given the number of the client's gets so far; false if none is left. */

@@ -25,7 +25,7 @@ final class HedgeDelay {
     private static final long INITIAL_NS = 10_000_000;
     private static final long MIN_NS = 100_000;
     private static final int STEP_UP_DIVISOR = 16;
-    /** The estimate rests where one get is slower than it for so many that are faster. */
+    /** The estimate converges where this many gets are faster for each slower one: at the 95th percentile. */
     private static final int FASTER_PER_SLOWER = 19;
 
     private final long maxNs;

@@ -160,7 +160,7 @@ public final class ReadPlanner {
 
     private long costOf(final Node node, final boolean isLarge) {
         long averageNs = node.readSpeed().averageNs();
-        boolean isMissing = node.readSpeed().isMissing() || !node.isConnected() || node.isSick();
+        boolean isMissing = node.readSpeed().isMissing() || !node.isConnected() || node.isUnhealthy();
         if (isLarge) {
             averageNs = Math.max(averageNs, node.largeValueSpeed().averageNs());
             isMissing |= node.largeValueSpeed().isMissing();

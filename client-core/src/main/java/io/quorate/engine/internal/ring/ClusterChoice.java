@@ -95,7 +95,8 @@ final class ClusterChoice {
         final boolean isOther = isOfOtherHistory(state);
         final boolean sharesAMember = state.nodes().stream().anyMatch(member -> ring.indexOf(member.name()) >= 0);
         if (!votes(state)) {
-            // The others may have got their votes since they were asked, and would serve any higher epoch.
+            // Follow a higher epoch even from a node without a vote: the other members may have got their votes since
+            // they were asked, and would serve any higher epoch.
             return !isConfirmed && !isOther && sharesAMember && state.epoch() > ring.epoch();
         }
         if (!vouches(state)) {
@@ -115,7 +116,7 @@ final class ClusterChoice {
         return isOther && !isStray(state, ring) && countVoters(current, historyOf(state)) == ring.nodeCount();
     }
 
-    /** Whether all keys are, by this ring, with members that have them by the ring in use. */
+    /** Whether this ring places all keys on members that already hold them in the ring in use. */
     private boolean follows(final RingState state) {
         final List<NodeDescriptor> base = state.former().isEmpty() ? state.nodes() : state.former();
         return inUse != null && (areSame(base, inUse.nodes()) || areSame(base, inUse.former()));
@@ -133,7 +134,8 @@ final class ClusterChoice {
         if (ring.nodeCount() > 1) {
             return state.epoch() <= ring.epoch() && !isOfSameHistory(state);
         }
-        // The only known member. At the same epoch it looks like a single node in memory that has restarted.
+        // The client knows only one member. Require a lower epoch: at the same one, this may just be a single in-memory
+        // node that has restarted.
         return isConfirmed && history != null && state.epoch() < ring.epoch() && !isOfSameHistory(state);
     }
 

@@ -116,15 +116,18 @@ final class ClusterStart {
             env.wakeAt(settleAtNs);
         }
         final int unsettled = unsettledMembers(found);
-        final boolean patient = deadlineNs - nowNs > 0 && (settleAtNs - nowNs > 0 || quorumMayMiss(unsettled));
-        if (unsettled == 0 || !patient) {
+        final boolean keepsWaiting = deadlineNs - nowNs > 0 && (settleAtNs - nowNs > 0 || quorumMayMiss(unsettled));
+        if (unsettled == 0 || !keepsWaiting) {
             return false;
         }
         env.wakeAt(settleAtNs - nowNs > 0 ? settleAtNs : deadlineNs);
         return true;
     }
 
-    /** Whether a node that calls itself a whole cluster may be a member of the one that another of the user's servers has yet to report. */
+    /**
+     * Whether to wait for the other seeds: a node that reports a ring of one may be a member of a larger cluster that
+     * was started without its peers.
+     */
     private boolean mayBeStray(final long nowNs, final Topology found, final Collection<Node> nodes) {
         return found.ring().nodeCount() == 1
                 && deadlineNs - nowNs > 0

@@ -75,14 +75,17 @@ final class Members {
         }
     }
 
-    /** Whether a node belongs to this cluster: its store has, or any other member that it names was one of a ring that this client has used. */
+    /**
+     * Whether a node belongs to this cluster: this client has trusted its store before, or another member that it names
+     * was in a ring that this client has used.
+     */
     boolean haveEverIncluded(final RingState told, final StoreId store) {
         return everStores.contains(store)
                 || told.nodes().stream()
                         .anyMatch(other -> !other.name().equals(told.selfName()) && everMembers.contains(other.name()));
     }
 
-    /** Adds the user's servers again that no node is at, and returns them, to be dialled. */
+    /** Adds a node for each seed that has none, and returns the new nodes for the caller to dial. */
     List<Node> addMissingSeeds() {
         final List<Node> added = new ArrayList<>();
         for (final String seed : seeds) {
@@ -99,14 +102,17 @@ final class Members {
         return added;
     }
 
-    /** Removes and returns the servers that were added again, but for members: one of these has answered. */
+    /**
+     * Removes and returns the nodes from {@link #addMissingSeeds} that have not become members. They are not needed
+     * once a member has answered.
+     */
     List<Node> takeExtraSeeds(final Topology present) {
         if (extraSeeds.isEmpty()) {
             return List.of();
         }
         final List<Node> extra = new ArrayList<>(extraSeeds);
         extraSeeds.clear();
-        // One that has become a member and left again is closed with those that leave, unless it comes back before.
+        // A seed that has joined the ring and left it again is closed later, with the other former members.
         extra.removeIf(node -> present.includes(node) || leaving.contains(node));
         extra.forEach(node -> nodes.remove(node.name(), node));
         return extra;
@@ -139,7 +145,10 @@ final class Members {
         return null;
     }
 
-    /** The latest store of a member that the others know, or null. Each counts with what it told last: after a loss it may have forgotten. */
+    /**
+     * The latest store of a member that the others know, or null. Only each node's last report counts, since a node
+     * that has lost its data may know less than before.
+     */
     @Nullable
     StoreRecord latestStoreOf(final Node member) {
         StoreRecord latest = null;
@@ -173,7 +182,7 @@ final class Members {
         final Node known = nodes.get(self);
         nodes.remove(node.name(), node);
         if (known != null && known != node) {
-            afterwards.add(node::forget);
+            afterwards.add(node::closeAndUnregister);
             return;
         }
         final NodeDescriptor member = state.nodes().stream()
@@ -184,7 +193,10 @@ final class Members {
         nodes.put(self, node);
     }
 
-    /** Returns the node of a member: a known one, one that was about to leave, or a new one (also if the member has moved). */
+    /**
+     * Returns the node of a member: a known one, one that was about to leave, or a new one (which a member that has
+     * moved also gets).
+     */
     Node join(final NodeDescriptor member, final List<Runnable> afterwards) {
         everMembers.add(member.name());
         Node node = nodes.get(member.name());

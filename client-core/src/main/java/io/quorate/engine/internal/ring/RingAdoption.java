@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 final class RingAdoption {
 
     /*
-     * The ring's members change only with a higher epoch from Quorate nodes. If no Quorate node has answered, they are the user's own server
-     * list. A node that is down, missing from an answer or reported inactive is sick, not gone: dropping it would move quorums and hide
-     * acknowledged writes.
+     * The ring's members change only with a higher epoch from Quorate nodes. If no Quorate node has answered, they are
+     * the user's own server list. A node that is down, missing from an answer or reported inactive is unhealthy, but
+     * still a member: dropping it would move quorums and hide acknowledged writes.
      */
 
     private final EngineConfig config;
@@ -147,7 +147,7 @@ final class RingAdoption {
     private @Nullable String adoptLegacy(final List<Runnable> afterwards) {
         final Topology current = topology.get();
         if (current != null) {
-            return current.quorate() ? "an older server cannot tell the ring of this cluster" : null;
+            return current.quorate() ? "an older server cannot report the ring of this cluster" : null;
         }
         publish(RingSnapshot.build(seedDescriptors(), replication.get().ring(), 0), false, afterwards);
         afterwards.add(() -> listener.onConfigurationWarning(
@@ -163,7 +163,7 @@ final class RingAdoption {
             final @Nullable RingSnapshot prepared,
             final List<Runnable> afterwards) {
         final Topology current = topology.get();
-        node.trust().noteStranger(choice.isOfOtherHistory(state));
+        node.trust().noteForeign(choice.isOfOtherHistory(state));
         final String difference = RingClaims.differenceOf(state, replication.get());
         if (difference != null) {
             return refuteSettings(node, difference, afterwards);
@@ -179,11 +179,11 @@ final class RingAdoption {
                 final String objection = choice.objection(node, state, current);
                 if (objection != null) {
                     if (isNews && node.trust().votesIn(history) && choice.isOfOtherHistory(state)) {
-                        // If all members say the same, the cluster has been founded anew.
+                        // If all members say the same, the cluster has been bootstrapped again.
                         askOthers(node, afterwards);
                     }
                     node.trust().roster(state.roster());
-                    node.trust().forgetStores();
+                    node.trust().clearStores();
                     return contradiction(node, objection, afterwards);
                 }
             }
@@ -196,8 +196,8 @@ final class RingAdoption {
     /** Replaces the ring in use by this node's. Every other node has to prove again that it is a member. */
     private void startOver(final Node node, final RingState state, final List<Runnable> afterwards) {
         for (final Node other : members.all()) {
-            other.trust().doubt();
-            other.trust().forgetStores();
+            other.trust().suspend();
+            other.trust().clearStores();
         }
         if (choice.isOfOtherHistory(state)) {
             final String text = "node " + node.name() + " belongs to a cluster of another history, "
@@ -227,7 +227,10 @@ final class RingAdoption {
                 && hasLostAllMembers(current);
     }
 
-    /** A copy of the cluster has its history too, so that counts as proof only when no member is left. */
+    /**
+     * Whether no member of the ring in use is serving. Only then does the same history identify the cluster, because a
+     * copy of the cluster has it too.
+     */
     private boolean hasLostAllMembers(final Topology current) {
         return members.all().stream().noneMatch(member -> current.includes(member) && member.isServing());
     }
@@ -244,8 +247,8 @@ final class RingAdoption {
         if (wrong != null) {
             node.trust().refute(wrong);
             if (continues && trust.isFailing()) {
-                // The address of a lost member leads to its successor. That gets no operations here, but nobody else
-                // tells the ring.
+                // A lost member's address now leads to its successor. Send it no operations under the old name, but
+                // adopt its ring, since no other node reports one.
                 publish(RingSnapshot.of(state, replication.get().ring()), true, afterwards);
                 return wrong;
             }
@@ -289,7 +292,7 @@ final class RingAdoption {
             }
             final StoreRecord own = member.trust().own();
             if (own != null && !own.isSameStore(known) && known.isLaterThan(own)) {
-                member.trust().doubt();
+                member.trust().suspend();
                 afterwards.add(member::askAtOnce);
             }
         }

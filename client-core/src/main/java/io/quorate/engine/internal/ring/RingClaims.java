@@ -87,8 +87,8 @@ final class RingClaims {
                     + names(state.nodes()) + ", this client uses " + names(ring.nodes())
                     + "; restart the wrong nodes, or raise the epoch of all";
         }
-        // Every member of the present ring may have left while none could be reached. Those from before tell the
-        // cluster, and so does the node itself if it has its store: its address may belong to another cluster by now.
+        // All members of the present ring may have left while the client could reach none. So earlier members and known
+        // stores also identify the cluster. An address does not: it may belong to another cluster by now.
         if (state.epoch() > ring.epoch()
                 && !isSameCluster
                 && !current.includes(node)

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Discovers and refreshes the ring: dials the seeds, asks nodes for their ring state, and passes the answers to {@link RingAdoption}.
  *
- * <p><b>Threads.</b> Thread-safe, with one briefly held lock. Operations take it only if a node reports a newer ring or becomes sick. Sends and
- * events happen outside the lock.
+ * <p><b>Threads.</b> Thread-safe, with one briefly held lock. Operations take it only if a node reports a newer ring or
+ * becomes unhealthy. Sends and events happen outside the lock.
  */
 public final class RingManager implements RingWatcher {
 
@@ -48,7 +48,7 @@ public final class RingManager implements RingWatcher {
     private final Function<NodeDescriptor, Node> newNode;
     private final RingTrust trust;
     private final ClusterStart start;
-    private final RingAsks asks = new RingAsks();
+    private final PendingRingRequests asks = new PendingRingRequests();
     private final Members members;
     private final RingAdoption adoption;
     private boolean closed;
@@ -145,7 +145,7 @@ public final class RingManager implements RingWatcher {
     private void send(final Ask ask) {
         final ReplicaConnection connection = ask.node().connection();
         final long deadlineNs = env.nowNs() + ringTimeoutNs();
-        String problem = "the question for its ring could not be sent";
+        String problem = "the request for its ring could not be sent";
         try {
             if (connection.send(ask.correlationId(), RingRequest.INSTANCE, deadlineNs) == ReplicaConnection.ACCEPTED) {
                 connection.flush();
@@ -163,7 +163,7 @@ public final class RingManager implements RingWatcher {
 
     private long ringTimeoutNs() {
         final EngineConfig.Timing timing = config.timing();
-        if (!config.start().isPatient()) {
+        if (!config.start().allowsSlowRing()) {
             return timing.attemptTimeoutNs();
         }
         // A short request timeout, or a cold JVM, must not keep the client from its ring.
@@ -230,7 +230,7 @@ public final class RingManager implements RingWatcher {
         }
         if (!toDial.isEmpty() || !toClose.isEmpty()) {
             toDial.forEach(Node::dial);
-            toClose.forEach(Node::forget);
+            toClose.forEach(Node::closeAndUnregister);
         }
     }
 
@@ -251,7 +251,7 @@ public final class RingManager implements RingWatcher {
             // others.
             toDial.addAll(members.addMissingSeeds());
         }
-        members.all().forEach(Node::redialIfAtStranger);
+        members.all().forEach(Node::redialIfForeign);
     }
 
     @Override
@@ -272,7 +272,7 @@ public final class RingManager implements RingWatcher {
             listener.onTransportFault("the adoption of a ring from " + node.name(), fault);
             problem = fault.toString();
         }
-        // After that, because only now may operations be sent to the node.
+        // Record the answer after the ring is adopted, because only now may operations be sent to the node.
         node.answered(env.nowNs());
         ended(node, partOfRefresh, problem);
     }
@@ -332,22 +332,22 @@ public final class RingManager implements RingWatcher {
     private void ended(final Node node, final boolean partOfRefresh, final @Nullable String problem) {
         final boolean inVain;
         final boolean isConfirmed;
-        final List<Node> toForget;
+        final List<Node> toRemove;
         synchronized (this) {
             inVain = asks.endsRefreshInVain(partOfRefresh, problem == null);
             isConfirmed = adoption.isConfirmed();
             final Topology current = topology.get();
-            toForget = problem == null && current != null && current.includes(node)
+            toRemove = problem == null && current != null && current.includes(node)
                     ? members.takeExtraSeeds(current)
                     : List.of();
-            for (final Node seed : toForget) {
+            for (final Node seed : toRemove) {
                 if (members.named(seed.name()) == null) {
-                    // It is not asked again, so nothing else would clear what it has contradicted.
+                    // The seed is not asked again, so clear any contradiction that it has reported.
                     trust.agrees(seed.name());
                 }
             }
         }
-        toForget.forEach(Node::forget);
+        toRemove.forEach(Node::closeAndUnregister);
         node.ringAnswered(problem);
         if (problem != null && config.start().inBackground() && topology.get() == null) {
             node.askLater();

@@ -21,7 +21,7 @@ public final class InFlight {
     /** Operations in the low bits and their bytes above, so that one atomic step counts both. */
     private final AtomicLong counts = new AtomicLong();
 
-    private final RoomQueue queue = new RoomQueue(this::enterIfFree, this::leave);
+    private final AdmissionQueue queue = new AdmissionQueue(this::enterIfFree, this::leave);
 
     private volatile Credit[] credits = {};
 
@@ -52,20 +52,22 @@ public final class InFlight {
     }
 
     /** Admits the operation of a caller that can wait. It does not pass those who are waiting. */
-    public boolean enter(final long operationBytes, final Patient.Turn turn) {
-        if (turn == Patient.Turn.HOLDS_ROOM) {
+    public boolean enter(final long operationBytes, final WaitingCaller.AdmissionState admissionState) {
+        if (admissionState == WaitingCaller.AdmissionState.HOLDS_CAPACITY) {
             counts.addAndGet(1 + (operationBytes << OPERATION_BITS));
             return true;
         }
-        return turn == Patient.Turn.FIRST && queue.isEmpty() && enter(operationBytes);
+        return admissionState == WaitingCaller.AdmissionState.FIRST && queue.isEmpty() && enter(operationBytes);
     }
 
-    /** Waits in turn for room, which counts as an operation until it {@linkplain #leave leaves}. False if there was none. */
-    public boolean awaitRoom(final long operationBytes, final long deadlineNs, final Env env) {
+    /**
+     * Queues for capacity, which counts as an operation until it {@linkplain #leave leaves}. False if there was none.
+     */
+    public boolean awaitCapacity(final long operationBytes, final long deadlineNs, final Env env) {
         return queue.await(operationBytes, deadlineNs, env);
     }
 
-    /** Unlike {@link #enter}, it never counts too much for a moment, which would have to wake the queue. */
+    /** Unlike {@link #enter}, it never exceeds a limit temporarily, since undoing that would have to wake the queue. */
     private boolean enterIfFree(final long operationBytes) {
         while (true) {
             final long before = counts.get();

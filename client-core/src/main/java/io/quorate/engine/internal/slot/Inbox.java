@@ -24,7 +24,10 @@ final class Inbox {
         markFilled();
     }
 
-    /** Adds a start that the owner need not notice before {@link #endBurst}. Other work may take it along. */
+    /**
+     * Queues a start that the owner need not notice before {@link #endBurst}. It may run earlier, together with other
+     * work.
+     */
     synchronized void addToBurst(final long operationId) {
         filling.add(Messages.START, operationId);
         filling.markBurst();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The content of an entry of {@link Messages} that needs more than an id: a copy of a reply, a failure, or a task. Reused. */
 final class Message extends ReplyFields {
-    /** Who has ended the send; null if that is claimed already. */
+    /** The node that has answered or failed the send; null if the send is already claimed. */
     @Nullable
     Node node;
 

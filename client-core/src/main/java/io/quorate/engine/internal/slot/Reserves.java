@@ -16,7 +16,7 @@ public final class Reserves {
     private final InFlight inFlight;
     private final SendWindow window;
 
-    /** Null without a loop: there are no frames then, so nothing is kept. */
+    /** Null for a shard without an event loop: it has no frames, so it reserves no capacity. */
     private final InFlight.@Nullable Credit credit;
 
     private final int[] freeSlots;

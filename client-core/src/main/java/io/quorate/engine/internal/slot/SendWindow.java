@@ -36,7 +36,7 @@ public final class SendWindow {
         this.capacity = capacity;
     }
 
-    /** Creates the ticket of a slot. {@code onAdmitted} runs on any thread, also when the ticket has left by then. */
+    /** Creates the ticket of a slot. {@code onAdmitted} runs on any thread, even when the ticket has left by then. */
     public Ticket newTicket(final Runnable onAdmitted) {
         return new Ticket(onAdmitted);
     }

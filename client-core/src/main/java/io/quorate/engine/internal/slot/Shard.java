@@ -25,15 +25,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Shard {
     /**
-     * So many operations are worth a write of their own: the nodes work on them while the shard starts more. Starting half
-     * as many takes hardly longer than the extra writes.
+     * A long batch is flushed after this many events, so that the nodes can work while the shard starts more
+     * operations. Starting half as many takes hardly longer than the extra writes.
      */
     private static final int EVENTS_PER_FLUSH = 128;
 
     /** Decided operations share one tick every 17 ms, since a silent node keeps thousands of them waiting. */
     public static final long COARSE_TICK_MASK_NS = (1L << 24) - 1;
 
-    /** From 100,000 starts a second on, a loop is mostly awake. Its ticks then cost less without the timer thread. */
+    /**
+     * From 100,000 starts a second on, an event loop rarely sleeps. It is then cheaper for the loop to schedule ticks
+     * than for the timer thread.
+     */
     private static final long BUSY_START_GAP_NS = 10_000;
 
     private final int index;
@@ -50,7 +53,7 @@ public final class Shard {
     /** A bit for each slot, set while it has an undecided operation of this shard. Only those need fine ticks. */
     private final long[] undecidedSlots;
 
-    /** The coarse tick that was the next one when the decided operations were last looked at. */
+    /** The coarse tick at which the decided operations are checked next. */
     private long coarseTickNs;
 
     /** A bit for each slot, set while it has any operation of this shard. */
@@ -75,7 +78,10 @@ public final class Shard {
     private volatile long tickNs;
     private volatile boolean isTickOnLoop;
 
-    /** Operations that have ended, and are still in {@link #decided}: whoever sees a client idle sees all its counts. */
+    /**
+     * Operations that have ended, but still count in {@link #decided} until the metrics are published. So a client that
+     * looks idle has complete metrics.
+     */
     private int endedCount;
 
     private volatile boolean isClosed;
@@ -119,7 +125,7 @@ public final class Shard {
         return decided.get();
     }
 
-    /** For the timer thread, which has forgotten all requests: repeats that of this shard, unless it is due. */
+    /** For the timer thread, which has cleared all wake-up requests: repeats this shard's request, unless it is due. */
     boolean isTickDue(final long atNs) {
         if (!wantsTick) {
             return false;
@@ -158,7 +164,10 @@ public final class Shard {
         return reserves;
     }
 
-    /** Null unless it is so busy that its gets come many to a frame, and it asks its loop for ticks. */
+    /**
+     * The read costs that the gets of one frame share; null unless the shard is busy enough to start many gets per
+     * frame.
+     */
     public @Nullable FrameCosts readCosts() {
         return isBusy ? readCosts : null;
     }
@@ -244,7 +253,8 @@ public final class Shard {
     Slot claimFailure(final Node node, final long correlationId, final int code) {
         final Slot slot = claim(correlationId);
         if (slot == null && code == ReplicaListener.CODE_DEADLINE) {
-            // Its operation is gone, as is usual at high rates. The silence still counts.
+            // The operation has already ended, as is usual at high rates. The timeout still counts against the node's
+            // health.
             node.unanswered(nowNs(), nowNs());
         }
         return slot;
@@ -267,7 +277,7 @@ public final class Shard {
         return null;
     }
 
-    /** Delivers what is in its own queue now. What that causes waits for the next call. */
+    /** Delivers the events in the shard's own queue. Events that they cause wait for the next call. */
     void deliverQueued() {
         final Messages batch = queue();
         filling ^= 1;
@@ -346,7 +356,8 @@ public final class Shard {
             slot.onReply(correlationId, message);
         } else if (slot != null) {
             if (isClosed) {
-                // The close itself has broken the connection. The slot stays, since this send has not ended.
+                // Closing the client has broken the connection, so fail the operation as closed. The slot stays valid,
+                // since this send has not ended yet.
                 slot.onAbandon(Decision.CLOSED);
             }
             slot.onFailure(correlationId, message.fate, message.code, message.detail);
@@ -405,7 +416,7 @@ public final class Shard {
         slot.onTick();
     }
 
-    /** Deadlines mostly rise, so few operations get here with an earlier instant. */
+    /** Requests a tick, unless an earlier one is pending. Usually one is, since deadlines mostly rise. */
     void wakeAt(final long atNs) {
         if (!wantsTick || atNs - tickNs < 0) {
             requestTick(atNs);

@@ -112,7 +112,10 @@ final class ShardAccess implements FrameListener.Replies {
         }
     }
 
-    /** For a thread of the application, which passes no work that waits. {@link #leaveAsCaller} must follow. */
+    /**
+     * Takes the shard for an application thread, unless other work is waiting. If it returns true,
+     * {@link #leaveAsCaller} must follow.
+     */
     boolean tryEnterAsCaller() {
         if (hasWork() || !tryEnter()) {
             return false;
@@ -202,7 +205,9 @@ final class ShardAccess implements FrameListener.Replies {
         return shard.queue();
     }
 
-    /** Makes the clock fresh, and sees that the queue is delivered, unless a frame or an event is under way. */
+    /**
+     * Invalidates the cached time, and schedules the delivery of the queue. Does nothing during a frame or an event.
+     */
     void beginFrame() {
         if (!isInFrame && !isBusy && loop != null) {
             loop.defer(afterFrame);
@@ -268,7 +273,7 @@ final class ShardAccess implements FrameListener.Replies {
             if (shard.queue().size() != 0) {
                 shard.deliverQueued();
             }
-            // Replies first, so that none that has arrived is taken for late.
+            // Handle replies first, so that none that has already arrived counts as late.
             if (takesInbox && !inbox.isEmpty()) {
                 shard.deliver(inbox.takeAll());
             }
@@ -277,7 +282,7 @@ final class ShardAccess implements FrameListener.Replies {
                 shard.sweep((taken & RING_CHANGED) != 0);
             }
             shard.flush();
-            // A loop returns to its sockets. Other owners go on with the inbox, which saves waking the timer.
+            // A loop returns to its sockets. Other owners continue with the inbox, which saves waking the timer.
             if (shard.queue().size() == 0 && !(takesInbox && loop == null && hasWork())) {
                 return;
             }

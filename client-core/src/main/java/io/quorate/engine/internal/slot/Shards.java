@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class Shards implements ReplyReceiver {
     private static final int MAX_LOOPS = Correlation.MAX_SHARDS / 2;
 
-    /** The pool needs these beyond the limits: for loops, for read repairs, and for operations that are about to be disowned. */
+    /**
+     * Slots that the pool needs beyond the configured limits: for the reserves of event loops, for read repairs, and
+     * for operations that are about to stop lingering.
+     */
     public static final int SPARE_SLOTS = 2 * MAX_LOOPS * Reserves.MAX_KEPT_SLOTS;
 
     /** Why a send has failed whose reply has arrived. */
@@ -129,7 +132,8 @@ public final class Shards implements ReplyReceiver {
         if (loopCount == 0) {
             entered = enterAnyWithoutLoop();
         } else {
-            // With others under way, the loop wakes soon anyway, and their requests share its system calls.
+            // The caller borrows only an idle loop. A loop with operations in flight wakes soon anyway, and batches
+            // their requests.
             entered = mayEnter && home.shard.undecidedCount() == 0 && home.tryEnterAsCaller() ? home : null;
         }
         if (entered == null) {
@@ -215,7 +219,7 @@ public final class Shards implements ReplyReceiver {
     }
 
     private @Nullable ShardAccess ownAmong(final int count) {
-        // Many clients have one loop, and a search costs more than its first step.
+        // Fast path: many clients have only one event loop.
         if (all[0].isMine()) {
             return all[0];
         }
@@ -236,7 +240,10 @@ public final class Shards implements ReplyReceiver {
         return null;
     }
 
-    /** One without undecided operations, which would have to wait for the caller's callback. */
+    /**
+     * Takes a shard without an event loop. Prefers one without undecided operations, since those would have to wait for
+     * the caller's callback.
+     */
     private @Nullable ShardAccess enterIdleWithoutLoop() {
         for (int i = loopCount; i < all.length; i++) {
             if (all[i].shard.undecidedCount() == 0 && use(i).tryEnterAsCaller()) {
@@ -475,7 +482,10 @@ public final class Shards implements ReplyReceiver {
         }
     }
 
-    /** Callbacks that keep starting operations on a closed client still get each refusal, on a thread that mostly sleeps. */
+    /**
+     * Delivers the refusals of operations that callbacks start on a closed client. It pauses in between, so that
+     * endless retries do not use up a processor.
+     */
     private void workAfterClose() {
         do {
             while (hasWork()) {

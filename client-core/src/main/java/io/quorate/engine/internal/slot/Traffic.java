@@ -37,8 +37,8 @@ public final class Traffic {
 
     private int repeats;
 
-    // Groups of alike replies before the last one. Recording them is too much code for the compiler to have in a
-    // reply's path.
+    // Finished groups of replies with the same node and latency. They are recorded later, to keep the hot path of a
+    // reply small for the JIT compiler.
     private final @Nullable Node[] groupNodes = new Node[MAX_GROUPS];
     private final long[] groupReplyNs = new long[MAX_GROUPS];
     private final int[] groupSizes = new int[MAX_GROUPS];
@@ -71,7 +71,7 @@ public final class Traffic {
         }
     }
 
-    /** Counts a reply if it has the node and the time of the one before, and so tells nothing new. */
+    /** If a reply has the same node and latency as the previous one, only counts it and returns true. */
     public boolean isRepeat(final Node node, final long replyNs) {
         if (node != lastNode || replyNs != lastReplyNs) {
             return false;

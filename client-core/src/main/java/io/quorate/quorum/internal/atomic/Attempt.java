@@ -43,7 +43,7 @@ record Attempt(Version version, Envelope state, Map<Proposal, Verdict> verdicts,
             verdicts.put(proposal, verdict);
         }
         final boolean isChanged = !step.equals(base.step());
-        // An attempt that changes nothing must be chosen too: no answer comes from a state that is not.
+        // An attempt that changes nothing takes a step too, because answers may only come from a chosen state.
         final Version version = isChanged ? step : Ballots.nextStep(step);
         final Envelope state = new Envelope(
                 entry,

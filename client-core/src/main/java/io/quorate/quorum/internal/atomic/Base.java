@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Base(Version step, Envelope state, Clocks clocks, long ownMs, long preparedNs) {
 
-    /** Keeps versions close to the time. */
+    /** A ballot is used for at most this long, which keeps versions close to the wall clock. */
     private static final long BALLOT_LIFE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long MAX_DISAGREEMENT_MS = 250;
@@ -29,16 +29,20 @@ record Base(Version step, Envelope state, Clocks clocks, long ownMs, long prepar
         return state == null ? null : new Base(ballot, state, found.clocks(), out.wallMs(), out.nowNs());
     }
 
-    /** A tombstone has replaced a lineage, and may itself have been purged. */
+    /**
+     * The lineage floor of a key without a state. A tombstone may have replaced its lineage, and may itself have been
+     * purged.
+     */
     private static Version floorOf(final Version ballot, final PhaseResult.Answered found) {
-        final long forgottenMs = Math.max(0, Ballots.wallMsOf(ballot) - Lineage.MEMORY_MS);
-        final Version purged =
-                Ballots.max(new Version(found.purgedUpTo(), -1), new Version(HybridLogicalClock.of(forgottenMs, 0), 0));
+        final long droppedUpToMs = Math.max(0, Ballots.wallMsOf(ballot) - Lineage.MEMORY_MS);
+        final Version purged = Ballots.max(
+                new Version(found.purgedUpTo(), -1), new Version(HybridLogicalClock.of(droppedUpToMs, 0), 0));
         return Ballots.max(found.version(), purged);
     }
 
     boolean isUsable(final int steps, final KeyEffects out) {
-        // A machine that has slept has stopped its monotonic clock, so it would take the replicas' clocks for later.
+        // Suspending the machine stops its monotonic clock, which makes the estimate of the replicas' time wrong.
+        // Comparing with the wall clock detects that.
         final long sinceMs = TimeUnit.NANOSECONDS.toMillis(ageNs(out));
         return out.nowNs() - preparedNs < BALLOT_LIFE_NS
                 && Ballots.stepsLeft(step) >= steps

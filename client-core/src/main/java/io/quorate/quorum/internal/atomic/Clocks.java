@@ -16,20 +16,20 @@ import java.util.concurrent.TimeUnit;
 public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
 
     /**
-     * The time from which a client's limit for following a timestamp counts. A client that is behind the nodes by up to
-     * that limit goes by their time, or it could not follow one that is as far ahead of them.
+     * The time against which a timestamp is checked for being too far ahead. A client that is behind the nodes uses
+     * their time, within the allowed skew. Otherwise it could not follow a client that is ahead of them.
      */
     public static long followFromMs(final long ownMs, final long nodeMs) {
         return Math.max(ownMs, Math.min(nodeMs, ownMs + HybridLogicalClock.DEFAULT_MAX_AHEAD_MS));
     }
 
-    /** It is at least this late. An expiry is judged by it. */
+    /** A lower bound of the cluster's present time. Expiry is checked against it, so that nothing expires early. */
     long earliestMs(final long nowNs, final long ownMs) {
         final long[] sorted = sortedNow(nowNs - answeredNs, ownMs);
         return sorted[(sorted.length - 1) / 2];
     }
 
-    /** It is at most this late. A TTL counts from it. */
+    /** An upper bound of the cluster's present time. A TTL counts from it, so that it is never cut short. */
     long latestMs(final long nowNs, final long ownMs) {
         final long[] sorted = sortedNow(nowNs - askedNs, ownMs);
         // Both a reading and the time since were rounded down.

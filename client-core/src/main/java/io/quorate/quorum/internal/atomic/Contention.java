@@ -26,12 +26,12 @@ final class Contention {
     private boolean hasMetRival;
     private long metNs;
 
-    /** When it has last seen that a rival had prepared, whether or not that was in its way. */
+    /** When this client last saw a rival's prepare, whether or not the two conflicted. */
     private long activeNs;
 
     private Version seenPromise = Version.NONE;
 
-    /** Another client was in the way. The count is 0 if that was the same one as before. */
+    /** Records a conflict with another client. The count is 0 if it was the same client as before. */
     void onRivals(final int count, final KeyEffects out) {
         rivals = isContended(out) ? Math.min(rivals + count, MAX_RIVALS) : 1;
         hasMetRival = true;
@@ -39,7 +39,7 @@ final class Contention {
         activeNs = metNs;
     }
 
-    /** Replicas that fail must not be asked ever faster either. */
+    /** Raises the backoff after a failure of replicas, as a rival would. */
     void onFailure() {
         rivals = Math.min(rivals + 1, MAX_RIVALS);
     }

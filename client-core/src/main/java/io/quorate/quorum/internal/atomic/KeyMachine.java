@@ -17,7 +17,7 @@ public interface KeyMachine {
     /** Does what is due: begins the next phase, and fails operations whose time is up. */
     void proceed(KeyEffects out);
 
-    /** Forgets an operation, which the driver ends itself. */
+    /** Drops an operation, which the driver ends itself. */
     void drop(Proposal proposal);
 
     /** The operations that have not ended. */

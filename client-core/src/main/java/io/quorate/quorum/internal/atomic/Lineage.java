@@ -30,8 +30,11 @@ public record Lineage(List<Version> attempts, Version floor) {
         return !Collections.disjoint(attempts, asked);
     }
 
-    /** Whether it may have been, although it lists none. */
-    public boolean mayHaveForgottenAny(final List<Version> asked) {
+    /**
+     * Whether one of these attempts is at or below the floor, so that the state may be built from it without listing
+     * it.
+     */
+    public boolean mayHaveDroppedAny(final List<Version> asked) {
         return !asked.isEmpty() && Collections.min(asked).compareTo(floor) <= 0;
     }
 
@@ -40,7 +43,7 @@ public record Lineage(List<Version> attempts, Version floor) {
     }
 
     /**
-     * Adds an attempt, and forgets the oldest ones.
+     * Adds an attempt, and drops the oldest ones.
      *
      * @param replacesOwn whether nobody will ask for the earlier attempts of its writer
      */

@@ -9,8 +9,8 @@ final class OpenRound {
     private static final int MIN_ROUND_TRIPS = 4;
 
     /*
-     * Own round trips alone would not do: the other client may be much farther away, and it waits for disks. So it also
-     * gets a share of this operation's timeout.
+     * Another client's round gets this fraction of the operation's timeout before it counts as abandoned. This client's
+     * round trips alone would be too short: the other may be much farther away, and waits for disks.
      */
     private static final int TIMEOUT_SHARE = 8;
     private static final long LONGEST_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  *       It is also the base of the next round, which so needs no prepare.
  * </ol>
  *
- * <p><b>At most once.</b> An attempt that has lost may still be adopted by another client. So the proposer remembers all
- * its attempts, and looks for them in the {@link Lineage} of each new base. Operations of an attempt that is listed keep
- * their verdicts. Those that are surely not listed are applied anew; once that is chosen, their earlier attempts are
- * dead. If the lineage cannot tell, the operation is in doubt, and is never applied again.
+ * <p><b>At most once.</b> An attempt that has lost may still be adopted by another client. So the proposer remembers
+ * all its attempts, and looks for them in the {@link Lineage} of each new base. Operations of an attempt that is listed
+ * keep their verdicts. Those that are surely not listed are applied to the new base; once that is chosen, their earlier
+ * attempts are dead. If the lineage cannot tell, the operation is in doubt, and is never applied again.
  *
  * <p><b>Reads between rounds.</b> A client that has met a rival reads the key before it prepares, and waits while another
  * round is open. Clients that find the key free at the same time all prepare, but later clients wait, so the highest
@@ -42,8 +42,8 @@ public final class Proposer implements KeyMachine {
 
     private static final int MAX_PER_ROUND = 1_024;
 
-    /** A base that has rested so long was probably not lost to a client that still works on the key. */
-    private static final int RESTED_ROUND_TRIPS = 4;
+    /** After a base has been idle for this long, a rejection suggests a stale ballot, not contention. */
+    private static final int IDLE_ROUND_TRIPS = 4;
 
     /** More than a read, a prepare and an accept. */
     private static final int LEAD_ROUND_TRIPS = 4;
@@ -57,7 +57,7 @@ public final class Proposer implements KeyMachine {
     private final OpenRound otherRound = new OpenRound();
 
     private @Nullable Base base;
-    private @Nullable Turn turn;
+    private @Nullable ActivePhase active;
     private @Nullable QuorateException lastError;
     private long outbidTimestamp;
 
@@ -81,7 +81,7 @@ public final class Proposer implements KeyMachine {
      * @param attempt what an accept proposes
      * @param mayBeOutdated whether a loss says only that the ballot was too low, not that another client is at work
      */
-    private record Turn(
+    private record ActivePhase(
             Phase phase,
             List<Proposal> proposals,
             long deadlineNs,
@@ -95,9 +95,9 @@ public final class Proposer implements KeyMachine {
         }
         waiting.add(proposal);
         if (proposal.isGet()) {
-            // Its reader has just found an abandoned round or an expired value, so a second read adds nothing.
+            // The get's reader has just found an abandoned round or an expired value, so a second read adds nothing.
             outbid(proposal.outbidTimestamp);
-            mayPrepare = turn == null;
+            mayPrepare = active == null;
         }
         // A pause that was chosen for other operations must not use up the time of this one.
         isPaused &= !proposal.isGet()
@@ -108,9 +108,9 @@ public final class Proposer implements KeyMachine {
     @Override
     public void proceed(final KeyEffects out) {
         failOverdue(out);
-        if (turn == null && !isIdle() && isPaused && out.nowNs() - pausedUntilNs < 0) {
+        if (active == null && !isIdle() && isPaused && out.nowNs() - pausedUntilNs < 0) {
             out.wakeAt(pausedUntilNs);
-        } else if (turn == null && !isIdle()) {
+        } else if (active == null && !isIdle()) {
             isPaused = false;
             final Base known = base;
             // A base is used once, so that no version ever has two values.
@@ -120,7 +120,7 @@ public final class Proposer implements KeyMachine {
                 accept(known, out);
             } else if (!mayPrepare && needsRead(out)) {
                 final List<Proposal> proposals = nextRound();
-                begin(new Turn(Phase.READ, proposals, lastDeadlineNs(proposals), null, null, false), out);
+                begin(new ActivePhase(Phase.READ, proposals, lastDeadlineNs(proposals), null, null, false), out);
             } else {
                 prepare(out);
             }
@@ -146,7 +146,7 @@ public final class Proposer implements KeyMachine {
         ownBallot = out.newBallot(outbidTimestamp);
         final Phase phase = Phase.prepare(ownBallot);
         final List<Proposal> proposals = nextRound();
-        begin(new Turn(phase, proposals, lastDeadlineNs(proposals), null, null, !mayPrepare), out);
+        begin(new ActivePhase(phase, proposals, lastDeadlineNs(proposals), null, null, !mayPrepare), out);
     }
 
     private void accept(final Base known, final KeyEffects out) {
@@ -166,12 +166,12 @@ public final class Proposer implements KeyMachine {
             });
         }
         final Phase phase = Phase.accept(attempt.version(), attempt.state().encode());
-        final boolean hasRested = known.ageNs(out) > RESTED_ROUND_TRIPS * out.roundTripNs();
-        begin(new Turn(phase, proposals, lastDeadlineNs(proposals), known, attempt, hasRested), out);
+        final boolean wasIdle = known.ageNs(out) > IDLE_ROUND_TRIPS * out.roundTripNs();
+        begin(new ActivePhase(phase, proposals, lastDeadlineNs(proposals), known, attempt, wasIdle), out);
     }
 
-    private void begin(final Turn next, final KeyEffects out) {
-        turn = next;
+    private void begin(final ActivePhase next, final KeyEffects out) {
+        active = next;
         mayPrepare = false;
         out.begin(next.phase(), next.deadlineNs());
     }
@@ -185,7 +185,10 @@ public final class Proposer implements KeyMachine {
         return proposals;
     }
 
-    /** The latest own attempt that a state was built from. It has the verdicts of earlier ones that it was built from. */
+    /**
+     * This proposer's latest attempt that the lineage lists, or null. It includes the verdicts of earlier attempts that
+     * it was built from.
+     */
     private @Nullable Attempt listedIn(final Lineage lineage) {
         for (int i = open.size() - 1; i >= 0; i--) {
             if (lineage.lists(open.get(i).version())) {
@@ -197,8 +200,8 @@ public final class Proposer implements KeyMachine {
 
     @Override
     public void onResult(final PhaseResult result, final KeyEffects out) {
-        final Turn ended = turn;
-        turn = null;
+        final ActivePhase ended = active;
+        active = null;
         if (ended == null) {
             return;
         }
@@ -218,7 +221,7 @@ public final class Proposer implements KeyMachine {
         }
     }
 
-    private void onRead(final Turn ended, final PhaseResult.Answered read, final KeyEffects out) {
+    private void onRead(final ActivePhase ended, final PhaseResult.Answered read, final KeyEffects out) {
         outbid(read.outbidTimestamp());
         final Found chosen = read.isWon() ? Found.of(read, out) : null;
         if (chosen != null) {
@@ -284,7 +287,7 @@ public final class Proposer implements KeyMachine {
         if (!open.isEmpty() || chosen.hasExpired()) {
             return;
         }
-        // An attempt follows the promises of a majority. So none is alive if a majority has no record at all.
+        // An attempt needs the promises of a majority. So none can be pending if a majority has no record at all.
         final boolean mayHaveAttempts = !read.version().equals(Version.NONE);
         for (final Proposal proposal : asked) {
             if (waiting.contains(proposal)) {
@@ -300,7 +303,7 @@ public final class Proposer implements KeyMachine {
         }
     }
 
-    private void onPrepared(final Turn ended, final PhaseResult.Answered found, final KeyEffects out) {
+    private void onPrepared(final ActivePhase ended, final PhaseResult.Answered found, final KeyEffects out) {
         base = Base.of(ended.phase().version(), found, out);
         if (base == null) {
             ended.proposals().forEach(proposal -> fail(proposal, KeyEffects.Reason.UNREADABLE, out));
@@ -311,7 +314,7 @@ public final class Proposer implements KeyMachine {
             final Base from, final Attempt chosen, final PhaseResult.Answered answered, final KeyEffects out) {
         open.clear();
 
-        // The step after a state that expires belongs to its tombstone.
+        // A state that expires is not kept as a base, because its next step is reserved for its tombstone.
         if (chosen.state().expiresAtMs() == AtomicStates.NEVER && out.isCurrentWriter(chosen.version())) {
             base = new Base(chosen.version(), chosen.state(), answered.clocks(), out.wallMs(), from.preparedNs());
         }
@@ -326,11 +329,12 @@ public final class Proposer implements KeyMachine {
         });
     }
 
-    private void onLost(final Turn ended, final PhaseResult.Answered answered, final KeyEffects out) {
+    private void onLost(final ActivePhase ended, final PhaseResult.Answered answered, final KeyEffects out) {
         outbidTimestamp = answered.outbidTimestamp();
         final boolean isPrepare = ended.attempt() == null;
         if (isPrepare && answered.promise().equals(ownBallot)) {
-            // A state with the same timestamp has refused it, and others now wait for this round.
+            // The prepare lost only to a state with the same timestamp. Other clients now wait for this round, so
+            // prepare again at once.
             mayPrepare = true;
         } else if (!ended.mayBeOutdated()) {
             contention.onRivals(1, out);
@@ -358,7 +362,9 @@ public final class Proposer implements KeyMachine {
         outbidTimestamp = Long.compareUnsigned(timestamp, outbidTimestamp) > 0 ? timestamp : outbidTimestamp;
     }
 
-    /** Another client is at work. Its round does all that gets need, so they return to reading. */
+    /**
+     * Backs off because another client has a round open. That round does all that gets need, so they return to reading.
+     */
     private void backOff(final KeyEffects out) {
         for (final Proposal proposal : nextRound()) {
             if (proposal.isGet()) {
@@ -369,10 +375,11 @@ public final class Proposer implements KeyMachine {
         pause(out);
     }
 
-    /** Operations that are in doubt go on while that may help. The others fail, as plain operations would. */
-    private void onFailed(final Turn ended, final PhaseResult.Failed failed, final KeyEffects out) {
+    /** Operations that are in doubt continue while that may help. The others fail, as plain operations would. */
+    private void onFailed(final ActivePhase ended, final PhaseResult.Failed failed, final KeyEffects out) {
         if (isLastReadAmongRivals(ended, out)) {
-            // It had too little time, so its error would blame the replicas. The deadline fails the operations.
+            // The read had too little time, so its error would wrongly blame the replicas. The deadline fails the
+            // operations instead.
             return;
         }
         lastError = failed.error();
@@ -390,7 +397,7 @@ public final class Proposer implements KeyMachine {
         pause(out);
     }
 
-    private boolean isLastReadAmongRivals(final Turn ended, final KeyEffects out) {
+    private boolean isLastReadAmongRivals(final ActivePhase ended, final KeyEffects out) {
         return ended.phase().kind() == ReplicaRequest.READ_PAIR
                 && out.nowNs() - ended.deadlineNs() >= 0
                 && contention.isTooLate(ended.proposals().get(0), out);
@@ -420,7 +427,7 @@ public final class Proposer implements KeyMachine {
         final Attempt listed = listedIn(lineage);
         for (final Proposal proposal : nextRound()) {
             final boolean isAnswered = listed != null && listed.verdicts().containsKey(proposal);
-            if (!isAnswered && lineage.mayHaveForgottenAny(proposal.attempts)) {
+            if (!isAnswered && lineage.mayHaveDroppedAny(proposal.attempts)) {
                 fail(proposal, KeyEffects.Reason.OVERTAKEN, out);
             }
         }
@@ -441,9 +448,12 @@ public final class Proposer implements KeyMachine {
         }
     }
 
-    /** Whether the phase under way ends by a deadline. Its error says more than a timer could. */
+    /**
+     * Whether the current phase ends by this deadline. If so, no timer is needed, and the phase's error is more
+     * informative.
+     */
     private boolean endsWithPhase(final long deadlineNs) {
-        return turn != null && turn.deadlineNs() - deadlineNs <= 0;
+        return active != null && active.deadlineNs() - deadlineNs <= 0;
     }
 
     private static long lastDeadlineNs(final List<Proposal> proposals) {
@@ -469,7 +479,7 @@ public final class Proposer implements KeyMachine {
         open.removeIf(attempt -> attempt.verdicts().containsKey(proposal)
                 && Collections.disjoint(waiting, attempt.verdicts().keySet()));
         if (isIdle()) {
-            turn = null;
+            active = null;
             lastError = null;
             isPaused = false;
             mayPrepare = false;

@@ -22,7 +22,7 @@ public final class FrameFormatException extends IllegalArgumentException {
 
     /**
      * Whether the frame has an unknown format version, so it may be well-formed. A node answers such a frame as if it had no stream method, and
-     * the client goes on without streams.
+     * the client continues without streams.
      *
      * @return false if it is malformed
      */

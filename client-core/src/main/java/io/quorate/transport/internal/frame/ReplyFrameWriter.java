@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The header identifies the node once per frame: replies with another epoch or store than {@link #header} wrote need a frame of their own.
  *
- * <p><b>Threads.</b> Thread-safe; pure functions. <b>Allocation.</b> None, except for a failure's text. <b>Errors.</b> The caller must check
- * that there is room; writing beyond the buffer's limit throws an {@link IndexOutOfBoundsException}. <b>Ownership.</b> Buffers are accessed by
- * absolute index; their position, limit and byte order are ignored and stay unchanged.
+ * <p><b>Threads.</b> Thread-safe; pure functions. <b>Allocation.</b> None, except for a failure's text. <b>Errors.</b>
+ * The caller must check that there is space; writing beyond the buffer's limit throws an
+ * {@link IndexOutOfBoundsException}. <b>Ownership.</b> Buffers are accessed by absolute index; their position, limit
+ * and byte order are ignored and stay unchanged.
  */
 public final class ReplyFrameWriter {
     /** Longest text of a failure, in bytes. */

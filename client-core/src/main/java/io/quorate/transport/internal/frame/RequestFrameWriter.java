@@ -6,9 +6,10 @@ import java.nio.ByteBuffer;
 /**
  * Encodes requests into frames. You can write an entry first and put it into a frame later, with the timeout that is left by then.
  *
- * <p><b>Threads.</b> Thread-safe; pure functions. <b>Units.</b> Timeouts are microseconds. <b>Allocation.</b> None. <b>Errors.</b> The caller
- * must check that there is room ({@link #entryLength}); writing beyond the buffer's limit throws an {@link IndexOutOfBoundsException}.
- * <b>Ownership.</b> Buffers are accessed by absolute index; their position, limit and byte order are ignored and stay unchanged.
+ * <p><b>Threads.</b> Thread-safe; pure functions. <b>Units.</b> Timeouts are microseconds. <b>Allocation.</b> None.
+ * <b>Errors.</b> The caller must check that there is space ({@link #entryLength}); writing beyond the buffer's limit
+ * throws an {@link IndexOutOfBoundsException}. <b>Ownership.</b> Buffers are accessed by absolute index; their
+ * position, limit and byte order are ignored and stay unchanged.
  */
 public final class RequestFrameWriter {
     private static final int MAX_FLAGS = 0xFF;
@@ -42,7 +43,7 @@ public final class RequestFrameWriter {
         }
 
         /** Lets go of the bytes. */
-        protected final void forgetEntry() {
+        protected final void releaseEntry() {
             entry = NO_ENTRY;
         }
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  * Cuts the bytes of a connection into packets, and is itself the current packet (a flyweight).
  *
  * <pre>
- * channel.read(reader.room(4_096));
+ * channel.read(reader.space(4_096));
  * while (reader.next()) {
  *     handle(reader.type(), reader.buffer(), reader.offset(), reader.length());
  * }
@@ -37,9 +37,9 @@ public final class PacketReader {
     /**
      * The buffer to append arriving bytes to. Ends the current packet.
      *
-     * @param minBytes the least room; there is also enough for the rest of a packet that has begun
+     * @param minBytes the minimum free space; there is also enough for the rest of a packet that has begun
      */
-    public ByteBuffer room(final int minBytes) {
+    public ByteBuffer space(final int minBytes) {
         final int needed = Math.max(minBytes, missing);
         final int kept = buffer.position() - start;
         length = 0;

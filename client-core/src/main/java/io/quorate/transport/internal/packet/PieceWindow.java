@@ -20,7 +20,7 @@ public final class PieceWindow {
         return openBytes > 0;
     }
 
-    /** Takes room for the next piece of a frame that has so many bytes left, and returns the length of the piece. */
+    /** Takes credit for the next piece of a frame that has so many bytes left, and returns the length of the piece. */
     public int take(final int leftBytes) {
         final int taken = Math.min(Math.min(leftBytes, openBytes), Packets.MAX_BODY_BYTES);
         openBytes -= taken;

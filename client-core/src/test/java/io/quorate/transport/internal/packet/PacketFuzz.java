@@ -53,7 +53,7 @@ public final class PacketFuzz {
         try {
             for (int at = 1; at < data.length; at += stepBytes) {
                 final int count = Math.min(stepBytes, data.length - at);
-                reading.packet.room(count).put(data, at, count);
+                reading.packet.space(count).put(data, at, count);
                 while (reading.packet.next()) {
                     reading.onPacket();
                 }

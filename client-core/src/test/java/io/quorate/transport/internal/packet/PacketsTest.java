@@ -129,7 +129,7 @@ class PacketsTest {
 
     private static PacketReader readerOf(final byte[] packet) {
         final PacketReader reader = new PacketReader();
-        reader.room(packet.length).put(packet);
+        reader.space(packet.length).put(packet);
         assertTrue(reader.next());
         return reader;
     }

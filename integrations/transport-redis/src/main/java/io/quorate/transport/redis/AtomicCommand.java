@@ -92,7 +92,7 @@ final class AtomicCommand {
     /** Fills the answer to a request in which the store has taken part. */
     static void read(final RespReply reply, final byte kind, final ReplyFields answer) {
         final ByteBuffer buffer = reply.buffer();
-        // Not the session's estimate: one that is behind would shorten a TTL.
+        // Use the time in the reply, not the session's estimate, which may be behind and would then shorten a TTL.
         answer.setNodeWallMs(reply.number(TIME));
         final int promise = reply.offset(PROMISE);
         if (Records.state(buffer, promise, reply.length(PROMISE)) == ReplicaReply.ABSENT) {
@@ -106,7 +106,7 @@ final class AtomicCommand {
             answer.setPrevious(ReplicaReply.ABSENT, buffer.getLong(reply.offset(FLOOR)), 0);
             return;
         }
-        // An accept gets no value, so it is told of none.
+        // The reply to an accept carries no value, so its state is reported as a tombstone.
         final int told = kind == ReplicaRequest.ACCEPT ? ReplicaReply.TOMBSTONE : state;
         answer.setPrevious(told, buffer.getLong(offset), buffer.getLong(offset + Long.BYTES));
         if (told == ReplicaReply.VALUE) {

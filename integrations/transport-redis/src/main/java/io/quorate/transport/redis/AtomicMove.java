@@ -114,7 +114,7 @@ final class AtomicMove {
                 || (server.atomicVote().isComplete() && (!placesAs(server, ring) || mayHaveSkippedARing(server, ring)));
     }
 
-    /** The ring in between may have given its keys to other members. */
+    /** Whether the server has missed an epoch, whose ring may have moved its keys to other members. */
     private static boolean mayHaveSkippedARing(final Server server, final RingState ring) {
         return server.marker().requireStore().epoch() < ring.epoch() - 1;
     }

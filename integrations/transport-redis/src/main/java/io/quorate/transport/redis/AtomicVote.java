@@ -54,7 +54,10 @@ enum AtomicVote {
         return servers.stream().map(Server::atomicVote).anyMatch(vote -> vote != OFF && vote != READY);
     }
 
-    /** Of how many of a key's replicas one has every promise and state that a majority has acknowledged. */
+    /**
+     * How many of a key's replicas must be read to overlap every majority, and so find every acknowledged promise and
+     * state.
+     */
     static int sourcesNeeded(final int replicas) {
         return (replicas + 1) / 2;
     }

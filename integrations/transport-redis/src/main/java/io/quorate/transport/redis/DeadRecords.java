@@ -106,7 +106,8 @@ final class DeadRecords {
     private @Nullable String deletePage(final Server server, final ByteBuffer page)
             throws IOException, InterruptedException {
         final List<byte[]> names = new ArrayList<>();
-        // No higher than a ballot that was used, so that no wrong clock of a server blocks later ones.
+        // The floor comes from ballots that were used, not from a server's clock: a wrong clock would block later
+        // ballots.
         long floor = 0;
         while (page.hasRemaining()) {
             names.add(ExpiredValues.next(page));
@@ -116,7 +117,7 @@ final class DeadRecords {
         if (dead.isEmpty()) {
             return null;
         }
-        // Only now: whoever begins to read or copy later finds no value that it could bring back.
+        // Check just before deleting: a read or copy that begins later finds no value that it could bring back.
         final String obstacle = isSweep ? obstacle() : null;
         if (obstacle != null) {
             return obstacle;
@@ -134,7 +135,7 @@ final class DeadRecords {
                 return member.address() + " has no vote on atomic keys: finish the change of members, or run "
                         + AtomicVote.REBUILD;
             }
-            // Each release brings its own scripts, and theirs take any ballot.
+            // Each release runs its own scripts. Those of earlier releases ignore the floor, and accept any ballot.
             if (member.marker().markCount() != member.marker().ledger().marks()) {
                 return "release 1b7e5a47 or an earlier one has used " + member.address() + ", and needs them: when"
                         + " all clients and tools are upgraded, run quorate redis sweep --all-upgraded once";

@@ -19,7 +19,7 @@ final class ExpiredValues {
     private final Placement placement;
     private final List<Server> servers;
 
-    /** By member. Read once: a time that has passed stays so. */
+    /** Each member's clock. It is read only once, since what had expired by then stays expired. */
     private final Map<String, Long> clocksMs = new HashMap<>();
 
     /** How many states expire later, by member. */

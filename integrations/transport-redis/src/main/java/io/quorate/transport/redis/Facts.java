@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *  cluster/1 store=TAG history=UUID write-quorum=2 prefix=q:
  * </pre>
  *
- * @param history drawn when the cluster is founded; it tells two clusters with the same addresses apart
+ * @param history drawn when the cluster is bootstrapped; it tells two clusters with the same addresses apart
  * @param writeQuorum the smallest W that clients use, or {@link #UNKNOWN_QUORUM}
  * @param keyPrefix what the names of all records begin with; null if nobody has named a prefix, so that each process uses its own
  */

@@ -27,11 +27,11 @@ final class Inquiry {
 
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final AtomicInteger open = new AtomicInteger(1);
-    private final long patienceNs;
+    private final long timeoutNs;
     private final Consumer<Map<String, Answer>> then;
 
-    private Inquiry(final long patienceNs, final Consumer<Map<String, Answer>> then) {
-        this.patienceNs = patienceNs;
+    private Inquiry(final long timeoutNs, final Consumer<Map<String, Answer>> then) {
+        this.timeoutNs = timeoutNs;
         this.then = then;
     }
 
@@ -41,7 +41,7 @@ final class Inquiry {
             final Collection<String> addresses,
             final Consumer<Map<String, Answer>> then) {
         final Inquiry inquiry = new Inquiry(transport.options().dialTimeoutNs() / PARTS_OF_A_DIAL, then);
-        final RedisLimits limits = new RedisLimits(inquiry.patienceNs, inquiry.patienceNs, 1, MAX_REPLY_BYTES);
+        final RedisLimits limits = new RedisLimits(inquiry.timeoutNs, inquiry.timeoutNs, 1, MAX_REPLY_BYTES);
         for (final String address : addresses) {
             inquiry.open.incrementAndGet();
             try {
@@ -69,7 +69,7 @@ final class Inquiry {
 
         @Override
         public void onConnected(final RedisConnection connection, final RedisInfo info) {
-            SideCall.send(connection, MarkerCommands.read(), patienceNs, Marker::decode, marker -> {
+            SideCall.send(connection, MarkerCommands.read(), timeoutNs, Marker::decode, marker -> {
                 if (marker != null) {
                     answers.put(address, new Answer(ServerChecks.process(info), marker));
                 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param store the identity of its data, null for none
  * @param ring the ring, null for none
- * @param facts the cluster's facts; null for none, as in a cluster that a release without them has founded
+ * @param facts the cluster's facts; null for none, as in a cluster that a release without them has bootstrapped
  * @param marks how far its store and those of the others have come, null if nobody has made a mark yet
  * @param atomicVote whether its store votes on atomic keys
  * @param ledger what scripts count on the server
@@ -124,7 +124,10 @@ record Marker(
                 && members().stream().allMatch(member -> other.addressOf(member.name()) == null);
     }
 
-    /** Whether what another server remembers is about this one's cluster. One that knows its history believes none that does not. */
+    /**
+     * Whether another server's marker is evidence about this server's cluster. A server that knows its history ignores
+     * those that do not.
+     */
     boolean believes(final Marker other) {
         return other.ring != null && !isForeignTo(other) && (facts == null || other.facts != null);
     }

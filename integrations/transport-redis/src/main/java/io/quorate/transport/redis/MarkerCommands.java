@@ -86,7 +86,7 @@ final class MarkerCommands {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
-    /** Without anything that the clients of any release would refuse to read. */
+    /** Encodes a ring without the parts that clients of earlier releases would refuse to read. */
     private static byte[] encode(final RingState ring) {
         final ByteBuffer encoded = RingStateCodec.encode(new RingState(
                 false,

@@ -17,7 +17,7 @@ record NoVote(String text, @Nullable Revocation revocation) {
             "start it on its own folder, or on an empty one and then run quorate redis rebuild";
 
     /** A store without a history, among members whose history it has had no part in. Either side may be on the wrong folders. */
-    static final NoVote STRANGER = because(
+    static final NoVote FOREIGN_STORE = because(
             "its store is not the one that the other members know: start every member on its own folder; if they are, start this one on an empty one and then run quorate redis rebuild");
 
     static NoVote because(final String text) {
@@ -73,7 +73,7 @@ record NoVote(String text, @Nullable Revocation revocation) {
                 && other.facts() != null
                 && (seen.epoch() == store.epoch() || other.requireRing().epoch() < store.epoch())) {
             // A rebuild that had made this store would have given the other server its epoch.
-            return STRANGER;
+            return FOREIGN_STORE;
         }
         final String address = other.addressOf(name);
         // Not revoked: a store that only gets another address looks like this until it has the new ring too.

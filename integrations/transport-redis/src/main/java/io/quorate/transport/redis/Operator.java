@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Connects to servers for an operator's commands. */
 final class Operator implements AutoCloseable {
     /** Longest time that a command takes: a page of a busy server may. */
-    static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int MAX_REPLY_BYTES = 512 << 20;
 
@@ -29,7 +29,7 @@ final class Operator implements AutoCloseable {
     /** Begins to connect. */
     OperatorLink dial(final NodeDescriptor node) {
         final OperatorLink link = new OperatorLink(node, options.dialTimeoutNs());
-        final RedisLimits limits = new RedisLimits(options.dialTimeoutNs(), PATIENCE_NS, 1, MAX_REPLY_BYTES);
+        final RedisLimits limits = new RedisLimits(options.dialTimeoutNs(), TIMEOUT_NS, 1, MAX_REPLY_BYTES);
         try {
             threads.dial(RedisTransport.server(node.address(), options, tls), limits, link);
         } catch (final IllegalArgumentException e) {

@@ -53,10 +53,10 @@ final class OperatorLink implements RedisListener {
     <T> T ask(final Consumer<RespWriter> commands, final int replies, final Function<RespReply, T> reader)
             throws IOException, InterruptedException {
         final Question<T> question = new Question<>(commands, replies, reader);
-        if (!connection().send(question, replies, System.nanoTime() + Operator.PATIENCE_NS)) {
+        if (!connection().send(question, replies, System.nanoTime() + Operator.TIMEOUT_NS)) {
             throw failure("the connection was lost", null);
         }
-        return await(question.answer, 2 * Operator.PATIENCE_NS);
+        return await(question.answer, 2 * Operator.TIMEOUT_NS);
     }
 
     IOException failure(final String problem, final @Nullable Throwable cause) {

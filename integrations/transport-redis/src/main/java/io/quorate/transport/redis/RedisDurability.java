@@ -9,6 +9,9 @@ public enum RedisDurability {
     CHECKED,
     /** The servers keep every acknowledged write through a crash, whatever their settings say: for managed services that guarantee it. */
     ASSUMED,
-    /** As {@link #CHECKED}, but LINEARIZABLE puts may use servers that forget. If more than a minority of them crash at once, writes are lost. */
+    /**
+     * As {@link #CHECKED}, but LINEARIZABLE puts may use servers that lose acknowledged writes in a crash. If more than
+     * a minority of them crash at once, writes are lost.
+     */
     FORGETFUL
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Refills servers that have lost their data, and so their vote, from the other replicas. Then they vote again.
  *
- * <p><b>Threads.</b> Immutable; methods block. Clients may go on working.
+ * <p><b>Threads.</b> Immutable; methods block. Clients may keep working.
  *
  * <p><b>Guarantee.</b> A server that was rebuilt has every write that it had acknowledged before, as long as the others have kept theirs. So a
  * quorum of reads still meets every quorum of writes. It deletes only what a sweep has deleted on the others. It gets a vote on atomic keys only if at least half of the
@@ -114,7 +114,8 @@ public final class RedisRebuild {
      *
      * @param seeds some members, which know the others
      * @param moved new addresses of members, by name or present address: servers that replace them
-     * @param acceptLoss whether to go on although too few of the others have their data, so that acknowledged writes may be lost
+     * @param acceptLoss whether to continue although too few of the others have their data, so that acknowledged writes
+     *     may be lost
      * @param progress is told what happens, a line at a time
      * @throws IOException if a server fails, or too few others have their data; the message names the cause and the fix
      * @throws InterruptedException if the thread is interrupted
@@ -164,7 +165,8 @@ public final class RedisRebuild {
                     Stream.concat(plan.members().stream(), plan.retired.stream())
                             .toList());
             final Refill refill = new Refill(placed, RecordNames.ALL, progress);
-            // Remnants first, or they would pass on again what they have just got from the voters.
+            // Copy from the servers without a vote first, or they would pass on again what they have just got from the
+            // voters.
             refill.copy(plan.remnants(), plan.lost);
             refill.copy(plan.voters, plan.lost);
             new Refill(placed, RecordNames.ATOMIC, progress).copy(plan.sources(), atomic.behind());
@@ -207,7 +209,7 @@ public final class RedisRebuild {
                 voters.add(server);
                 continue;
             }
-            server.refuseIf(why.equals(NoVote.STRANGER) ? why.text() : null);
+            server.refuseIf(why.equals(NoVote.FOREIGN_STORE) ? why.text() : null);
             if (why.revocation() != null) {
                 server.revoke(why.revocation());
             }
@@ -241,7 +243,8 @@ public final class RedisRebuild {
         newest.members().stream()
                 .filter(node -> !ring.nodes().contains(node))
                 .forEach(node -> leaving.put(node.name(), node));
-        // These win: the server that an attempt was filling has nothing that they lack.
+        // The former members of an unfinished rebuild take precedence: the server that it was filling has nothing that
+        // they lack.
         final Stream<Marker> unfinished = Stream.concat(Stream.of(newest), Server.markers(lost).stream());
         unfinished
                 .filter(marker -> marker.ring() != null)

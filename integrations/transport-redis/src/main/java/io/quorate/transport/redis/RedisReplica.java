@@ -30,7 +30,10 @@ final class RedisReplica implements ReplicaConnection {
     private static final int MAX_ORPHANS = 256;
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(20);
 
-    /** A copy of a server's files is found out unless the server stops within two of these after the first write that the copy lacks. */
+    /**
+     * The interval between marks. An old copy of a server's files is detected unless the server stops within two
+     * intervals of the first write that the copy lacks.
+     */
     private static final long MARK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final RedisTransport transport;
@@ -143,7 +146,7 @@ final class RedisReplica implements ReplicaConnection {
                 states.add(ReplicaListener.CLOSED, null);
             }
         }
-        transport.forget(this);
+        transport.unregister(this);
         if (last == null) {
             states.tell();
         } else {
@@ -184,7 +187,7 @@ final class RedisReplica implements ReplicaConnection {
 
     /** One dial, and the connection that it makes. */
     private final class Attempt implements RedisListener {
-        private volatile @Nullable Witness greeted;
+        private volatile @Nullable Witness handshakeWitness;
         private volatile int endState = ReplicaListener.DISCONNECTED;
 
         /** Under the lock, like {@link #over}. */
@@ -210,17 +213,17 @@ final class RedisReplica implements ReplicaConnection {
                 return;
             }
             final Probe probe = new Probe(
-                    (marker, wallMs) -> greet(connection, info, marker, wallMs),
+                    (marker, wallMs) -> beginHandshake(connection, info, marker, wallMs),
                     problem -> refuse(connection, info, problem),
                     connection::abandon);
             connection.send(probe, Probe.REPLIES, System.nanoTime() + limits.dialNs());
         }
 
-        private void greet(
+        private void beginHandshake(
                 final RedisConnection connection, final RedisInfo info, final Marker marker, final long wallMs) {
             final Witness witness = new Witness(
                     transport, connection, ServerChecks.process(info), marker, why -> refuse(connection, info, why));
-            greeted = witness;
+            handshakeWitness = witness;
             final long probedNs = System.nanoTime();
             final Consumer<String> admitted = keyPrefix -> {
                 final long nowMs = wallMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - probedNs);
@@ -228,7 +231,7 @@ final class RedisReplica implements ReplicaConnection {
                         ServerChecks.warning(marker.requireStore(), info),
                         new Session(connection, largeLane(connection), transport.options(), witness, keyPrefix, nowMs));
             };
-            new Greeting(transport, node.address(), connection, witness, wallMs, admitted).begin(info);
+            new Handshake(transport, node.address(), connection, witness, wallMs, admitted).begin(info);
         }
 
         private LargeLane largeLane(final RedisConnection beside) {
@@ -237,7 +240,7 @@ final class RedisReplica implements ReplicaConnection {
         }
 
         private void refuse(final RedisConnection connection, final RedisInfo info, final String cause) {
-            // One that is still loading only takes its time.
+            // A server that is still loading its data is not unfit: it only needs more time.
             endState = info.is("loading", "1") ? ReplicaListener.DISCONNECTED : ReplicaListener.UNFIT;
             connection.abandon("cannot be a replica: " + cause);
         }
@@ -273,7 +276,7 @@ final class RedisReplica implements ReplicaConnection {
                 over = true;
                 last = made;
             }
-            final Witness witness = greeted;
+            final Witness witness = handshakeWitness;
             if (witness != null) {
                 witness.end();
             }

@@ -70,8 +70,9 @@ public final class RedisRing {
     }
 
     /**
-     * Returns a copy that founds a cluster with another smallest write quorum than a majority of the replicas. Clients with a lower one are warned
-     * when they connect, and a rebuild reads enough replicas to find what was written with this one.
+     * Returns a copy that bootstraps a cluster with another smallest write quorum than a majority of the replicas.
+     * Clients with a lower one are warned when they connect, and a rebuild reads enough replicas to find what was
+     * written with this one.
      *
      * @param smallest the smallest W that any client will use
      * @return the changed copy
@@ -93,8 +94,8 @@ public final class RedisRing {
      * Gives this ring to servers. One that has a ring of a lower epoch keeps its data; one without a ring begins with an empty store. Does nothing to
      * servers that have this ring, so that it can be repeated after an error. Looks at all servers before it changes the first.
      *
-     * <p>If no member has a store, this founds a cluster: the servers record a new history ID, the smallest write quorum, and the key prefix of the
-     * options unless it is the default. A new cluster has atomic keys.
+     * <p>If no member has a store, this bootstraps a cluster: the servers record a new history ID, the smallest write
+     * quorum, and the key prefix of the options unless it is the default. A new cluster has atomic keys.
      *
      * <p>If the members change, atomic keys move to their new replicas, and wait until that is done. It needs at least half of each key's former
      * replicas. Plain keys do not move.
@@ -147,7 +148,10 @@ public final class RedisRing {
         }
     }
 
-    /** Comes after all servers have their stores: clients may use the first at once, and none of them has been forgotten. */
+    /**
+     * Comes after all servers have their stores: clients may use the first at once, and no server may then lack its
+     * store.
+     */
     private List<String> giveVotes(final List<Server> servers) throws IOException, InterruptedException {
         final boolean areAll = servers.size() == state.members().size();
         for (final Server server : servers) {
@@ -184,7 +188,7 @@ public final class RedisRing {
         }
         if (isNew(marker)) {
             final String name = server.node().name();
-            // Others may have taken writes already that this server has acknowledged, too.
+            // The server looks new, but may have acknowledged writes as a member and then lost them.
             final boolean wasMember = Server.markers(given).stream().anyMatch(this::isMember)
                     || Server.markers(known).stream().anyMatch(other -> remembers(other, name));
             return wasMember ? ServerChecks.lostVote(marker.store(), server.info()) : null;
@@ -194,7 +198,7 @@ public final class RedisRing {
             return own.text();
         }
         final NoVote told = server.noVote(Server.markers(known));
-        // The rest is about addresses, which this ring may be about to change.
+        // A reason without a revocation is about addresses, which this ring may be about to change.
         return told == null || told.revocation() == null ? null : told.text();
     }
 
@@ -207,22 +211,24 @@ public final class RedisRing {
                 && (marker.sightingOf(member) != null || store.epoch() < state.epoch());
     }
 
-    /** The facts for new stores: those of the cluster, which may have none, or new ones if it is being founded. */
+    /** The facts for new stores: those of the cluster, which may have none, or new ones if it is being bootstrapped. */
     private @Nullable Facts facts(final List<Server> known, final RedisTransportOptions options, final Env env)
             throws IOException {
-        final List<Server> founded =
+        final List<Server> initialised =
                 known.stream().filter(server -> !isNew(server.marker())).toList();
-        final Facts recorded = Survey.facts(founded.isEmpty() ? known : founded);
+        final Facts recorded = Survey.facts(initialised.isEmpty() ? known : initialised);
         final String conflict = Facts.prefixConflict(recorded, options);
         if (conflict != null) {
             throw new IOException(conflict);
         }
         final int before = recorded == null ? Facts.UNKNOWN_QUORUM : recorded.writeQuorum();
-        if (writeQuorum != Facts.UNKNOWN_QUORUM && writeQuorum != before && (recorded != null || !founded.isEmpty())) {
+        if (writeQuorum != Facts.UNKNOWN_QUORUM
+                && writeQuorum != before
+                && (recorded != null || !initialised.isEmpty())) {
             throw new IOException("the cluster exists, and its smallest write quorum is not " + writeQuorum
                     + ": change it with quorate redis configure --write-quorum " + writeQuorum);
         }
-        if (!founded.isEmpty()) {
+        if (!initialised.isEmpty()) {
             return recorded;
         }
         final int majority = Placement.replicaCount(state) / 2 + 1;
@@ -258,7 +264,7 @@ public final class RedisRing {
         }
     }
 
-    /** A user with the rights of a client may found a cluster on servers that hold other programs' keys. */
+    /** A user with the rights of a client may bootstrap a cluster on servers that hold other programs' keys. */
     private static long countRecords(final Server server, final String prefix, final Env env)
             throws IOException, InterruptedException {
         try {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Changes what the servers of a cluster tell every client and command: the key prefix and the smallest write quorum. A cluster that has no history
  * ID gets one.
  *
- * <p><b>Threads.</b> Immutable; methods block. Clients may go on working.
+ * <p><b>Threads.</b> Immutable; methods block. Clients may keep working.
  */
 public final class RedisSettings {
     private final RedisTransportOptions options;
@@ -39,7 +39,7 @@ public final class RedisSettings {
     }
 
     /**
-     * Returns a copy that also turns atomic keys on, in a cluster that a release without them has founded.
+     * Returns a copy that also turns atomic keys on, in a cluster that a release without them has bootstrapped.
      *
      * @return the changed copy
      */
@@ -139,7 +139,9 @@ public final class RedisSettings {
         return survey.servers();
     }
 
-    /** The UUID of a store and not a new one, so that two operators who do this at once give the same. */
+    /**
+     * Takes the history ID from a store's UUID instead of drawing one, so that two concurrent calls choose the same.
+     */
     private static UUID history(final List<Server> servers) {
         final StoreId store = servers.get(0).marker().requireStore();
         return new UUID(store.high(), store.low());

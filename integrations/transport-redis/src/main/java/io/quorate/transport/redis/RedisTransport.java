@@ -139,7 +139,7 @@ public final class RedisTransport implements Transport {
                 parsed.host(), parsed.port(), options.user(), options.password(), tls, 0, options.passwordFile());
     }
 
-    void forget(final RedisReplica replica) {
+    void unregister(final RedisReplica replica) {
         replicas.remove(replica);
     }
 }

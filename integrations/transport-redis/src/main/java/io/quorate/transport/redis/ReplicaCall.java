@@ -377,7 +377,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
 
     private void onError(final Session current, final RespReply error) {
         if (error.isError("NOSCRIPT")) {
-            // Not executed: the server was told to forget its scripts, or has forgotten them by itself.
+            // Not executed: the server's script cache was flushed, or has evicted the script.
             Session.loadScripts(connection(), deadlineNs);
             resend();
             return;
@@ -397,7 +397,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
             fail(
                     ReplicaListener.OVERLOADED,
                     ReplicaListener.CODE_OVERLOADED,
-                    "the server changes its ring or forgets its scripts again and again");
+                    "the server changes its ring or drops its cached scripts repeatedly");
         } else {
             sendAgain();
         }

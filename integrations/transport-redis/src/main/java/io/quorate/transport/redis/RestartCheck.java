@@ -65,7 +65,7 @@ final class RestartCheck {
     @Nullable
     NoVote noVote() {
         // First, because the data of another cluster is left as it is.
-        if (isAwayFromHome()) {
+        if (isAtWrongAddress()) {
             return NoVote.because("it has the data of the member " + marker.name() + ", which should be at "
                     + marker.addressOf(marker.name()) + " (" + marker.cluster() + "): " + NoVote.OWN_FOLDER
                     + "; if that member has moved here: quorate redis rebuild --replace " + marker.name() + "="
@@ -123,8 +123,11 @@ final class RestartCheck {
                 .toList();
     }
 
-    /** Another spelling of the address leads to the same process. Through a tunnel, no address of the ring leads anywhere. */
-    private boolean isAwayFromHome() {
+    /**
+     * Whether this server has the data of a member that belongs at another address. Another spelling of the address
+     * does not count, since it leads to the same process. Nor does a tunnel, where no address of the ring answers.
+     */
+    private boolean isAtWrongAddress() {
         final String home = marker.addressOf(marker.name());
         if (home == null || home.equals(dialled)) {
             return false;

@@ -29,7 +29,7 @@ enum Revocation {
     EVICTED(
             5,
             "it has evicted keys, and may lack writes that it has acknowledged: set maxmemory-policy noeviction, leave"
-                    + " room below maxmemory, and " + ServerChecks.REBUILD);
+                    + " free memory below maxmemory, and " + ServerChecks.REBUILD);
 
     private final long code;
     private final String text;

@@ -17,7 +17,7 @@ enum Script {
     STORE(3, "record.lua", "store.lua"),
     /** Does the same for several records. */
     BURST(3, "record.lua", "burst.lua"),
-    /** Forgets a version for good. */
+    /** Purges a version for good. */
     PURGE(2, "purge.lua"),
     /** Serves a request for an atomic key. */
     ATOMIC(3, "record.lua", "above.lua", "ledger.lua", "atomic.lua"),

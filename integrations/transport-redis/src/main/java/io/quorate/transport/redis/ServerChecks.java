@@ -66,7 +66,7 @@ final class ServerChecks {
         if (id.isBound()) {
             return id.low() == process(info)
                     ? null
-                    : "it was restarted, and may have forgotten acknowledged writes: " + REBUILD + ". To avoid that, "
+                    : "it was restarted, and may have lost acknowledged writes: " + REBUILD + ". To avoid that, "
                             + ALWAYS;
         }
         return isDurable(info)
@@ -97,7 +97,7 @@ final class ServerChecks {
     /** Why a server cannot be a member of a ring with LINEARIZABLE puts; null if it can. */
     static @Nullable String riskOfLoss(final RedisInfo info) {
         if (!isDurable(info)) {
-            return "it may forget acknowledged writes in a crash (" + info.persistence()
+            return "it may lose acknowledged writes in a crash (" + info.persistence()
                     + "), which linearizable puts do not allow: " + ALWAYS;
         }
         return hasReplicas(info)
@@ -119,7 +119,7 @@ final class ServerChecks {
     static @Nullable String warning(final StoreId id, final RedisInfo info) {
         final List<String> warnings = new ArrayList<>();
         if (id.isBound()) {
-            warnings.add("it may forget acknowledged writes in a crash (" + info.persistence()
+            warnings.add("it may lose acknowledged writes in a crash (" + info.persistence()
                     + "), so it loses its vote when it restarts. To avoid that: appendonly yes, appendfsync"
                     + " always");
         }

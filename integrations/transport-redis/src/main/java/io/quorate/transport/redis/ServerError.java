@@ -5,7 +5,7 @@ import io.quorate.transport.ReplicaListener;
 
 /** What an error of a server means for a request. */
 enum ServerError {
-    /** The server has no room, or is busy; it has applied nothing. */
+    /** The server has no capacity, or is busy; it has applied nothing. */
     BUSY(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, false, "OOM BUSY MISCONF NOREPLICAS"),
     /** The server cannot serve any request now; it has applied nothing. */
     UNUSABLE(
@@ -59,7 +59,7 @@ enum ServerError {
         return code;
     }
 
-    /** Whether the connection must be made anew, which finds and tells the cause. */
+    /** Whether the connection must be reopened, which finds and reports the cause. */
     boolean isOfConnection() {
         return ofConnection;
     }

@@ -23,12 +23,12 @@ final class SideCall<T> extends RedisCall {
     static <T> void send(
             final RedisConnection connection,
             final Consumer<RespWriter> command,
-            final long patienceNs,
+            final long timeoutNs,
             final Function<RespReply, T> reader,
             final Consumer<@Nullable T> then) {
         final SideCall<T> call = new SideCall<>(reader, then);
         command.accept(call.newCommand());
-        if (!connection.send(call, 1, System.nanoTime() + patienceNs)) {
+        if (!connection.send(call, 1, System.nanoTime() + timeoutNs)) {
             then.accept(null);
         }
     }

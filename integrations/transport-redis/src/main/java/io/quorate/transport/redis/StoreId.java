@@ -15,7 +15,7 @@ final class StoreId {
 
     /*
      * The lowest bits of the UUID say how long the store lives. A snapshot brings the identity back, but not the writes that came after it. So the
-     * store of a server that may forget is bound to one process: its lower half is the process's own number.
+     * store of a server that may lose writes is bound to one process: its lower half is the process's own number.
      */
     private static final long KEPT = 0;
     private static final long BOUND_TO_PROCESS = 1;

@@ -40,7 +40,7 @@ record Survey(List<Server> servers, List<String> problems) {
         final Survey first = of(operator, seeds);
         requireOneCluster(first.servers);
         Marker newest = first.withRing().max(BY_EPOCH).orElseThrow(first::noRing);
-        // A server that was away may know an old ring, but also members that know a newer one.
+        // A server that was down may know an old ring, but also members that know a newer one.
         while (true) {
             final Marker known = newest;
             final Optional<Marker> newer = of(operator, known.members())

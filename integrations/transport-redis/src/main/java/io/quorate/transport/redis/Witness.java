@@ -17,7 +17,7 @@ final class Witness {
     private final Witnesses all;
     private final RedisConnection connection;
     private final long process;
-    private final long patienceNs;
+    private final long timeoutNs;
     private final Consumer<String> refuse;
     private final AtomicBoolean dismissed = new AtomicBoolean();
     private volatile Marker marker;
@@ -39,7 +39,7 @@ final class Witness {
             final Marker marker,
             final Consumer<String> refuse) {
         this.all = transport.witnesses();
-        this.patienceNs = transport.options().dialTimeoutNs();
+        this.timeoutNs = transport.options().dialTimeoutNs();
         this.connection = connection;
         this.process = process;
         this.marker = marker;
@@ -85,7 +85,7 @@ final class Witness {
             SideCall.send(
                     connection,
                     MarkerCommands.revoke(marker.requireStore(), revocation),
-                    patienceNs,
+                    timeoutNs,
                     Marker::decode,
                     now -> refuse.accept(why.text()));
         }
@@ -132,7 +132,7 @@ final class Witness {
         }
         // Before the question, so that the answer must have all of them.
         final long marksSeen = marksSeen() + newMarks;
-        SideCall.send(connection, command, patienceNs, Marker::decode, now -> {
+        SideCall.send(connection, command, timeoutNs, Marker::decode, now -> {
             if (now != null) {
                 checkForLoss(now, marksSeen);
                 learn(now);

@@ -73,7 +73,7 @@ class RedisClusterTest {
             assertFalse(client.get("k").found());
 
             final String warning = String.valueOf(client.ringHealth().warning());
-            assertTrue(warning.contains("may forget acknowledged writes"), warning);
+            assertTrue(warning.contains("may lose acknowledged writes"), warning);
         }
     }
 

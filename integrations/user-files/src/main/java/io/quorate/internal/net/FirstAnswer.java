@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to the first address of a host that answers. Each address gets a head start, and then the next is tried beside it, so that a silent
- * one does not use up the time. After the last one, the name is looked up anew, since its server may have moved.
+ * one does not use up the time. After the last one, the name is looked up again, since its server may have moved.
  *
  * <p><b>Threads.</b> Blocks the caller, and ends when that is interrupted.
  */
@@ -64,11 +64,11 @@ public final class FirstAnswer {
 
     private SocketChannel run(final Hosts hosts, final String host, final long deadlineNs) throws IOException {
         add(hosts.lookUp(host));
-        boolean hasLookedAnew = false;
+        boolean hasLookedAgain = false;
         while (deadlineNs - System.nanoTime() > 0) {
-            if (untried.isEmpty() && !hasLookedAnew) {
-                hasLookedAnew = true;
-                add(hosts.lookUpAnew(host));
+            if (untried.isEmpty() && !hasLookedAgain) {
+                hasLookedAgain = true;
+                add(hosts.lookUpAgain(host));
             }
             final long leftNs = deadlineNs - System.nanoTime();
             final InetAddress next = untried.poll();

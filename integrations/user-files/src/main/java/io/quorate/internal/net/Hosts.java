@@ -17,7 +17,10 @@ public final class Hosts {
     /** Those of the system. */
     public static final Hosts SYSTEM = new Hosts(name -> List.of(InetAddress.getAllByName(name)));
 
-    /** With one a second, a spelling is forgotten before its next turn. And they are few, should Java be told never to forget. */
+    /**
+     * At one lookup a second, a spelling expires from Java's DNS cache before it is used again. The number is small in
+     * case that cache never expires.
+     */
     private static final int SPELLINGS = 63;
 
     private final Resolver resolver;
@@ -47,7 +50,7 @@ public final class Hosts {
         try {
             return resolver.addressesOf(host);
         } catch (final UnknownHostException e) {
-            final List<InetAddress> found = lookUpAnew(host);
+            final List<InetAddress> found = lookUpAgain(host);
             if (found.isEmpty()) {
                 throw e;
             }
@@ -60,7 +63,7 @@ public final class Hosts {
      *
      * @param host a name or an address, without brackets
      */
-    public List<InetAddress> lookUpAnew(final String host) {
+    public List<InetAddress> lookUpAgain(final String host) {
         if (host.indexOf(':') >= 0 || host.chars().noneMatch(Character::isLetter)) {
             return List.of();
         }
@@ -77,7 +80,7 @@ public final class Hosts {
      * @param host a name or an address, without brackets
      */
     public List<InetAddress> lookUpLatest(final String host) throws UnknownHostException {
-        final List<InetAddress> found = lookUpAnew(host);
+        final List<InetAddress> found = lookUpAgain(host);
         return found.isEmpty() ? resolver.addressesOf(host) : found;
     }
 

@@ -40,8 +40,8 @@ class HostsTest {
         });
 
         assertEquals(here, hosts.lookUp("server"));
-        assertEquals(List.of(), hosts.lookUpAnew("fe80::1%eth0"));
-        assertEquals(List.of(), hosts.lookUpAnew("10.0.0.1"));
+        assertEquals(List.of(), hosts.lookUpAgain("fe80::1%eth0"));
+        assertEquals(List.of(), hosts.lookUpAgain("10.0.0.1"));
     }
 
     @Test

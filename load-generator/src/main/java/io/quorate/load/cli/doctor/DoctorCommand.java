@@ -203,7 +203,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** With the client of the target, whose garbage would else be taken for this program's. */
+    /** Measures the highest rate through the target's own client, separately from that of the generator alone. */
     private Ceiling targetCeiling(final Interruption interruption, final TargetName name) throws InterruptedException {
         final TargetOpener opener = new TargetOpener(spec, client, GeneratorCeiling.MAX_IN_FLIGHT, this::say);
         final Workload reads = new Workload(0, Mix.parse("get=1"), 1, 0);

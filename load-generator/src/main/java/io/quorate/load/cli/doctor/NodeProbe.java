@@ -113,7 +113,7 @@ final class NodeProbe {
             try {
                 client.get((KEY + i).getBytes(StandardCharsets.UTF_8));
             } catch (final QuorateException e) {
-                // Replies came all the same, or the nodes are down and are told of.
+                // Not fatal: the replies so far were timed, and nodes that are down are reported separately.
                 return String.valueOf(e.getMessage());
             }
         }

@@ -76,7 +76,7 @@ public final class LoadCommand implements Callable<Integer> {
 
     private static final Path DEFAULT_PARENT = Path.of("runs");
     private static final String DEFAULT_NAME = "load-";
-    private static final int MOST_IN_FLIGHT = 1_024;
+    private static final int MAX_IN_FLIGHT = 1_024;
     private static final long SAVE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_MARGIN_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -158,8 +158,8 @@ public final class LoadCommand implements Callable<Integer> {
         final TargetName name = TargetName.ofServers(spec, target, plugins);
         TargetRules.check(spec, client, name);
         shard.check();
-        if (maxInFlight < 1 || maxInFlight > MOST_IN_FLIGHT) {
-            throw new UsageError(spec, "--max-in-flight=" + maxInFlight + " must be 1 to " + MOST_IN_FLIGHT);
+        if (maxInFlight < 1 || maxInFlight > MAX_IN_FLIGHT) {
+            throw new UsageError(spec, "--max-in-flight=" + maxInFlight + " must be 1 to " + MAX_IN_FLIGHT);
         }
         if (sample < 0) {
             throw new UsageError(spec, "--sample=" + sample + " must be at least 0");
@@ -284,7 +284,7 @@ public final class LoadCommand implements Callable<Integer> {
                     },
                     interruption::isRequested);
             shown.end();
-            // What is hidden has to be written again.
+            // If newer versions hid some writes, the checkpoint stays, so that those keys are written again.
             state.save(preload.hidden() == 0 ? preload.writtenBelow() : from);
         } catch (final UncheckedIOException e) {
             throw cannotWrite(state, Objects.requireNonNull(e.getCause()));

@@ -14,7 +14,7 @@ import java.util.Locale;
 /** Compares values with what a load wrote, byte for byte. */
 final class LoadedValues implements KeyReader.Judge {
 
-    private static final int MOST_SHOWN = 20;
+    private static final int MAX_SHOWN = 20;
 
     private final Workload workload;
     private final PlannedOperation expected;
@@ -55,7 +55,7 @@ final class LoadedValues implements KeyReader.Judge {
     }
 
     private void tell(final byte[] key, final String problem) {
-        if (problems.size() < MOST_SHOWN) {
+        if (problems.size() < MAX_SHOWN) {
             problems.add(new String(key, StandardCharsets.UTF_8) + " " + problem);
         }
     }

@@ -55,8 +55,8 @@ public final class CompareCommand implements Callable<Integer> {
 
     private static final String SEPARATOR = "--";
     private static final Pattern CONFIDENCE = Pattern.compile("([0-9]{1,2}(?:\\.[0-9]{1,3})?)%?");
-    private static final double LEAST_CONFIDENCE = 50;
-    private static final double MOST_CONFIDENCE = 99.9;
+    private static final double MIN_CONFIDENCE = 50;
+    private static final double MAX_CONFIDENCE = 99.9;
     private static final double PERCENT = 100;
 
     @Spec
@@ -151,7 +151,7 @@ public final class CompareCommand implements Callable<Integer> {
     private double confidence() {
         final Matcher matcher = CONFIDENCE.matcher(confidence);
         final double percent = matcher.matches() ? Double.parseDouble(matcher.group(1)) : Double.NaN;
-        if (!(percent >= LEAST_CONFIDENCE && percent <= MOST_CONFIDENCE)) {
+        if (!(percent >= MIN_CONFIDENCE && percent <= MAX_CONFIDENCE)) {
             throw new UsageError(spec, "--confidence=" + confidence + " must be 50% to 99.9%");
         }
         return percent / PERCENT;

@@ -64,7 +64,7 @@ import picocli.CommandLine.Spec;
 public final class VerifyCommand implements Callable<Integer> {
 
     private static final long LONGEST_READ_MARGIN_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final int MOST_SHOWN = 20;
+    private static final int MAX_SHOWN = 20;
     private static final List<String> GONE = List.of("local", "inprocess");
     private static final double PERCENT = 100;
 
@@ -84,7 +84,7 @@ public final class VerifyCommand implements Callable<Integer> {
                             + " the run). Required if the run had a password or a token.")
     private @Nullable String target;
 
-    /** Never those of the run: its folder is data. */
+    /** Plugins never come from the run's options: a run folder may be untrusted, and must not load code. */
     @Mixin
     private PluginOptions plugins;
 
@@ -232,9 +232,9 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         Gap.lines(gaps).forEach(out::println);
         final List<Violation> violations = judge.violations();
-        violations.stream().limit(MOST_SHOWN).map(ViolationText::of).forEach(out::println);
-        if (summary.violationCount() > MOST_SHOWN) {
-            out.println(String.format(Locale.ROOT, "... and %,d more", summary.violationCount() - MOST_SHOWN));
+        violations.stream().limit(MAX_SHOWN).map(ViolationText::of).forEach(out::println);
+        if (summary.violationCount() > MAX_SHOWN) {
+            out.println(String.format(Locale.ROOT, "... and %,d more", summary.violationCount() - MAX_SHOWN));
         }
         out.flush();
         if (reader.unread() > 0) {
@@ -244,7 +244,7 @@ public final class VerifyCommand implements Callable<Integer> {
                             Locale.ROOT,
                             "quorate: %,d keys could not be read%s; first error: %s",
                             reader.unread(),
-                            reader.unread() >= KeyReader.MOST_UNREAD ? ", and the rest were not tried" : "",
+                            reader.unread() >= KeyReader.MAX_UNREAD ? ", and the rest were not tried" : "",
                             reader.firstProblem()));
         }
         if (summary.violationCount() > 0) {

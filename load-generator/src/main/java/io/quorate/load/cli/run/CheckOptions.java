@@ -36,7 +36,7 @@ final class CheckOptions {
     static @Nullable RegisterCheck create(
             final CheckMode inForce,
             final Workload workload,
-            final int mostKeys,
+            final int maxKeys,
             final Promise promise,
             final ViolationSink sink,
             final long nowNs) {
@@ -47,7 +47,7 @@ final class CheckOptions {
                                 inForce,
                                 promise != Promise.EVENTUAL,
                                 workload.runNumber(),
-                                mostKeys,
+                                maxKeys,
                                 workload.valueSizes().min()),
                         sink,
                         nowNs);
@@ -88,7 +88,7 @@ final class CheckOptions {
         return mode;
     }
 
-    /** Whether no value has room for a stamp. */
+    /** Whether no value is long enough for a stamp. */
     static boolean areTooShort(final Workload workload) {
         return workload.mix().hasPlainKeys() && workload.valueSizes().max() < ValueStamp.BYTES;
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 final class KeySkewReport {
 
     /** Counting this many takes a fraction of a second; more would hardly change the shares. */
-    static final long MOST_COUNTED = 1_000_000;
+    static final long MAX_COUNTED = 1_000_000;
 
     private static final double PERCENT = 100;
 
@@ -19,14 +19,14 @@ final class KeySkewReport {
 
     /** Counts the first operations of the whole load, as far as their number is known in advance. */
     static KeySkew of(final LoadPlan plan) {
-        return KeySkew.of(plan.workload(), plan.closed() ? Math.min(MOST_COUNTED, plan.operations()) : arrivals(plan));
+        return KeySkew.of(plan.workload(), plan.closed() ? Math.min(MAX_COUNTED, plan.operations()) : arrivals(plan));
     }
 
     private static long arrivals(final LoadPlan plan) {
         final Arrivals arrivals = plan.schedule().arrivals();
         long count = 0;
         long measured = 0;
-        while (count < MOST_COUNTED && measured < plan.operations()) {
+        while (count < MAX_COUNTED && measured < plan.operations()) {
             final long atNs = arrivals.nextNs();
             if (atNs >= plan.totalNs()) {
                 break;

@@ -50,7 +50,7 @@ final class MeetOptions {
             defaultValue = "2m",
             converter = Durations.class,
             description = "How long to wait for the other generators at each step (default: ${DEFAULT-VALUE}).")
-    private Duration patience;
+    private Duration timeout;
 
     /** Checks the options before anything is opened. */
     void check(final ShardOptions shard, final boolean hasStart) {
@@ -68,8 +68,8 @@ final class MeetOptions {
     }
 
     /** {@return how long the generators wait for each other at each step} */
-    Duration patience() {
-        return patience;
+    Duration timeout() {
+        return timeout;
     }
 
     private HostPort place() {
@@ -89,7 +89,7 @@ final class MeetOptions {
         options.output().say("meeting " + (shard.of() - 1) + " other generators at " + address);
         try {
             final Meeting meeting = Meeting.join(
-                    place(), shard.number() + 1, shard.of(), options.workload().seed(), Version.number(), patience);
+                    place(), shard.number() + 1, shard.of(), options.workload().seed(), Version.number(), timeout);
             options.workload().keySpace().useSeed(meeting.seed());
             if (shard.number() == 0) {
                 options.output().below("shard-1");

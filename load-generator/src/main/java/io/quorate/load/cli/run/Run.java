@@ -81,7 +81,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class Run {
 
     /** How long the user's commands may outlast the load. */
-    private static final Duration COMMAND_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
     /** The lines that the checks of a healthy run may take. */
     private static final int CHECK_LINES = 3;
@@ -111,7 +111,7 @@ final class Run {
     private @Nullable RunCounters counters;
     private @Nullable Warmed warmed;
     private @Nullable Meeting meeting;
-    private Duration meetingPatience = Duration.ZERO;
+    private Duration meetingTimeout = Duration.ZERO;
     private @Nullable Path place;
 
     Run(
@@ -142,9 +142,9 @@ final class Run {
     }
 
     /** Starts when all generators of the load can. */
-    void startWith(final Meeting others, final Duration patience) {
+    void startWith(final Meeting others, final Duration timeout) {
         meeting = others;
-        meetingPatience = patience;
+        meetingTimeout = timeout;
     }
 
     /** {@return where the results are, once there are any} */
@@ -191,7 +191,7 @@ final class Run {
             session.warnOfCasualties();
             return exitCode;
         } catch (final IOException e) {
-            // The results have been shown by now, if there are any, and may weigh more.
+            // Any results have been printed by now. If they have a failing exit code, it takes precedence.
             throw new CommandFailure(
                     judgement == ExitCode.OK ? ExitCode.FAILED : judgement,
                     "cannot write to " + folder.path() + ": " + FileErrors.of(e),
@@ -235,7 +235,7 @@ final class Run {
             isBegun = true;
             return measure(folder, session, facts, check);
         } finally {
-            // If even this file could not be written, there is nothing to show, and the cause is told.
+            // Without run.json there is nothing to report. The error that prevented it is printed anyway.
             if (isBegun && Files.exists(folder.path().resolve(RunFolder.JSON))) {
                 writeHtml(folder);
             }
@@ -262,10 +262,10 @@ final class Run {
         return plan.closed() ? result.offered() < plan.operations() : plan.isCutShort();
     }
 
-    /** Others wait at a meeting only so long, and a user's target gets no load before the time that was named. */
+    /** The time left for warming up. Other generators wait only until their timeout, and a user's target gets no load before the start time. */
     private Duration timeToWarm(final LoadSession session) {
         if (meeting != null) {
-            return meetingPatience.dividedBy(2);
+            return meetingTimeout.dividedBy(2);
         }
         final StartAt named = start;
         if (named == null) {
@@ -278,7 +278,8 @@ final class Run {
     private void awaitStart(final LoadSession session) throws InterruptedException {
         if (meeting != null) {
             final Meeting others = meeting;
-            // Later it must stay, so that what was measured is merged.
+            // Ctrl-C leaves the meeting only before the start. Afterwards the connection is needed to merge the
+            // results.
             session.interruption().onRequest(() -> {
                 if (start == null) {
                     others.close();
@@ -355,7 +356,7 @@ final class Run {
         final RegisterCheck check = CheckOptions.create(
                 mode,
                 plan.workload(),
-                plan.workload().maxKeys(mostOperations(plan)),
+                plan.workload().maxKeys(maxOperations(plan)),
                 promise,
                 violations,
                 SystemNanoClock.INSTANCE.nanoTime());
@@ -388,8 +389,8 @@ final class Run {
     }
 
     /** Returns the most operations that can insert keys, warm-up included. A closed loop has no bound, and may not insert. */
-    static long mostOperations(final LoadPlan plan) {
-        return plan.closed() ? 0 : plan.schedule().mostArrivals(plan.totalNs());
+    static long maxOperations(final LoadPlan plan) {
+        return plan.closed() ? 0 : plan.schedule().maxArrivals(plan.totalNs());
     }
 
     private void second(
@@ -484,7 +485,7 @@ final class Run {
             more.addAll(ObjectiveText.lines(judged));
         }
         final int ofLoad = exitCode(summary, judged, violations);
-        // Without its fault, the run has not tested what it should.
+        // A failed command did not inject its fault, so the run has not tested what it should.
         final int exitCode =
                 ofLoad == ExitCode.OK && failover != null && failover.hasFailedCommand() ? ExitCode.FAILED : ofLoad;
         judgement = exitCode;
@@ -539,8 +540,7 @@ final class Run {
             final List<Outage> outages,
             final RunSummary summary)
             throws InterruptedException {
-        final List<CommandEnd> ends =
-                timed.end(session.interruption().isRequested() ? Duration.ZERO : COMMAND_PATIENCE);
+        final List<CommandEnd> ends = timed.end(session.interruption().isRequested() ? Duration.ZERO : COMMAND_TIMEOUT);
         if (counters != null) {
             counters.readBack();
         }
@@ -555,7 +555,7 @@ final class Run {
 
     private byte[] lastKey() {
         final PlannedOperation last = plan.workload().newOperation();
-        plan.workload().planPreload(plan.workload().maxKeys(mostOperations(plan)) - 1, last);
+        plan.workload().planPreload(plan.workload().maxKeys(maxOperations(plan)) - 1, last);
         return last.key();
     }
 

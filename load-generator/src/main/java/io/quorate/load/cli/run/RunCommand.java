@@ -212,11 +212,11 @@ public final class RunCommand implements Callable<Integer> {
         if (meeting == null) {
             return run.call();
         }
-        run.startWith(meeting, meet.patience());
+        run.startWith(meeting, meet.timeout());
         return meet.gather(meeting, run.call(), run.folder());
     }
 
-    /** A target that keeps no values has none; one that has to be asked first decides when it is connected. */
+    /** The check mode in effect. If the target's promise is known only after it connects, the mode that the user asked for. */
     private @Nullable String checkInForce(final Workload planned) {
         final Promise promise = options.promise();
         if (promise == null) {
@@ -304,7 +304,7 @@ public final class RunCommand implements Callable<Integer> {
                             + ": the number of keys would have no limit; remove one of the two");
         }
         try {
-            planned.maxKeys(Run.mostOperations(plan));
+            planned.maxKeys(Run.maxOperations(plan));
         } catch (final IllegalArgumentException e) {
             throw new UsageError(spec, "--" + e.getMessage());
         }

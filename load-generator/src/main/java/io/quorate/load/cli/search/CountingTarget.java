@@ -79,7 +79,7 @@ final class CountingTarget implements Target {
         counted.close();
     }
 
-    /** Counts itself while it is under way. */
+    /** A call that is counted while its operation is in flight. */
     private final class CountingCall implements Call, Completion {
 
         private final Completion completion;

@@ -115,7 +115,7 @@ final class EngineProber implements Prober {
             final EarlyStop stop) {
         recorder.endInterval(interval -> {});
         final long measuredNs = now.elapsedNs() - plan.warmupNs();
-        // The last look comes when the load is over: it is judged as a whole then.
+        // No early stop once the load is over: it is then judged as a whole.
         if (measuredNs >= NS_PER_SECOND && now.elapsedNs() < plan.totalNs()) {
             final Observed soFar = Observed.of(recorder, measuredNs / NS_PER_SECOND);
             if (stop.onSecond(soFar, now.queued() + now.inFlight())) {

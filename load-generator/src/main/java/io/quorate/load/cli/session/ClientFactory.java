@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Connects clients with the options of a command, and with room for as many operations as its load has in flight: the cap is the load's, and the
+ * Connects clients with the options of a command, and with capacity for as many operations as its load has in flight: the cap is the load's, and the
  * client's own must not get in its way.
  */
 final class ClientFactory {
 
     /** The most that a client takes. */
-    private static final int MOST_IN_FLIGHT = 500_000;
+    private static final int MAX_IN_FLIGHT = 500_000;
 
     /**
      * A refresh takes rare branches of the hot code, here and on the nodes. After the usual 30 s, the first one would
-     * make every JVM compile that code anew, in the middle of a measurement.
+     * make every JVM compile that code again, in the middle of a measurement.
      */
     private static final Duration RING_REFRESH = Duration.ofSeconds(2);
 
@@ -38,9 +38,9 @@ final class ClientFactory {
         this.maxInFlight = maxInFlight;
     }
 
-    /** Clients with room for multi-gets, in which each key is an operation of the client. */
+    /** Clients with capacity for multi-gets, in which each key is an operation of the client. */
     ClientFactory forGetsOf(final int keys) {
-        return new ClientFactory(spec, options, (int) Math.min(MOST_IN_FLIGHT, (long) maxInFlight * keys));
+        return new ClientFactory(spec, options, (int) Math.min(MAX_IN_FLIGHT, (long) maxInFlight * keys));
     }
 
     ClientOptions options() {
@@ -76,8 +76,8 @@ final class ClientFactory {
 
     private QuorateClientBuilder limits(final QuorateClientBuilder builder, final ClientListener listener) {
         // The load keeps its own cap. A client counts its operations more cheaply up to half of its limit.
-        final int limit = Math.max(maxInFlight, (int) Math.min(MOST_IN_FLIGHT, 2L * maxInFlight));
-        return TargetRules.withRoomFor(options, builder, limit).listener(listener);
+        final int limit = Math.max(maxInFlight, (int) Math.min(MAX_IN_FLIGHT, 2L * maxInFlight));
+        return TargetRules.withCapacityFor(options, builder, limit).listener(listener);
     }
 
     private QuorateClientBuilder refreshEarly(final QuorateClientBuilder builder) {

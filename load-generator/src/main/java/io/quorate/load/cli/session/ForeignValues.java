@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads keys until one has a value that no load has written. <b>Threads.</b> One. Use it once. */
 final class ForeignValues {
-    /** As patient as a preload, since client and servers may have just started. */
-    private static final int MOST_TRIES = 10;
+    /** As many retries as in a preload, since client and servers may have just started. */
+    private static final int MAX_TRIES = 10;
 
     /** For all batches together, so that a server that stays down costs little time. */
     private static final int RETRIES_OF_A_SAMPLE = 3;
@@ -47,7 +47,7 @@ final class ForeignValues {
     }
 
     private final Target target;
-    private final long patienceNs;
+    private final long timeoutNs;
     private final boolean isSample;
     private final BiPredicate<String, String> isOwnShortValue;
     private final Runnable throwIfInterrupted;
@@ -63,12 +63,12 @@ final class ForeignValues {
      */
     ForeignValues(
             final Target target,
-            final long patienceNs,
+            final long timeoutNs,
             final boolean isSample,
             final BiPredicate<String, String> isOwnShortValue,
             final Runnable throwIfInterrupted) {
         this.target = target;
-        this.patienceNs = patienceNs;
+        this.timeoutNs = timeoutNs;
         this.isSample = isSample;
         this.isOwnShortValue = isOwnShortValue;
         this.throwIfInterrupted = throwIfInterrupted;
@@ -100,7 +100,7 @@ final class ForeignValues {
         for (int tries = 1; ; tries++) {
             throwIfInterrupted.run();
             open.forEach(Read::begin);
-            if (!ended.tryAcquire(open.size(), patienceNs, TimeUnit.NANOSECONDS)) {
+            if (!ended.tryAcquire(open.size(), timeoutNs, TimeUnit.NANOSECONDS)) {
                 return new Obstacle(open.get(0).name(), "a get did not end by its deadline");
             }
             for (final Read read : open) {
@@ -116,7 +116,7 @@ final class ForeignValues {
             if (open.isEmpty()) {
                 return null;
             }
-            if (tries == MOST_TRIES) {
+            if (tries == MAX_TRIES) {
                 return new Obstacle(open.get(0).name(), open.get(0).error, open.get(0).outcome == Outcome.REFUSED);
             }
             retries++;

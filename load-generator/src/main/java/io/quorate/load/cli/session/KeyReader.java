@@ -24,9 +24,9 @@ public final class KeyReader {
     public static final int CONCURRENCY = 64;
 
     /** Gives up after this many keys that cannot be read. */
-    public static final int MOST_UNREAD = 100;
+    public static final int MAX_UNREAD = 100;
 
-    private static final int MOST_TRIES = 3;
+    private static final int MAX_TRIES = 3;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Checks the values of keys; thread-safe. */
@@ -109,13 +109,13 @@ public final class KeyReader {
             while (key < keys && !isChosen.test(key)) {
                 key++;
             }
-            if (lane.problem != null && lane.tries < MOST_TRIES && unread < MOST_UNREAD) {
+            if (lane.problem != null && lane.tries < MAX_TRIES && unread < MAX_UNREAD) {
                 // They come in the order in which they ended: those that failed together wait together.
                 TimeUnit.NANOSECONDS.sleep(lane.endedNs + PAUSE_NS - System.nanoTime());
                 lane.read();
             } else {
                 count(lane);
-                if (key < keys && unread < MOST_UNREAD) {
+                if (key < keys && unread < MAX_UNREAD) {
                     lane.read(key++);
                 } else {
                     resting++;
@@ -191,7 +191,7 @@ public final class KeyReader {
             } finally {
                 endedNs = System.nanoTime();
                 problem = outcome.isSuccess() ? null : message == null ? outcome.label() : message;
-                // There is room for every lane.
+                // Never fails: the queue has capacity for every lane.
                 idle.add(this);
             }
         }

@@ -184,8 +184,8 @@ public final class LoadSession implements AutoCloseable {
     /** Reads the chosen counters. Returns why not all were read, or null. */
     public @Nullable String readCounters(final Workload workload, final Counters counters, final IntPredicate isChosen)
             throws InterruptedException {
-        final long patienceNs = client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS;
-        return new CounterReader(target, workload, counters, PRELOAD_CONCURRENCY, patienceNs)
+        final long timeoutNs = client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS;
+        return new CounterReader(target, workload, counters, PRELOAD_CONCURRENCY, timeoutNs)
                 .read(isChosen, interruption::isRequested);
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalCluster implements QuorateTarget.Cluster {
 
     static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration MIN_DIAL_TIMEOUT = Duration.ofSeconds(30);
 
     private final ClientFactory clients;
     private final Path logs;
@@ -54,11 +54,11 @@ final class LocalCluster implements QuorateTarget.Cluster {
         }
         nodes = started;
         say.accept("nodes " + String.join(", ", started.addresses()) + ", processes " + started.processIds());
-        // They are known to serve: on a busy machine it is this program that needs the time.
+        // The nodes are known to be up, so allow a long timeout: on a busy machine this JVM is slow to connect.
         final Duration dialTimeout = clients.options().reach().dialTimeout();
         return clients.connect(
                 String.join(",", started.addresses()),
-                dialTimeout.compareTo(PATIENCE) > 0 ? dialTimeout : PATIENCE,
+                dialTimeout.compareTo(MIN_DIAL_TIMEOUT) > 0 ? dialTimeout : MIN_DIAL_TIMEOUT,
                 tls,
                 listener);
     }

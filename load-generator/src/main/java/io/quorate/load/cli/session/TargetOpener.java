@@ -50,8 +50,8 @@ public final class TargetOpener {
     }
 
     /**
-     * Starts what is not there yet, and connects to it. Fails with {@link CommandFailure}, with what a Quorate client throws, or with a usage error,
-     * also if the target cannot do what a workload wants.
+     * Starts what is not there yet, and connects to it. Fails with {@link CommandFailure}, with what a Quorate client
+     * throws, or with a usage error. It also fails if the target cannot do what a workload wants.
      *
      * @param logs where nodes that it starts write what they have to say
      */
@@ -59,7 +59,7 @@ public final class TargetOpener {
             throws InterruptedException {
         final AtomicBoolean isOpening = new AtomicBoolean(name.kind() == TargetName.Kind.PLUGIN);
         final Target target = create(
-                name, clients.forGetsOf(workload.mix().mostKeysAtOnce()), showingWarnings(events, isOpening), logs);
+                name, clients.forGetsOf(workload.mix().maxKeysAtOnce()), showingWarnings(events, isOpening), logs);
         boolean isConnected = false;
         try {
             target.connect();
@@ -73,7 +73,7 @@ public final class TargetOpener {
             return target;
         } catch (final TargetException e) {
             if (e.getCause() instanceof QuorateException quorate) {
-                // The program knows more about these, for example whether options do not fit the cluster.
+                // The command line has specific errors for these, for example for options that do not fit the cluster.
                 throw quorate;
             }
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, String.valueOf(e.getMessage()), e);
@@ -95,10 +95,10 @@ public final class TargetOpener {
         };
     }
 
-    /** Every operation in flight has room for the longest value, and a plugin's client copies what it sends. */
+    /** Every operation in flight has a buffer for the longest value, and a plugin's client copies what it sends. */
     private void requireHeap(final TargetName name, final Workload workload) {
         if (workload.replay() != null) {
-            // TraceFit knows its sizes.
+            // TraceFit checks the heap for a replay.
             return;
         }
         final long copyBytes =
@@ -134,7 +134,7 @@ public final class TargetOpener {
         if (!target.hasCounters()) {
             throw cannotDo(name, workload, "cas or increment");
         }
-        requireRoomForKeys(workload, Counters.BYTES_PER_KEY, "cas or increment", "counters");
+        requireHeapForKeys(workload, Counters.BYTES_PER_KEY, "cas or increment", "counters");
     }
 
     private void requireFit(final TargetName name, final Target target, final @Nullable Replay replay) {
@@ -167,7 +167,7 @@ public final class TargetOpener {
         if (!target.hasTtls()) {
             throw new UsageError(spec, "--ttl needs TTLs, which " + name.text() + " does not have: leave it out");
         }
-        requireRoomForKeys(workload, RegisterCheck.EXPIRY_BYTES_PER_KEY, "--ttl", "keys");
+        requireHeapForKeys(workload, RegisterCheck.EXPIRY_BYTES_PER_KEY, "--ttl", "keys");
     }
 
     private ParameterException cannotDo(final TargetName name, final Workload workload, final String operations) {
@@ -177,19 +177,19 @@ public final class TargetOpener {
                         + " cannot do: leave them out");
     }
 
-    private void requireRoomForKeys(
+    private void requireHeapForKeys(
             final Workload workload, final long bytesPerKey, final String feature, final String what) {
-        final long mostKeys = Runtime.getRuntime().maxMemory() / 2 / bytesPerKey;
-        if (workload.keyCount() > mostKeys) {
+        final long maxKeys = Runtime.getRuntime().maxMemory() / 2 / bytesPerKey;
+        if (workload.keyCount() > maxKeys) {
             throw new UsageError(
                     spec,
                     String.format(
                             Locale.ROOT,
-                            "--keys=%d with %s: the Java heap has room for %,d %s; lower it, or raise"
+                            "--keys=%d with %s: the Java heap has space for %,d %s; lower it, or raise"
                                     + " -Xmx in QUORATE_JAVA_OPTS",
                             workload.keyCount(),
                             feature,
-                            mostKeys,
+                            maxKeys,
                             what));
         }
     }

@@ -33,14 +33,14 @@ final class TraceFit {
         final long keyBytes =
                 trace.keyLengths().sumOfGreatest((int) Math.min(Integer.MAX_VALUE, parts.sumOfGreatest(inFlight)));
         long neededBytes = parts.sumOfGreatest(inFlight) * BYTES_PER_PART + (1 + COPIES) * keyBytes;
-        long mostBytes = neededBytes;
+        long maxBytes = neededBytes;
         String cause = "line " + parts.lineOfMax() + " has a multi-get of " + parts.max() + " keys";
         for (final Lengths values : keepsValues ? replay.valueLengths() : List.of(trace.writtenLengths())) {
             final long bytes =
                     keepsValues ? COPIES * values.sumOfGreatest(inFlight) + SHARED_COPIES * values.max() : values.max();
             neededBytes += bytes;
-            if (bytes > mostBytes) {
-                mostBytes = bytes;
+            if (bytes > maxBytes) {
+                maxBytes = bytes;
                 cause = "line " + values.lineOfMax() + " has a value of " + values.max() + " bytes";
             }
         }

@@ -32,20 +32,20 @@ public final class WriteGuard {
     private static final int SPREAD_KEYS = 1_000;
 
     private final Target target;
-    private final long patienceNs;
+    private final long timeoutNs;
     private final BooleanSupplier isInterrupted;
     private final int shard;
     private final int shards;
 
-    /** Guards the keys of one of so many generators, numbered from 0. A read may take {@code patienceNs}. */
+    /** Guards the keys of one of so many generators, numbered from 0. A read may take {@code timeoutNs}. */
     public WriteGuard(
             final Target target,
-            final long patienceNs,
+            final long timeoutNs,
             final BooleanSupplier isInterrupted,
             final int shard,
             final int shards) {
         this.target = target;
-        this.patienceNs = patienceNs;
+        this.timeoutNs = timeoutNs;
         this.isInterrupted = isInterrupted;
         this.shard = shard;
         this.shards = shards;
@@ -90,7 +90,7 @@ public final class WriteGuard {
         final Map<String, String> doubtful = new LinkedHashMap<>();
         final ForeignValues values = new ForeignValues(
                 target,
-                patienceNs,
+                timeoutNs,
                 true,
                 (key, value) -> {
                     if (value.length() < workload.valueSizes().min()
@@ -112,11 +112,11 @@ public final class WriteGuard {
             return;
         }
         final Trace trace = replay.trace();
-        final int room = target.capabilities().maxKeyBytes() - REPLAY_PREFIX.length();
-        if (trace.keyLengths().max() > room) {
+        final int bytesLeft = target.capabilities().maxKeyBytes() - REPLAY_PREFIX.length();
+        if (trace.keyLengths().max() > bytesLeft) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    found.text() + ", and the prefix " + REPLAY_PREFIX + " leaves " + room
+                    found.text() + ", and the prefix " + REPLAY_PREFIX + " leaves " + bytesLeft
                             + " bytes for a key, but that of line "
                             + trace.keyLengths().lineOfMax() + " has "
                             + trace.keyLengths().max() + FIX);
@@ -126,11 +126,14 @@ public final class WriteGuard {
         warn.accept(found.text() + ", so the replay puts " + REPLAY_PREFIX + " before all its keys");
     }
 
-    /** Under a recorded name, only a stamp counts: a session token looks like a load's short value. */
+    /**
+     * Looks for a foreign value. Without a key prefix, only stamped values count as a load's, because a real session
+     * token looks like a short generated value.
+     */
     private @Nullable Obstacle find(final Replay replay) throws InterruptedException {
         final boolean isMoved = !replay.trace().keyPrefix().isEmpty();
         try (ChangedKeys keys = new ChangedKeys(replay, shard, shards)) {
-            return new ForeignValues(target, patienceNs, false, (key, value) -> isMoved, this::throwIfInterrupted)
+            return new ForeignValues(target, timeoutNs, false, (key, value) -> isMoved, this::throwIfInterrupted)
                     .find(keys::next);
         }
     }

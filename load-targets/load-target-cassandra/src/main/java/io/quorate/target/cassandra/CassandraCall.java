@@ -42,7 +42,7 @@ final class CassandraCall implements Target.Call, BiConsumer<@Nullable AsyncResu
     public void put(final byte[] key, final byte[] value, final int valueLength) {
         final ByteBuffer name = ByteBuffer.wrap(key.clone());
         final ByteBuffer content = ByteBuffer.wrap(Arrays.copyOf(value, valueLength));
-        // A transaction names the value first.
+        // The conditional statement binds the value before the key.
         send(
                 isConditional
                         ? statements.put().bind(content, name)

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionException;
 /** What the exceptions of the driver mean for an operation. */
 final class Failures {
 
-    private static final int MOST_CHARS = 300;
+    private static final int MAX_CHARS = 300;
 
     private Failures() {}
 
@@ -37,7 +37,7 @@ final class Failures {
 
     static Outcome outcome(final Throwable cause) {
         if (cause instanceof AllNodesFailedException failed) {
-            // The driver goes on to the next node only if the one before has not got the request, or has refused it.
+            // The driver moves to the next node only if the one before has not got the request, or has refused it.
             return first(failed) instanceof BusyConnectionException ? Outcome.OVERLOADED : Outcome.NOT_SENT;
         }
         if (cause instanceof DriverTimeoutException
@@ -84,6 +84,6 @@ final class Failures {
         final String text =
                 cause.getClass().getSimpleName() + (cause.getMessage() == null ? "" : ": " + cause.getMessage());
         final String line = text.replaceAll("\\p{Cntrl}+", " ");
-        return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "..." : line;
+        return line.length() > MAX_CHARS ? line.substring(0, MAX_CHARS) + "..." : line;
     }
 }

@@ -62,7 +62,7 @@ enum Level {
         };
     }
 
-    /** Those of other data centres may be all that take part, where the level does not name the local one. */
+    /** How many local replicas surely take part. Unless the level is a local one, replicas in other data centres count towards it too. */
     private int localReplicas(final int local, final int all) {
         return switch (this) {
             case LOCAL_ONE, LOCAL_QUORUM -> replicas(local, all);

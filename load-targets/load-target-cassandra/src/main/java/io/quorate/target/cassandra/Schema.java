@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 final class Schema {
 
     private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9_]{0,47}");
-    private static final int MOST_REPLICAS = 100;
+    private static final int MAX_REPLICAS = 100;
     private static final int USUAL_REPLICAS = 3;
 
     private final TargetConfig config;
@@ -38,7 +38,7 @@ final class Schema {
         this.mayCreate = config.flag(CassandraTargetProvider.CREATE);
         this.askedReplicas = config.text(CassandraTargetProvider.REPLICATION).isEmpty()
                 ? 0
-                : config.number(CassandraTargetProvider.REPLICATION, 1, MOST_REPLICAS);
+                : config.number(CassandraTargetProvider.REPLICATION, 1, MAX_REPLICAS);
     }
 
     private static String name(final TargetConfig config, final TargetOption option) {
@@ -63,7 +63,7 @@ final class Schema {
         return allReplicas;
     }
 
-    /** Sees to the table, and finds out how many replicas there are. */
+    /** Finds or creates the table, and reads its number of replicas. */
     void prepare(final CqlSession session) {
         final String dc = localDc(session);
         // Even with IF NOT EXISTS, a role needs the right to create what exists already.
@@ -79,7 +79,7 @@ final class Schema {
                         "there is no table " + table() + ": add create=true to create it, or name another"));
         for (final Map.Entry<String, String> entry : found.getReplication().entrySet()) {
             if (!entry.getKey().equals("class")) {
-                // Transient replicas stand behind a slash.
+                // With transient replication, the factor has the form "all/transient".
                 final int replicas = Integer.parseInt(entry.getValue().split("/", 2)[0]);
                 allReplicas += replicas;
                 localReplicas +=

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class Sessions {
 
     private static final int DEFAULT_PORT = 9042;
-    private static final int LEAST_STREAMS = 1_024;
-    private static final int MOST_STREAMS = 32_768;
+    private static final int MIN_STREAMS = 1_024;
+    private static final int MAX_STREAMS = 32_768;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
@@ -83,7 +83,7 @@ final class Sessions {
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, connect)
                 .withInt(
                         DefaultDriverOption.CONNECTION_MAX_REQUESTS,
-                        Math.max(LEAST_STREAMS, Math.min(MOST_STREAMS, 2 * config.maxInFlight())))
+                        Math.max(MIN_STREAMS, Math.min(MAX_STREAMS, 2 * config.maxInFlight())))
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, FIRST_PAUSE)
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, LONGEST_PAUSE)
                 .withDuration(DefaultDriverOption.NETTY_TIMER_TICK_DURATION, TICK)

@@ -54,7 +54,7 @@ final class EtcdCall implements Target.Call {
         @Override
         public void onReply(final RangeResponse response) {
             if (response.getKvsCount() > 0 && !response.getKvs(0).getValue().isEmpty()) {
-                // Counting would erase the value.
+                // An increment would overwrite this value.
                 completion.onDone(Outcome.REFUSED, "the key holds something else than a counter: use another prefix");
             } else {
                 endWithCounter(response, false);

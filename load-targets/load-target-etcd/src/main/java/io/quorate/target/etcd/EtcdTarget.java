@@ -97,7 +97,7 @@ final class EtcdTarget implements Target {
         }
     }
 
-    /** A load needs no facts, and several releases and proxies tell them to root only, or not at all. */
+    /** Asks the server for a fact about itself. A failure is tolerated, because some releases and proxies answer only root, or nobody. */
     private <Q, R> String fact(
             final MethodDescriptor<Q, R> method, final Q request, final Function<R, Object> part, final long deadlineNs)
             throws InterruptedException {

@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 /** What the exceptions of Hazelcast's client mean for an operation. */
 final class Failures {
 
-    private static final int MOST_CHARS = 300;
+    private static final int MAX_CHARS = 300;
 
     private Failures() {}
 
@@ -69,6 +69,6 @@ final class Failures {
         final String text =
                 cause.getClass().getSimpleName() + (cause.getMessage() == null ? "" : ": " + cause.getMessage());
         final String line = text.replaceAll("\\p{Cntrl}+", " ");
-        return line.length() > MOST_CHARS ? line.substring(0, MOST_CHARS) + "..." : line;
+        return line.length() > MAX_CHARS ? line.substring(0, MAX_CHARS) + "..." : line;
     }
 }

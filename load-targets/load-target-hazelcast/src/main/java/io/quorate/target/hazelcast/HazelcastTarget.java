@@ -66,9 +66,9 @@ final class HazelcastTarget implements Target {
         this.backups = config.text(HazelcastTargetProvider.BACKUPS);
         this.syncBackups = backups.isEmpty()
                 ? 0
-                : config.number(HazelcastTargetProvider.BACKUPS, 0, HazelcastTargetProvider.MOST_BACKUPS);
+                : config.number(HazelcastTargetProvider.BACKUPS, 0, HazelcastTargetProvider.MAX_BACKUPS);
         this.asyncBackups = config.number(
-                HazelcastTargetProvider.ASYNC_BACKUPS, 0, HazelcastTargetProvider.MOST_BACKUPS - syncBackups);
+                HazelcastTargetProvider.ASYNC_BACKUPS, 0, HazelcastTargetProvider.MAX_BACKUPS - syncBackups);
         if (config.tls() != null) {
             throw new IllegalArgumentException("only Hazelcast Enterprise has TLS: leave out the options for it");
         }
@@ -84,7 +84,8 @@ final class HazelcastTarget implements Target {
         final CountDownLatch settled = new CountDownLatch(1);
         final HazelcastInstance started = HazelcastClient.newHazelcastClient(clientConfig(settled));
         instance = started;
-        // Only from now on: the client's own start takes seconds on a busy machine, and does not wait for anybody.
+        // The timeout starts only now: creating the client takes seconds on a busy machine, which is not the servers'
+        // fault.
         final long deadlineNs = System.nanoTime() + config.connectTimeout().toNanos();
         awaitConnection(started, settled);
         try {
@@ -227,7 +228,7 @@ final class HazelcastTarget implements Target {
         return CAPABILITIES;
     }
 
-    /** As long as members fail one by one and never lose sight of each other: Hazelcast prefers answers to agreement. */
+    /** Holds only if members fail one at a time and the network does not partition: Hazelcast prefers availability to consistency. */
     @Override
     public Promise promise() {
         return Promise.LINEARIZABLE;

@@ -14,7 +14,7 @@ import java.util.OptionalInt;
  */
 public final class HazelcastTargetProvider implements TargetProvider {
 
-    static final int MOST_BACKUPS = 6;
+    static final int MAX_BACKUPS = 6;
 
     static final TargetOption CLUSTER =
             new TargetOption("cluster", "dev", "the cluster name configured on the members");

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  */
 final class MapRequest extends ClientInvocation {
 
-    /** A limit that has always passed when the client asks whether it may send again. */
+    /** A timeout that has always expired, so that Hazelcast's client never retries. */
     static final long NO_RETRIES = -1;
 
     private final MapCall call;

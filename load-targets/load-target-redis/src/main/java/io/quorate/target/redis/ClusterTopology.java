@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class ClusterTopology implements Topology {
     private static final Duration PERIOD = Duration.ofSeconds(10);
 
-    /** It warns of a dead node at every read, which the run's events say once. Held here, or its level would be forgotten. */
+    /** It warns of a dead node at every read, which the run's events say once. Held here, or its level would be lost. */
     private static final Logger LETTUCE_LOG = Logger.getLogger(RedisClient.class.getName());
 
     private final TargetConfig config;
@@ -42,8 +42,8 @@ final class ClusterTopology implements Topology {
         waitAtMost(config.connectTimeout());
     }
 
-    private void waitAtMost(final Duration patience) {
-        client.setOptions(LettuceSetup.forQuestions(seeds.get(0).tls(), patience));
+    private void waitAtMost(final Duration timeout) {
+        client.setOptions(LettuceSetup.forQuestions(seeds.get(0).tls(), timeout));
     }
 
     @Override
@@ -54,7 +54,7 @@ final class ClusterTopology implements Topology {
             final String nodes = LettuceSetup.ask(
                             client, seed, config.connectTimeout(), RedisAsyncCommands::clusterNodes)
                     .get();
-            // A user without the right to ask gets IP addresses.
+            // If the user may not run CLUSTER SLOTS, nodes are addressed by IP.
             final List<Object> slots = LettuceSetup.ask(
                             client, seed, config.connectTimeout(), RedisAsyncCommands::clusterSlots)
                     .exceptionally(thrown -> List.of())
@@ -75,11 +75,11 @@ final class ClusterTopology implements Topology {
                             + " has hash slots: assign them, for example with redis-cli --cluster create",
                     null);
         }
-        waitAtMost(PATIENCE);
+        waitAtMost(QUERY_TIMEOUT);
         return shards;
     }
 
-    /** The other client knows what is wrong with a server, and how to say it. */
+    /** Probes the seeds with our own client, whose errors are clearer than Lettuce's. */
     private RedisServer usableSeed() throws TargetException, InterruptedException {
         try (RedisThreads threads = new RedisThreads("redis-seeds", 1)) {
             final List<RedisLink> links = seeds.stream()
@@ -126,7 +126,7 @@ final class ClusterTopology implements Topology {
 
     private List<Shard> ask(final List<RedisServer> servers) {
         final List<CompletableFuture<ClusterView>> answers = servers.stream()
-                .map(server -> LettuceSetup.ask(client, server, PATIENCE, RedisAsyncCommands::clusterNodes)
+                .map(server -> LettuceSetup.ask(client, server, QUERY_TIMEOUT, RedisAsyncCommands::clusterNodes)
                         .thenApply(nodes -> new ClusterView(nodes, server, endpoint)))
                 .toList();
         final List<ClusterView> views = new ArrayList<>();

@@ -66,7 +66,7 @@ final class ClusterView {
                         slots(line.group("slots"))));
             }
         }
-        // Each node has an order of its own.
+        // Servers list the nodes in different orders.
         nodes.sort(Comparator.comparing(Node::id));
     }
 

@@ -178,7 +178,7 @@ final class LettuceCall implements Target.Call {
         void fail(final Outcome outcome, final String detail) {
             final Outcome end;
             synchronized (this) {
-                // If they differ, some server may have done it.
+                // If the servers failed in different ways, one may have applied the operation.
                 failure = failure == null || failure == outcome ? outcome : Outcome.IN_DOUBT;
                 if (++failures != servers.size() - needed + 1) {
                     return;

@@ -55,10 +55,10 @@ final class LettuceSetup {
     }
 
     /** For connections that ask about the topology. */
-    static ClientOptions forQuestions(final @Nullable RedisTls tls, final Duration patience) {
+    static ClientOptions forQuestions(final @Nullable RedisTls tls, final Duration maxWait) {
         return ClientOptions.builder()
                 .autoReconnect(false)
-                .socketOptions(SocketOptions.builder().connectTimeout(patience).build())
+                .socketOptions(SocketOptions.builder().connectTimeout(maxWait).build())
                 .sslOptions(sslOptions(tls))
                 .build();
     }
@@ -67,16 +67,16 @@ final class LettuceSetup {
     static <T> CompletableFuture<T> ask(
             final RedisClient client,
             final RedisServer server,
-            final Duration patience,
+            final Duration maxWait,
             final Function<RedisAsyncCommands<String, String>, RedisFuture<T>> question) {
-        return client.connectAsync(StringCodec.UTF8, uri(server, patience))
+        return client.connectAsync(StringCodec.UTF8, uri(server, maxWait))
                 .toCompletableFuture()
                 .thenCompose(connection -> question.apply(connection.async())
                         .toCompletableFuture()
                         .copy()
-                        .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS)
+                        .orTimeout(maxWait.toNanos(), TimeUnit.NANOSECONDS)
                         .whenComplete((answer, thrown) -> close(connection)))
-                .orTimeout(2 * patience.toNanos(), TimeUnit.NANOSECONDS);
+                .orTimeout(2 * maxWait.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // an event loop must not wait

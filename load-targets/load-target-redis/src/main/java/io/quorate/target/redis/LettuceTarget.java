@@ -57,7 +57,7 @@ final class LettuceTarget implements Target {
     private final AtomicInteger calls = new AtomicInteger();
     private final ClientResources resources;
     private final RedisClient client;
-    private boolean greets = true;
+    private boolean sendsHandshake = true;
 
     LettuceTarget(final TargetConfig config, final List<RedisServer> servers, final int connections) {
         this.config = config;
@@ -79,7 +79,7 @@ final class LettuceTarget implements Target {
     @Override
     public void connect() throws TargetException, InterruptedException {
         for (final RedisServer server : servers) {
-            // The other client knows what is wrong with a server, and how to say it.
+            // Probe with our own client, whose errors are clearer than Lettuce's.
             try (RedisTarget known = new RedisTarget(config, server, 1, false)) {
                 known.connect();
                 facts.add(known.facts());
@@ -99,9 +99,9 @@ final class LettuceTarget implements Target {
         }
     }
 
-    /** Lettuce greets with HELLO and CLIENT, which many proxies refuse. Once one has, all further connections do without. */
+    /** Lettuce's handshake uses HELLO and CLIENT, which many proxies refuse. After one refusal, all further connections skip it. */
     private StatefulRedisConnection<byte[], byte[]> connect(final RedisServer server) {
-        if (greets) {
+        if (sendsHandshake) {
             try {
                 return client.connect(ByteArrayCodec.INSTANCE, LettuceSetup.uri(server, config.connectTimeout()));
             } catch (final RedisException e) {
@@ -109,8 +109,8 @@ final class LettuceTarget implements Target {
                         .event(
                                 "client-warning",
                                 server.address(),
-                                "Lettuce's greeting failed, so it uses RESP2 without one: " + LettuceCall.text(e));
-                greets = false;
+                                "Lettuce's handshake failed, so it uses RESP2 without one: " + LettuceCall.text(e));
+                sendsHandshake = false;
                 client.setOptions(client.getOptions()
                         .mutate()
                         .protocolVersion(ProtocolVersion.RESP2)

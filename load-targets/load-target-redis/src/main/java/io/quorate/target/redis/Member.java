@@ -30,7 +30,7 @@ final class Member {
         this.server = server;
         this.address = server.address();
         this.dial = dial;
-        // The others would only repeat the events of the first.
+        // Only the first link reports events: the others would repeat them.
         this.links = IntStream.range(0, connections)
                 .mapToObj(i -> dial.apply(i == 0 ? events : TargetEvents.NONE))
                 .toList();

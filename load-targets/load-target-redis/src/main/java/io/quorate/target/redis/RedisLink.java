@@ -35,7 +35,7 @@ final class RedisLink implements RedisListener {
     enum Role {
         PRIMARY,
         REPLICA,
-        /** One of several, whose part may change. It may be down at first. */
+        /** One of several servers, which may change between primary and replica. It may be down at first. */
         MEMBER,
         /** A member of a Redis Cluster that serves gets even while it is a replica. */
         READABLE_MEMBER;
@@ -56,7 +56,7 @@ final class RedisLink implements RedisListener {
     private volatile boolean closed;
     private final long firstDeadlineNs;
 
-    /** Whether the server has told why it cannot be used. Asking it less would only hide that. */
+    /** Whether the server has said why it cannot be used. A retry with a shorter handshake would only hide that reason. */
     private volatile boolean isUnfit;
 
     /** Index in {@link #QUESTIONS}. Dials follow each other. */

@@ -27,7 +27,7 @@ final class RedisTarget implements Target {
     static final Capabilities CAPABILITIES = new Capabilities(true, true, MAX_BYTES, MAX_BYTES);
 
     private static final int OVERHEAD_BYTES = 64;
-    private static final long LEAST_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MIN_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int SILENT_TIMEOUTS = 3;
     private static final int LOOPS = 1;
 
@@ -58,7 +58,7 @@ final class RedisTarget implements Target {
     static RedisLimits limits(final TargetConfig config) {
         return new RedisLimits(
                 config.connectTimeout().toNanos(),
-                Math.max(LEAST_SILENCE_NS, SILENT_TIMEOUTS * config.timeout().toNanos()),
+                Math.max(MIN_SILENCE_NS, SILENT_TIMEOUTS * config.timeout().toNanos()),
                 Integer.MAX_VALUE,
                 MAX_BYTES + OVERHEAD_BYTES);
     }
@@ -74,9 +74,9 @@ final class RedisTarget implements Target {
                 connect(replica, Role.REPLICA, readers);
             }
         }
-        final String doubt = doubt(found, isVouchedFor);
-        if (doubt != null) {
-            config.events().event("client-warning", server.address(), doubt);
+        final String evictionWarning = evictionWarning(found, isVouchedFor);
+        if (evictionWarning != null) {
+            config.events().event("client-warning", server.address(), evictionWarning);
         }
     }
 
@@ -89,7 +89,7 @@ final class RedisTarget implements Target {
     }
 
     /** Why a key without a TTL may be missing without a fault of the server; null if none may. */
-    static @Nullable String doubt(final RedisInfo told, final boolean isVouchedFor) {
+    static @Nullable String evictionWarning(final RedisInfo told, final boolean isVouchedFor) {
         if (eviction(told, isVouchedFor) != Eviction.ANY) {
             return null;
         }
@@ -153,7 +153,7 @@ final class RedisTarget implements Target {
         return CAPABILITIES;
     }
 
-    /** {@inheritDoc} A single server runs one command after another. One that may evict any key forgets values, which no promise allows. */
+    /** {@inheritDoc} A single server runs one command after another. One that may evict any key loses values, which no promise allows. */
     @Override
     public Promise promise() {
         return replicaReads || eviction() == Eviction.ANY ? Promise.EVENTUAL : Promise.LINEARIZABLE;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 class RoutedCall extends RedisTargetCall {
     /** Nodes that disagree may send a command back and forth. */
-    private static final int MOST_REDIRECTS = 16;
+    private static final int MAX_REDIRECTS = 16;
 
     /** Without a host, it is that of the server that redirects. */
     private static final Pattern REDIRECT = Pattern.compile("(MOVED|ASK) [0-9]+ \\[?([^] ]*)]?:([0-9]{1,5})");
@@ -52,7 +52,7 @@ class RoutedCall extends RedisTargetCall {
     final void route(final byte[] key, final Request newRequest) {
         final Routes.Route route = routes.of(key);
         if (route == null) {
-            routes.doubt();
+            routes.requestRefresh();
             end(Outcome.NO_NODES, "no node has the hash slot " + Routes.slot(key));
             return;
         }
@@ -96,13 +96,13 @@ class RoutedCall extends RedisTargetCall {
             listener.onReply(member.address(), request, System.nanoTime() - sentNs);
         } else {
             final Matcher redirect = REDIRECT.matcher(reply.text(0));
-            if (redirect.matches() && ++redirects <= MOST_REDIRECTS) {
+            if (redirect.matches() && ++redirects <= MAX_REDIRECTS) {
                 follow(member, redirect);
                 return;
             }
             listener.onFailure(member.address(), false);
             if (reply.isError("CLUSTERDOWN")) {
-                routes.doubt();
+                routes.requestRefresh();
             }
         }
         super.onReply(reply);
@@ -117,7 +117,7 @@ class RoutedCall extends RedisTargetCall {
         if (redirect.group(1).equals("ASK")) {
             ask(to, to.askLink(), new Preamble(Preamble.ASKING));
         } else {
-            routes.doubt();
+            routes.requestRefresh();
             ask(to, to.link(number), null);
         }
     }
@@ -127,7 +127,7 @@ class RoutedCall extends RedisTargetCall {
         final Member member = Objects.requireNonNull(asked);
         member.setSilent(true);
         listener.onFailure(member.address(), failure == RedisFailure.DEADLINE);
-        routes.doubt();
+        routes.requestRefresh();
         super.onFailure(failure, sent, detail);
     }
 }

@@ -87,10 +87,10 @@ final class RoutedTarget implements Target, NodeReporter {
             facts.putAll(RedisTarget.facts(info, replicaReads, connections));
         }
         evictions.add(RedisTarget.eviction(info, isVouchedFor));
-        final String doubt = RedisTarget.doubt(info, isVouchedFor);
-        if (doubt != null) {
+        final String evictionWarning = RedisTarget.evictionWarning(info, isVouchedFor);
+        if (evictionWarning != null) {
             promise = Promise.EVENTUAL;
-            config.events().event("client-warning", primary.address(), doubt);
+            config.events().event("client-warning", primary.address(), evictionWarning);
         }
     }
 

@@ -34,7 +34,7 @@ final class Routes {
     private final Map<String, Member> members = new ConcurrentHashMap<>();
     private final Thread follower = new Thread(this::follow, "redis-topology");
     private volatile @Nullable Route[] bySlot = new Route[SlotHash.SLOT_COUNT];
-    private volatile boolean isDoubted;
+    private volatile boolean isRefreshRequested;
     private volatile boolean isClosed;
     private List<Topology.Shard> shards = List.of();
 
@@ -86,10 +86,10 @@ final class Routes {
         return member;
     }
 
-    /** Has the topology read again soon. */
-    void doubt() {
-        if (!isDoubted) {
-            isDoubted = true;
+    /** Asks the follower thread to read the topology again soon. */
+    void requestRefresh() {
+        if (!isRefreshRequested) {
+            isRefreshRequested = true;
             LockSupport.unpark(follower);
         }
     }
@@ -103,13 +103,13 @@ final class Routes {
             } catch (final InterruptedException e) {
                 return;
             }
-            while (!isDoubted && !isClosed && dueNs - System.nanoTime() > 0) {
+            while (!isRefreshRequested && !isClosed && dueNs - System.nanoTime() > 0) {
                 LockSupport.parkNanos(dueNs - System.nanoTime());
             }
             if (isClosed) {
                 return;
             }
-            isDoubted = false;
+            isRefreshRequested = false;
             try {
                 adopt(topology.read(silent()));
                 isFailing = false;
@@ -160,7 +160,7 @@ final class Routes {
         members.values().forEach(Member::close);
         try {
             // Lettuce logs an error if it is closed while it dials.
-            follower.join(Topology.PATIENCE.toMillis());
+            follower.join(Topology.QUERY_TIMEOUT.toMillis());
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }

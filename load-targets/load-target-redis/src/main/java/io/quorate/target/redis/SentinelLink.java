@@ -40,7 +40,7 @@ final class SentinelLink {
         try {
             if (connection == null) {
                 connection = dial();
-                connection.setTimeout(Topology.PATIENCE);
+                connection.setTimeout(Topology.QUERY_TIMEOUT);
             }
             // The epoch first, so that an old primary never gets a new one.
             final View view = new View(epoch(connection.sync()), shard(connection.sync()));
@@ -87,7 +87,7 @@ final class SentinelLink {
         return cause.startsWith("ERR unknown command") ? "it is no Sentinel: use redis://" : cause;
     }
 
-    /** Without a login of its own, it gets that of the servers, but only if it asks: many want none, and refuse one. */
+    /** A Sentinel without a login of its own gets the servers' login, but only after NOAUTH: many Sentinels have no password, and refuse one. */
     private StatefulRedisSentinelConnection<String, String> dial() {
         try {
             return dial(login);

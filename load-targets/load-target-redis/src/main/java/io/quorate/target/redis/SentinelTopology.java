@@ -26,12 +26,12 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** The one shard that Sentinels watch. It asks all, since one that is cut off with the old primary goes on naming that. */
+/** The one shard that Sentinels watch. It asks all, since one that is cut off with the old primary keeps naming that. */
 final class SentinelTopology implements Topology {
-    /** Short, because after a planned failover the old primary goes on taking writes: no operation fails. */
+    /** Short, because after a planned failover the old primary keeps taking writes: no operation fails. */
     private static final Duration PERIOD = Duration.ofMillis(100);
 
-    /** It warns of a dead Sentinel at every dial. Held here, or its level would be forgotten. */
+    /** It warns of a dead Sentinel at every dial. Held here, or its level would be lost. */
     private static final Logger LETTUCE_LOG = Logger.getLogger(RedisClient.class.getName());
 
     private final Duration connectTimeout;
@@ -62,10 +62,10 @@ final class SentinelTopology implements Topology {
     @Override
     public List<Shard> connect() throws TargetException, InterruptedException {
         final long deadlineNs =
-                System.nanoTime() + connectTimeout.plus(PATIENCE).toNanos();
+                System.nanoTime() + connectTimeout.plus(QUERY_TIMEOUT).toNanos();
         askAll();
         while (followed == null && !questions.isEmpty() && deadlineNs - System.nanoTime() > 0) {
-            follow(answers(PATIENCE));
+            follow(answers(QUERY_TIMEOUT));
         }
         if (followed == null) {
             throw new TargetException(
@@ -74,7 +74,7 @@ final class SentinelTopology implements Topology {
                             : String.join("; ", problems.values()),
                     null);
         }
-        client.setOptions(LettuceSetup.forQuestions(like.tls(), PATIENCE));
+        client.setOptions(LettuceSetup.forQuestions(like.tls(), QUERY_TIMEOUT));
         return List.of(followed.shard());
     }
 
@@ -101,8 +101,8 @@ final class SentinelTopology implements Topology {
     }
 
     /** Returns the views that come in time. */
-    private List<View> answers(final Duration patience) throws InterruptedException {
-        final long deadlineNs = System.nanoTime() + patience.toNanos();
+    private List<View> answers(final Duration timeout) throws InterruptedException {
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
         final List<View> views = new ArrayList<>();
         for (final Map.Entry<SentinelLink, CompletableFuture<View>> question :
                 new LinkedHashMap<>(questions).entrySet()) {

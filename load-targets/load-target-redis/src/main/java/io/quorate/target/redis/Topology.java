@@ -15,7 +15,7 @@ import java.util.Set;
 interface Topology extends AutoCloseable {
 
     /** How long one server may take to answer a question, so that a silent one does not hide a failover for long. */
-    Duration PATIENCE = Duration.ofSeconds(2);
+    Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
 
     /** A primary, its replicas that are up, and its hash slots. */
     record Shard(RedisServer primary, List<RedisServer> replicas, BitSet slots) {}

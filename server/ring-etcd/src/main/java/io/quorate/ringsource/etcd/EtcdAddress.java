@@ -36,7 +36,7 @@ record EtcdAddress(EtcdOptions etcd, String key) {
         } catch (final IllegalArgumentException e) {
             final String whole = "etcd:" + address;
             final String shown = Secrets.hide(whole);
-            // Neither as text nor as a cause: it quotes a part of the address, which may be a part of a password.
+            // If the address has a secret, hide the original error: it quotes a part of the address.
             throw shown.equals(whole) ? e : mayHavePassword(shown);
         }
     }

@@ -132,7 +132,7 @@ enum AtomicBug {
     EXPIRED_RECORD_DROPPED(
             "shouldNotUncoverAnOlderValueWhenANewerOneExpiresWithoutOneReplica",
             in("ExpirySweep", "after.timestamp(), after.writerId()", "state.timestamp(), state.writerId()"),
-            in("ExpirySweep", "store::put", "store::forget")),
+            in("ExpirySweep", "store::put", "store::drop")),
     STEP_AFTER_EXPIRY(
             "shouldLeaveTheNextStepToTheTombstoneWhenAStateExpires",
             in("Proposer", "chosen.state().expiresAtMs() == AtomicStates.NEVER &&", "")),

@@ -395,9 +395,9 @@ final class AtomicScriptsTest {
             final TestReply left = ask(number, readPair());
             assertEquals(List.of(Version.NONE, ReplicaReply.ABSENT), List.of(left.version(), left.previous()));
         }
-        assertTrue(settle().mayHaveForgottenAny(List.of(applied)));
+        assertTrue(settle().mayHaveDroppedAny(List.of(applied)));
         change(Changes.put(KEY, Ttl.NONE));
-        assertTrue(settle().mayHaveForgottenAny(List.of(applied)));
+        assertTrue(settle().mayHaveDroppedAny(List.of(applied)));
     }
 
     @Test

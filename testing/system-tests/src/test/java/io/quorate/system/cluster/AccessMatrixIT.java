@@ -293,7 +293,7 @@ class AccessMatrixIT {
             }
 
             System.out.println("after " + refused + " failed logins: " + outcome);
-            assertTrue(outcome.contains("closed the connection without a greeting"), outcome);
+            assertTrue(outcome.contains("closed the connection without a handshake"), outcome);
             assertTrue(refused > 0);
             assertEquals(DirectProbe.OK, operator.call(TestRequest.ringState()));
         }

@@ -79,7 +79,7 @@ class RestoreIT {
                     Cli.run("cluster", "restore", target, checkpoint, backup(0), backup(1), backup(2));
 
             assertEquals(ExitCode.OK, resumed.exitCode(), resumed::toString);
-            assertTrue(resumed.err().contains("goes on behind the "), resumed::toString);
+            assertTrue(resumed.err().contains("resumes after the "), resumed::toString);
             assertTrue(resumed.out().contains("100% of the ring is covered 3 times"), resumed::toString);
             assertEquals(
                     3 * KEYS, IntStream.range(0, 5).mapToLong(next::keyCount).sum());

@@ -296,7 +296,7 @@ class ModuleRulesTest {
     private static final List<String> MAY_LOOK_UP = List.of(
             "io.quorate.FutureCalls",
             "io.quorate.engine.internal.operation.RepairQueue",
-            "io.quorate.engine.internal.ring.RingAsks",
+            "io.quorate.engine.internal.ring.PendingRingRequests",
             "io.quorate.node.DefaultFacts",
             "io.quorate.ring.RingState",
             "io.quorate.testkit.simulation.NewVersionPerRetry");

@@ -69,7 +69,7 @@ public final class ContractNodes implements AutoCloseable {
     }
 
     /**
-     * Forgets a node, its data and the requests that it holds back. Its server must have been stopped.
+     * Removes a node, its data and the requests that it holds back. Its server must have been stopped.
      *
      * @param descriptor a running node
      */
@@ -93,7 +93,7 @@ public final class ContractNodes implements AutoCloseable {
         return ringEpoch;
     }
 
-    /** Forgets all nodes. */
+    /** Removes all nodes. */
     @Override
     public synchronized void close() {
         running.values().forEach(entry -> entry.node.close());

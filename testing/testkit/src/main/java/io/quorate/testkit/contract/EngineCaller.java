@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls an engine through a node, and waits for each answer, whichever thread brings it. One thread. */
 final class EngineCaller implements ReplySink {
-    private static final long PATIENCE_S = 60;
+    private static final long TIMEOUT_S = 60;
 
     private final StorageNode node;
     private final NodeReply reply = new NodeReply();
@@ -32,14 +32,14 @@ final class EngineCaller implements ReplySink {
     TestReply await() {
         final Object answer;
         try {
-            answer = answers.poll(PATIENCE_S, TimeUnit.SECONDS);
+            answer = answers.poll(TIMEOUT_S, TimeUnit.SECONDS);
         } catch (final InterruptedException e) {
             throw new AssertionError("interrupted while an engine answers", e);
         }
         if (answer instanceof TestReply answered) {
             return answered;
         }
-        throw new AssertionError(answer == null ? "no answer within " + PATIENCE_S + " s" : answer.toString());
+        throw new AssertionError(answer == null ? "no answer within " + TIMEOUT_S + " s" : answer.toString());
     }
 
     TestReply store(final byte[] key, final byte[] value, final Version version) {

@@ -13,7 +13,7 @@ public enum NodeBehaviour {
     /** Applies nothing and finds every request invalid. */
     REFUSING(ReplicaListener.REFUSED, ReplicaListener.CODE_INVALID),
 
-    /** Applies nothing and has no room. */
+    /** Applies nothing and reports that it is overloaded. */
     OVERLOADED(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED),
 
     /** Applies nothing, since every request is of a ring older than the node's. */

@@ -86,8 +86,8 @@ final class Peer {
         return correlationId;
     }
 
-    /** Sends as soon as the transport has room for it; {@code onBackPressure} runs each time that it has none. */
-    long postWhenRoom(final TestRequest request, final long timeoutNs, final Runnable onBackPressure) {
+    /** Sends as soon as the transport has capacity for it; {@code onBackPressure} runs each time that it has none. */
+    long postWhenAccepted(final TestRequest request, final long timeoutNs, final Runnable onBackPressure) {
         final long correlationId = newId();
         final long startNs = System.nanoTime();
         int result = trySend(correlationId, request, timeoutNs);

@@ -249,13 +249,14 @@ public abstract class ReplicaTransportContract extends ConnectionContract {
         };
         final long[] stores = new long[CONCURRENT_CALLS];
 
-        inParallel(i -> stores[i] = peer.postWhenRoom(
+        inParallel(i -> stores[i] = peer.postWhenAccepted(
                 TestRequest.store(key("many-" + i), value("value-" + i), version(i)), LONG_DEADLINE_NS, openGate));
         openGate.run();
         peer.listener().awaitEnds(CONCURRENT_CALLS, LONG_DEADLINE_NS);
 
         final long[] reads = new long[CONCURRENT_CALLS];
-        inParallel(i -> reads[i] = peer.postWhenRoom(TestRequest.read(key("many-" + i)), LONG_DEADLINE_NS, openGate));
+        inParallel(
+                i -> reads[i] = peer.postWhenAccepted(TestRequest.read(key("many-" + i)), LONG_DEADLINE_NS, openGate));
         peer.listener().awaitEnds(2 * CONCURRENT_CALLS, LONG_DEADLINE_NS);
 
         int stored = 0;

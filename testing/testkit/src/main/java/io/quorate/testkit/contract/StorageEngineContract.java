@@ -98,7 +98,7 @@ public abstract class StorageEngineContract {
     }
 
     private void reopen() throws Exception {
-        Assumptions.assumeTrue(keepsData(), "this engine forgets when it is closed");
+        Assumptions.assumeTrue(keepsData(), "this engine loses its data when it is closed");
         closeEngine();
         openEngine();
     }
@@ -154,7 +154,7 @@ public abstract class StorageEngineContract {
         forget(key, new Version(5, 1));
         assertEquals(ReplicaReply.ABSENT, caller().read(key).result());
         assertNull(engine().scan(NO_BOUND, NO_BOUND, SCAN_ALL, true, (found, entry) -> {
-            throw new AssertionError("a forgotten key is still there");
+            throw new AssertionError("a dropped key is still there");
         }));
         // As if nothing had ever been stored.
         assertEquals(
@@ -203,7 +203,7 @@ public abstract class StorageEngineContract {
         final TestRequest late =
                 TestRequest.store(key, bytes("late"), new Version(longAgo, 2)).withRingEpoch(CONFIG.epoch());
         assertMayBeDeleted(caller, late);
-        // It is late too: a newer one may have been forgotten.
+        // A late tombstone does not help: a newer one may have been purged.
         caller.ask(TestRequest.delete(key, new Version(longAgo, 1)).withRingEpoch(CONFIG.epoch()));
         assertMayBeDeleted(caller, late);
 

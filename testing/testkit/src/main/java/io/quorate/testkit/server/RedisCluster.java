@@ -21,7 +21,7 @@ public final class RedisCluster implements AutoCloseable {
     /** The number of hash slots. */
     public static final int SLOTS = 16_384;
 
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final List<ServerProcess> nodes = new ArrayList<>();
     private final List<Integer> busPorts = new ArrayList<>();
@@ -114,7 +114,7 @@ public final class RedisCluster implements AutoCloseable {
      */
     public static void await(final ServerProcess server, final String command, final Predicate<String> isExpected)
             throws IOException, InterruptedException {
-        if (!Poll.within(Duration.ofNanos(PATIENCE_NS), () -> isExpected.test(RedisServers.call(server, command)))) {
+        if (!Poll.within(Duration.ofNanos(TIMEOUT_NS), () -> isExpected.test(RedisServers.call(server, command)))) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }

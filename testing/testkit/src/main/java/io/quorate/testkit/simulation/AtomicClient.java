@@ -123,7 +123,7 @@ final class AtomicClient {
         if (lineage.listsAny(attempts)) {
             return AtomicOperation.End.SETTLED_AS_APPLIED;
         }
-        return lineage.mayHaveForgottenAny(attempts) ? AtomicOperation.End.IN_DOUBT : AtomicOperation.End.NOT_APPLIED;
+        return lineage.mayHaveDroppedAny(attempts) ? AtomicOperation.End.IN_DOUBT : AtomicOperation.End.NOT_APPLIED;
     }
 
     /** Tries to overwrite a key's state by a plain put, which must change nothing. */

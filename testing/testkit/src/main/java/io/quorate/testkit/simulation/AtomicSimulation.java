@@ -180,7 +180,7 @@ public final class AtomicSimulation {
                 : AtomicChecker.Expiry.ANY_TIME;
     }
 
-    /** Most seeds go on soon, since repairs make a long rest expensive. */
+    /** Most seeds pause only briefly, because repairs make a long pause expensive to simulate. */
     private void rest() {
         if (world.random("rest").below(2 * ONE_OF_FOUR) == 0) {
             cluster.awaitCalm();

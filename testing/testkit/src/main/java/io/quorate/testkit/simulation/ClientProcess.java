@@ -70,7 +70,7 @@ final class ClientProcess {
     }
 
     /** Whether its ring has the first epoch and one member, as that of a node without its ring's source has. */
-    boolean knowsOnlyALoneFounder() {
+    boolean knowsOnlyOneInitialMember() {
         final RingHealth ring = engine().ringHealth();
         return ring.members() == 1 && ring.epoch() == 1;
     }

@@ -31,12 +31,12 @@ final class ForeignCluster {
     private static final byte[] VALUE = "foreign".getBytes(StandardCharsets.US_ASCII);
 
     private final Map<String, StorageNode> running = new TreeMap<>();
-    /** Founding takes no simulated time: delayed actions simply run next. */
+    /** The bootstrap takes no simulated time: delayed actions simply run next. */
     private final Queue<Runnable> steps = new ArrayDeque<>();
 
     private ForeignCluster() {}
 
-    /** Founds a cluster of these nodes, and returns the folder of each, by name. */
+    /** Bootstraps a cluster of these nodes, and returns the folder of each, by name. */
     static Map<String, SimulatedStorage.Folder> found(final List<SimulatedNode> members, final List<String> keys) {
         final ForeignCluster cluster = new ForeignCluster();
         final Map<String, SimulatedStorage.Folder> folders = new TreeMap<>();

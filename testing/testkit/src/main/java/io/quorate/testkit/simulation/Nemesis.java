@@ -45,14 +45,14 @@ final class Nemesis {
     private final Set<SimulatedNode> lackingData = new LinkedHashSet<>();
 
     /** Whether every node has voted once. Until then, some replicas may lack the data. */
-    private boolean founded;
+    private boolean isBootstrapped;
 
     private final Set<Runnable> activeFaults = new LinkedHashSet<>();
-    private int strangers;
-    /** True from an operator's slip until all members vote again. No other store is lost meanwhile. */
-    private boolean hasSlipped;
-    /** Whether that slip has yet to be undone. */
-    private boolean isSlipping;
+    private int foreignNodes;
+    /** True from an operator's mistake until all members vote again. No other store is lost meanwhile. */
+    private boolean hasMadeMistake;
+    /** Whether that mistake has yet to be undone. */
+    private boolean isMistakeActive;
 
     Nemesis(
             final SimulatedWorld world,
@@ -91,10 +91,10 @@ final class Nemesis {
         plan(FaultClass.CLIENT_CLOCK_DRIFT, random -> drift(any(clientClocks, random), random));
         plan(FaultClass.EPOCH_RAISE, this::raiseEpoch);
         plan(FaultClass.MEMBER_CHANGE, this::changeMembers);
-        plan(FaultClass.STRANGER, this::putStranger);
+        plan(FaultClass.STRANGER, this::putForeignNode);
         plan(FaultClass.LOST_STORE, this::lose);
         plan(FaultClass.ROLLBACK, this::rollBack);
-        plan(FaultClass.OPERATOR, this::slip);
+        plan(FaultClass.OPERATOR, this::mistake);
     }
 
     /** Ends all active faults. */
@@ -215,7 +215,7 @@ final class Nemesis {
     }
 
     private @Nullable Runnable raiseEpoch(final SeededRandom random) {
-        if (strangers > 0 || !ring.isSettled()) {
+        if (foreignNodes > 0 || !ring.isSettled()) {
             return null;
         }
         ring.raise(random);
@@ -223,13 +223,13 @@ final class Nemesis {
     }
 
     private @Nullable Runnable changeMembers(final SeededRandom random) {
-        return strangers == 0 && ring.change(random) ? () -> {} : null;
+        return foreignNodes == 0 && ring.change(random) ? () -> {} : null;
     }
 
     /** Lets another process answer at a member's address. */
-    private @Nullable Runnable putStranger(final SeededRandom random) {
+    private @Nullable Runnable putForeignNode(final SeededRandom random) {
         final SimulatedNode node = any(nodes, random);
-        if (isSlipping || !node.isUp() || !ring.isSettled() || !ring.isMember(node.name())) {
+        if (isMistakeActive || !node.isUp() || !ring.isSettled() || !ring.isMember(node.name())) {
             return null;
         }
         final boolean otherMember = random.below(2) == 0;
@@ -237,10 +237,10 @@ final class Nemesis {
         final long chance = random.next();
         // A sole member has no peer that could tell it that it lacks data.
         final boolean sameCluster = random.below(2) == 0 && ring.fewestMembers() > 1;
-        strangers++;
-        node.replaceBy(otherMember && other != node ? other.asStranger() : node.newcomer(sameCluster, chance));
+        foreignNodes++;
+        node.replaceBy(otherMember && other != node ? other.asForeignNode() : node.newcomer(sameCluster, chance));
         return () -> {
-            strangers--;
+            foreignNodes--;
             node.replaceBy(null);
         };
     }
@@ -302,23 +302,23 @@ final class Nemesis {
         return null;
     }
 
-    private @Nullable Runnable slip(final SeededRandom random) {
+    private @Nullable Runnable mistake(final SeededRandom random) {
         noteRegainedVotes();
-        if (!founded || !operator.mayBegin()) {
+        if (!isBootstrapped || !operator.mayBegin()) {
             return null;
         }
         operator.backUp(random);
-        if (hasSlipped || !lackingData.isEmpty() || strangers > 0) {
+        if (hasMadeMistake || !lackingData.isEmpty() || foreignNodes > 0) {
             return null;
         }
-        final Runnable undo = operator.slip(random, () -> !faults.isHealed() && maxLostStores.getAsInt() > 0);
+        final Runnable undo = operator.mistake(random, () -> !faults.isHealed() && maxLostStores.getAsInt() > 0);
         if (undo == null) {
             return null;
         }
-        hasSlipped = true;
-        isSlipping = true;
+        hasMadeMistake = true;
+        isMistakeActive = true;
         return () -> {
-            isSlipping = false;
+            isMistakeActive = false;
             undo.run();
         };
     }
@@ -331,10 +331,10 @@ final class Nemesis {
 
     /** Notes which nodes have regained their vote. */
     private void noteRegainedVotes() {
-        if (!isSlipping) {
+        if (!isMistakeActive) {
             lackingData.removeIf(other -> other.votes() || !ring.isMember(other.name()));
-            founded |= nodes.stream().allMatch(SimulatedNode::votes);
-            hasSlipped &= !nodes.stream().allMatch(node -> node.votes() || !ring.isMember(node.name()));
+            isBootstrapped |= nodes.stream().allMatch(SimulatedNode::votes);
+            hasMadeMistake &= !nodes.stream().allMatch(node -> node.votes() || !ring.isMember(node.name()));
         }
     }
 
@@ -344,7 +344,7 @@ final class Nemesis {
      */
     private boolean tryReserveLoss(final SimulatedNode node) {
         noteRegainedVotes();
-        if (!founded || hasSlipped || !node.votes() || lackingData.size() >= maxLostStores.getAsInt()) {
+        if (!isBootstrapped || hasMadeMistake || !node.votes() || lackingData.size() >= maxLostStores.getAsInt()) {
             return false;
         }
         lackingData.add(node);

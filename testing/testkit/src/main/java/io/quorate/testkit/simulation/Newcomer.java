@@ -15,7 +15,7 @@ import io.quorate.transport.ReplicaListener;
 import org.jspecify.annotations.Nullable;
 
 /** A process with an empty store at a member's address, which reaches no other node. Threads: the simulation thread. */
-final class Newcomer implements SimulatedNode.Stranger {
+final class Newcomer implements SimulatedNode.ForeignNode {
 
     private final StorageNode node;
 

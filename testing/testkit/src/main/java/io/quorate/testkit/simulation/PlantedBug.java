@@ -44,14 +44,14 @@ public enum PlantedBug {
     EPOCH_NOT_FENCED,
     /** A membership change ends before the new members have their keys. */
     MOVE_NOT_AWAITED,
-    /** A member forgets the keys that it loses as soon as a change begins. */
+    /** A member drops the keys that it loses as soon as a change begins. */
     DROPPED_BEFORE_STABLE,
     /**
      * The ring source accepts a command's update even if another command has published since the first one read the
      * ring.
      */
     DRIVERS_UNCHECKED,
-    /** A tombstone is forgotten although not all replicas have it. */
+    /** A tombstone is purged although not all replicas have it. */
     PURGE_UNCONFIRMED,
     /** Nodes accept old versions of keys whose tombstone was purged. */
     LATE_VERSION_TAKEN,
@@ -77,7 +77,7 @@ public enum PlantedBug {
     TIMESTAMP_CUT_IN_FRAME,
     /** Frames carry one bit of the call id, so that a reply may be matched to the wrong call. */
     CALL_ID_CUT_IN_FRAME,
-    /** The ring source does not record the founding, so that empty folders found the cluster again. */
+    /** The ring source does not record the bootstrap, so that empty folders bootstrap the cluster again. */
     FOUNDED_TWICE,
     /** The folder of another cluster passes for an old one of this cluster. */
     HISTORY_NOT_COMPARED,
@@ -147,16 +147,16 @@ public enum PlantedBug {
         return this == PLACEMENT_NOT_CHECKED || this == MOVE_NOT_AWAITED || this == DRIVERS_UNCHECKED;
     }
 
-    /** The only slip that the operator makes, or null for all. */
-    SimulatedOperator.@Nullable Slip slip() {
+    /** The only mistake that the operator makes, or null for all. */
+    SimulatedOperator.@Nullable Mistake mistake() {
         return switch (this) {
             case FOUNDED_TWICE, FENCE_WITHOUT_SOURCES, WRITE_QUORUM_NOT_DECLARED ->
-                SimulatedOperator.Slip.EMPTY_FOLDERS;
-            case HISTORY_NOT_COMPARED -> SimulatedOperator.Slip.FOREIGN_FOLDERS;
-            case STRAY_NODE_COUNTED -> SimulatedOperator.Slip.NO_RING;
-            case JOIN_BY_OLD_RING -> SimulatedOperator.Slip.STALE_SOURCE;
-            case PLACEMENT_NOT_CHECKED -> SimulatedOperator.Slip.OTHER_PLACEMENT;
-            case PURGE_NOT_REMEMBERED, BACKUP_PASSES_FOR_STORE -> SimulatedOperator.Slip.OLD_BACKUPS;
+                SimulatedOperator.Mistake.EMPTY_FOLDERS;
+            case HISTORY_NOT_COMPARED -> SimulatedOperator.Mistake.FOREIGN_FOLDERS;
+            case STRAY_NODE_COUNTED -> SimulatedOperator.Mistake.NO_RING;
+            case JOIN_BY_OLD_RING -> SimulatedOperator.Mistake.STALE_SOURCE;
+            case PLACEMENT_NOT_CHECKED -> SimulatedOperator.Mistake.OTHER_PLACEMENT;
+            case PURGE_NOT_REMEMBERED, BACKUP_PASSES_FOR_STORE -> SimulatedOperator.Mistake.OLD_BACKUPS;
             default -> null;
         };
     }
@@ -258,14 +258,14 @@ public enum PlantedBug {
                 faults.add(FaultClass.SLOW_MESSAGE);
                 faults.add(FaultClass.LATE_DUPLICATE);
             }
-            default -> prepareSlips(options, faults);
+            default -> prepareMistakes(options, faults);
         }
         options.faults(faults);
     }
 
-    private void prepareSlips(final SimulationOptions.Builder options, final Set<FaultClass> faults) {
-        if (slip() != null) {
-            // Many keys, so that a write is still the latest when the slip is made.
+    private void prepareMistakes(final SimulationOptions.Builder options, final Set<FaultClass> faults) {
+        if (mistake() != null) {
+            // Many keys, so that a write is still the latest when the mistake is made.
             options.load(FOUR, LANES, MAX_KEYS, MORE_OPERATIONS).spareNodes(0);
             faults.add(FaultClass.OPERATOR);
         }

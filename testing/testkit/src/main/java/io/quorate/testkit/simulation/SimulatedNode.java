@@ -60,7 +60,7 @@ final class SimulatedNode {
     }
 
     /** Answers at a member's address instead of the member: a separate process, or another member. */
-    interface Stranger {
+    interface ForeignNode {
         void serve(TestRequest request, boolean overloaded, AnswerSink sink);
     }
 
@@ -107,7 +107,7 @@ final class SimulatedNode {
     private StorageEngine engine;
     private StorageNode node;
     /** The process that currently answers at this address instead of the node, if any. */
-    private @Nullable Stranger stranger;
+    private @Nullable ForeignNode foreignNode;
 
     private boolean up = true;
     private boolean slow;
@@ -192,10 +192,10 @@ final class SimulatedNode {
         return new SimulatedEnv(world, name(), process, clock, new SeededRandom(number));
     }
 
-    /** Answers a peer; null if the node is down, or a stranger has its address. */
+    /** Answers a peer; null if the node is down, or a foreign node has its address. */
     @Nullable
     PeerAnswer answer(final PeerCall call) {
-        return up && stranger == null ? node.answer(call) : null;
+        return up && foreignNode == null ? node.answer(call) : null;
     }
 
     /** For a planted bug: returns all entries in the call's range. */
@@ -287,13 +287,13 @@ final class SimulatedNode {
 
     /** Whether any process accepts connections at the node's address. */
     boolean isListening() {
-        return up || stranger != null;
+        return up || foreignNode != null;
     }
 
-    /** Gives the node's address to a stranger, or with null back to the node. All connections break. */
-    void replaceBy(final @Nullable Stranger newStranger) {
-        stranger = newStranger;
-        world.trace(TraceType.STRANGER, name(), newStranger == null ? 0 : 1);
+    /** Gives the node's address to a foreign node, or with null back to the node. All connections break. */
+    void replaceBy(final @Nullable ForeignNode newForeignNode) {
+        foreignNode = newForeignNode;
+        world.trace(TraceType.STRANGER, name(), newForeignNode == null ? 0 : 1);
         breakConnections("the process at the other end has changed");
     }
 
@@ -301,7 +301,7 @@ final class SimulatedNode {
      * Returns a process with an empty store that claims to be this member, of this cluster or of another one. It
      * reaches no other node.
      */
-    Stranger newcomer(final boolean ofThisCluster, final long seed) {
+    ForeignNode newcomer(final boolean ofThisCluster, final long seed) {
         final NodeConfig present = config.withRing(node.ringState());
         return new Newcomer(
                 ofThisCluster ? present : present.withPlacement(config.placement(), !config.linearizablePuts()),
@@ -309,8 +309,8 @@ final class SimulatedNode {
                 new SimulatedEnv(world, name() + "/stranger", process, clock, new SeededRandom(seed)));
     }
 
-    /** Returns this member as a stranger at another member's address. */
-    Stranger asStranger() {
+    /** Returns this member as a foreign node at another member's address. */
+    ForeignNode asForeignNode() {
         return this::serveHere;
     }
 
@@ -373,8 +373,8 @@ final class SimulatedNode {
 
     /** Handles a request that arrives at the node's address. */
     void serve(final TestRequest request, final boolean overloaded, final AnswerSink sink) {
-        if (stranger != null) {
-            stranger.serve(request, overloaded, sink);
+        if (foreignNode != null) {
+            foreignNode.serve(request, overloaded, sink);
         } else {
             serveHere(request, overloaded || isOverloaded, sink);
         }
@@ -484,7 +484,7 @@ final class SimulatedNode {
     }
 
     /**
-     * Returns the store's version of a key, bypassing network and faults, or null. Forgotten tombstones count as if
+     * Returns the store's version of a key, bypassing network and faults, or null. Purged tombstones count as if
      * they were still there.
      */
     @Nullable

@@ -15,14 +15,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator who makes one mistake (a slip) at a time, and undoes it later. No slip may cost an acknowledged write.
+ * An operator who makes one mistake at a time, and undoes it later. No mistake may cost an acknowledged write.
  *
  * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedOperator {
 
     /** The mistakes. */
-    enum Slip {
+    enum Mistake {
         /** Some nodes, or all, start on empty folders. */
         EMPTY_FOLDERS,
         /** Nodes start on backups of any age. */
@@ -74,7 +74,7 @@ final class SimulatedOperator {
     }
 
     /**
-     * No slips while a client starts: a client that reaches only a stray node cannot know of the cluster. And none while
+     * No mistakes while a client starts: a client that reaches only a stray node cannot know of the cluster. And none while
      * the only replicas of keys move: a wrong folder may then take their writes, so undoing that would lose them.
      */
     boolean mayBegin() {
@@ -107,19 +107,20 @@ final class SimulatedOperator {
      * @return the action that undoes the mistake, or null if the chosen one is not possible now
      */
     @Nullable
-    Runnable slip(final SeededRandom random, final BooleanSupplier mayLoseAStore) {
-        final Slip slip = bug.slip() != null ? bug.slip() : Slip.values()[random.below(Slip.values().length)];
+    Runnable mistake(final SeededRandom random, final BooleanSupplier mayLoseAStore) {
+        final Mistake mistake =
+                bug.mistake() != null ? bug.mistake() : Mistake.values()[random.below(Mistake.values().length)];
         final List<SimulatedNode> some = some(random);
         final Restarts restarts = new Restarts(random, mayLoseAStore);
         final Runnable undoSource =
-                switch (slip) {
+                switch (mistake) {
                     case EMPTY_FOLDERS -> {
                         some.forEach(node -> restarts.on(node, node.storage().emptyFolder(), anyOptions(random)));
                         yield () -> {};
                     }
                     case OLD_BACKUPS -> restoreBackups(some, restarts, random);
                     case FOREIGN_FOLDERS -> mountForeignFolders(some, restarts, random);
-                    case NO_RING -> forgetRing(some.get(0), restarts, random);
+                    case NO_RING -> omitRing(some.get(0), restarts, random);
                     case STALE_SOURCE -> ring.isSettled() ? restoreSource(some, restarts, random) : null;
                     case OTHER_PLACEMENT -> ring.isSettled() ? createRingAgain(some, restarts, random) : null;
                 };
@@ -127,9 +128,9 @@ final class SimulatedOperator {
             return null;
         }
         restarts.names().stream().filter(ring::isBeingAdded).forEach(restartedWhileAdded::add);
-        world.note(() -> "the operator slips: " + slip + ", " + restarts.names());
+        world.note(() -> "the operator makes a mistake: " + mistake + ", " + restarts.names());
         return () -> {
-            world.note(() -> "the operator undoes " + slip);
+            world.note(() -> "the operator undoes " + mistake);
             undoSource.run();
             restarts.undo();
         };
@@ -152,7 +153,7 @@ final class SimulatedOperator {
 
     /**
      * Follows the advice of waiting members after a late fence. A wrong folder may have sent its fence just before the
-     * slip was undone. When that arrives, it replaces the member's own store. If other stores were lost meanwhile, more
+     * mistake was undone. When that arrives, it replaces the member's own store. If other stores were lost meanwhile, more
      * lack data than the cluster can rebuild. Here too, following the advice must lose nothing.
      *
      * @param lost the members that still wait after the loss of their stores
@@ -226,12 +227,11 @@ final class SimulatedOperator {
     }
 
     /**
-     * Skipped with a single member, which would be indistinguishable from the founder of a new cluster. The same holds
+     * Skipped with a single member, which would be indistinguishable from the initial member of a new cluster. The same holds
      * for a client that knows only the first ring, with a single member, however the cluster has grown since.
      */
-    private @Nullable Runnable forgetRing(
-            final SimulatedNode node, final Restarts restarts, final SeededRandom random) {
-        if (ring.fewestMembers() == 1 || clients.stream().anyMatch(ClientProcess::knowsOnlyALoneFounder)) {
+    private @Nullable Runnable omitRing(final SimulatedNode node, final Restarts restarts, final SeededRandom random) {
+        if (ring.fewestMembers() == 1 || clients.stream().anyMatch(ClientProcess::knowsOnlyOneInitialMember)) {
             return null;
         }
         final boolean isEmpty = random.below(ONE_OF_THREE) != 0;
@@ -252,7 +252,7 @@ final class SimulatedOperator {
         restartOnOwnOrEmptyFolder(some, restarts, random);
         return () -> {
             history.restore(present.merge(history.record()));
-            ring.endSlip(random);
+            ring.endMistake(random);
         };
     }
 
@@ -260,7 +260,7 @@ final class SimulatedOperator {
             final List<SimulatedNode> some, final Restarts restarts, final SeededRandom random) {
         ring.createWithOtherWeights(random);
         restartOnOwnOrEmptyFolder(some.subList(0, random.below(some.size() + 1)), restarts, random);
-        return () -> ring.endSlip(random);
+        return () -> ring.endMistake(random);
     }
 
     private static void restartOnOwnOrEmptyFolder(
@@ -272,7 +272,7 @@ final class SimulatedOperator {
         }
     }
 
-    /** The nodes that one slip has restarted, with their original folders. */
+    /** The nodes that one mistake has restarted, with their original folders. */
     private final class Restarts {
         private final SeededRandom random;
         private final BooleanSupplier mayLoseAStore;

@@ -90,7 +90,7 @@ final class SimulatedPeers implements PeerNetwork {
 
     private void serve(final SimulatedNode other, final PeerCall call, final Consumer<PeerAnswer> sink) {
         if (bug == PlantedBug.FENCE_AFTER_PULL && call.fence()) {
-            final PeerAnswer before = other.answer(PeerCallOf.greeting(call));
+            final PeerAnswer before = other.answer(PeerCallOf.handshake(call));
             if (before != null) {
                 sink.accept(with(before, before.remembered(), true, before.entries(), before.next()));
             }
@@ -110,7 +110,7 @@ final class SimulatedPeers implements PeerNetwork {
             if (answer != null) {
                 sink.accept(with(answer, answer.remembered(), answer.knowsAsker(), call.keys(), null));
             }
-        } else if (bug == PlantedBug.FENCE_WITHOUT_SOURCES && isGreetingOfAJoin(call)) {
+        } else if (bug == PlantedBug.FENCE_WITHOUT_SOURCES && isHandshakeOfAJoin(call)) {
             serve(other, PeerCallOf.fence(call), sink);
         } else if (bug == PlantedBug.JOIN_BY_OLD_RING || bug == PlantedBug.PURGE_NOT_REMEMBERED) {
             final PeerAnswer answer =
@@ -128,7 +128,7 @@ final class SimulatedPeers implements PeerNetwork {
         }
     }
 
-    private static boolean isGreetingOfAJoin(final PeerCall call) {
+    private static boolean isHandshakeOfAJoin(final PeerCall call) {
         return !call.fence()
                 && !call.votes()
                 && call.start().length == 0
@@ -202,7 +202,7 @@ final class SimulatedPeers implements PeerNetwork {
     private static final class PeerCallOf {
         private static final byte[] NOWHERE = new byte[0];
 
-        static PeerCall greeting(final PeerCall call) {
+        static PeerCall handshake(final PeerCall call) {
             return new PeerCall(call.from(), false, false, 0, NOWHERE, NOWHERE, 0, List.of(), false, null);
         }
 

@@ -39,7 +39,7 @@ final class SimulatedRing {
     private final PlantedBug bug;
     private RingState ring;
     private long changes;
-    /** The correct ring, while an operator's slip has replaced it. */
+    /** The correct ring, while an operator's mistake has replaced it. */
     private @Nullable RingState correctRing;
 
     SimulatedRing(
@@ -122,7 +122,7 @@ final class SimulatedRing {
     }
 
     /** Restores the correct ring. If the wrong ring had a higher epoch, the correct one gets a higher one still. */
-    void endSlip(final SeededRandom random) {
+    void endMistake(final SeededRandom random) {
         final RingState right = Objects.requireNonNull(correctRing);
         correctRing = null;
         makeCurrent(ring.epoch() > right.epoch() ? withEpoch(right, ring.epoch() + 1) : right, random);

@@ -81,7 +81,7 @@ final class SimulatedStorage {
                 process.name(),
                 bug,
                 // Without purging, only nodes that are not replicas drop tombstones; the replicas keep theirs.
-                endsTombstones ? world::tombstoneForgotten : (key, version) -> {});
+                endsTombstones ? world::tombstonePurged : (key, version) -> {});
     }
 
     /** Bytes that a crash may lose. */
@@ -91,7 +91,7 @@ final class SimulatedStorage {
 
     void crash(final boolean powerLost) {
         if (disk == null) {
-            throw new IllegalStateException("a node without disk must not crash: it would forget what it has said");
+            throw new IllegalStateException("a node without disk must not crash: it would lose acknowledged writes");
         }
         disk.crash(powerLost);
     }

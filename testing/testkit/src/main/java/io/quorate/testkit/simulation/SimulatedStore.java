@@ -34,7 +34,7 @@ final class SimulatedStore implements StorageEngine {
 
     private static final int LENGTH_AND_CHECKSUM = Integer.BYTES + Integer.BYTES;
     private static final int FIXED_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
-    private static final byte FORGOTTEN = 2;
+    private static final byte DROPPED = 2;
     private static final byte TOMBSTONE = 1;
     private static final byte VALUE = 0;
     private static final byte[] NO_VALUE = new byte[0];
@@ -67,7 +67,7 @@ final class SimulatedStore implements StorageEngine {
     private final PlantedBug bug;
     private final long incarnationHigh;
     private final long incarnationLow;
-    private final BiConsumer<String, Version> onForgottenTombstone;
+    private final BiConsumer<String, Version> onPurgedTombstone;
 
     /** Opens the store, and recovers it from the disk. */
     SimulatedStore(
@@ -78,7 +78,7 @@ final class SimulatedStore implements StorageEngine {
             final FaultPlan faults,
             final String name,
             final PlantedBug bug,
-            final BiConsumer<String, Version> onForgottenTombstone) {
+            final BiConsumer<String, Version> onPurgedTombstone) {
         this.disk = disk;
         this.facts = facts;
         this.incarnationHigh = incarnationHigh;
@@ -86,7 +86,7 @@ final class SimulatedStore implements StorageEngine {
         this.faults = faults;
         this.name = name;
         this.bug = bug;
-        this.onForgottenTombstone = onForgottenTombstone;
+        this.onPurgedTombstone = onPurgedTombstone;
         recover();
     }
 
@@ -133,7 +133,7 @@ final class SimulatedStore implements StorageEngine {
             }
         }
         if ((request.flags() & FLAG_FORGET) != 0) {
-            forget(key, held, version, reply);
+            drop(key, held, version, reply);
             return;
         }
         final int heldState = held == null ? ReplicaReply.ABSENT : held.state();
@@ -162,7 +162,7 @@ final class SimulatedStore implements StorageEngine {
         answer(stored, reply);
     }
 
-    private void forget(final byte[] key, final @Nullable Entry held, final Version version, final NodeReply reply) {
+    private void drop(final byte[] key, final @Nullable Entry held, final Version version, final NodeReply reply) {
         if (held == null || !held.version().equals(version)) {
             reply.setHeld(ReplicaReply.KEPT_NEWER, 0, 0);
             reply.complete();
@@ -170,10 +170,10 @@ final class SimulatedStore implements StorageEngine {
         }
         entries.remove(key);
         if (held.tombstone()) {
-            onForgottenTombstone.accept(new String(key, StandardCharsets.US_ASCII), version);
+            onPurgedTombstone.accept(new String(key, StandardCharsets.US_ASCII), version);
         }
         reply.setHeld(ReplicaReply.STORED, 0, 0);
-        disk.whenSynced(disk.append(encode(key, version, FORGOTTEN, NO_VALUE)), reply::complete);
+        disk.whenSynced(disk.append(encode(key, version, DROPPED, NO_VALUE)), reply::complete);
     }
 
     /** For a planted bug: drops all keys that the member does not replicate, until the next start. */
@@ -228,7 +228,7 @@ final class SimulatedStore implements StorageEngine {
             final byte[] value = new byte[at - log.position()];
             log.get(value);
             // Only writes that won were logged, so the last record of a key counts.
-            if (type == FORGOTTEN) {
+            if (type == DROPPED) {
                 entries.remove(key);
             } else {
                 entries.put(key, new Entry(version, type == TOMBSTONE, value, at, null));
@@ -240,14 +240,14 @@ final class SimulatedStore implements StorageEngine {
 
     /** Returns the payload length of the record at a position, or 0 if there is no intact record. */
     private static int payloadAt(final byte[] bytes, final int at) {
-        final int room = bytes.length - at - LENGTH_AND_CHECKSUM;
-        if (room < FIXED_BYTES) {
+        final int bytesLeft = bytes.length - at - LENGTH_AND_CHECKSUM;
+        if (bytesLeft < FIXED_BYTES) {
             return 0;
         }
         final ByteBuffer log = ByteBuffer.wrap(bytes);
         final int payload = log.getInt(at);
         final boolean whole = payload >= FIXED_BYTES
-                && payload <= room
+                && payload <= bytesLeft
                 && log.getInt(at + Integer.BYTES) == checksum(bytes, at + LENGTH_AND_CHECKSUM, payload);
         return whole ? payload : 0;
     }

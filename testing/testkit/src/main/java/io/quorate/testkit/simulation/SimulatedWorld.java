@@ -101,7 +101,7 @@ final class SimulatedWorld {
         }
     }
 
-    void tombstoneForgotten(final String key, final Version version) {
+    void tombstonePurged(final String key, final Version version) {
         pastTombstones.merge(key, version, SimulatedWorld::later);
     }
 

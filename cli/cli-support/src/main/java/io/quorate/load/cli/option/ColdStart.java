@@ -16,7 +16,7 @@ final class ColdStart {
 
     static final int MAX_ATTEMPTS = 3;
 
-    /** A timer or a log line loads a few. */
+    /** Even a JVM that only waits loads a few classes, for a timer or a log line. */
     private static final int CLASSES_WHILE_WAITING = 20;
 
     private ColdStart() {}
@@ -26,7 +26,7 @@ final class ColdStart {
         return connect(() -> watch(dialTimeout), attempt);
     }
 
-    /** Each attempt begins a watch, which later tells whether the JVM was still starting. */
+    /** {@code watch} is called before each attempt. Its result tells afterwards whether the JVM was still loading classes. */
     static <T> T connect(final Supplier<BooleanSupplier> watch, final Supplier<T> attempt) {
         for (int number = 1; ; number++) {
             final BooleanSupplier wasStarting = watch.get();

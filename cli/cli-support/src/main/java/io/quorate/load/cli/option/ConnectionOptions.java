@@ -183,7 +183,7 @@ public final class ConnectionOptions {
         checkTime("--dial-timeout", dialTimeout);
     }
 
-    /** Defaults are never refused: the options of an earlier run name them too. */
+    /** Refuses options that the direct transport lacks. Default values pass, because the saved options of a run include them. */
     private void checkForDirect() {
         if (transport == TransportKind.DIRECT && needsGrpc()) {
             throw new UsageError(

@@ -23,7 +23,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Where a node keeps its keys. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class DataOptions {
-    /** What holds for a node if nothing else is said. Its requests fail if the disk does. */
+    /** The disk options of a node by default. A disk failure is not reported here: it shows as failed requests. */
     public static final DiskOptions DEFAULT =
             new DiskOptions(SyncMode.ALWAYS, DiskOptions.DEFAULT_MEMORY_BYTES, problem -> {});
 
@@ -91,7 +91,7 @@ public final class DataOptions {
         }
     }
 
-    /** What can open folders. */
+    /** Returns the implementation of disk stores; fails if its jar is missing. */
     public static DiskEngines engines() {
         try {
             return DiskEngines.find();

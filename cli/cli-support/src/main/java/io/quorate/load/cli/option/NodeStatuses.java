@@ -44,7 +44,7 @@ public final class NodeStatuses {
         }
         final String problem = node.lastProblem();
         if (problem != null) {
-            // One that is connected and has a problem has not shown that it is this member of this ring.
+            // A connected node has a problem only if it has not proved to be this member of this ring.
             text.append(node.connected() ? ", not used: " : ": ").append(OptionNames.in(problem));
         }
         final String noVote = node.noVote();

@@ -11,7 +11,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class Numbers {
 
     private static final Pattern FORM = Pattern.compile("(-?[0-9]{1,15}(?:\\.[0-9]{1,9})?)([kM]?)");
-    private static final double LEAST_NOT_EXACT = 1e15;
+    private static final double MIN_NOT_EXACT = 1e15;
 
     private Numbers() {}
 
@@ -31,7 +31,7 @@ public final class Numbers {
 
     /** {@return a number as text that can be parsed again} */
     public static String text(final double number) {
-        return number == Math.rint(number) && Math.abs(number) < LEAST_NOT_EXACT
+        return number == Math.rint(number) && Math.abs(number) < MIN_NOT_EXACT
                 ? Long.toString((long) number)
                 : BigDecimal.valueOf(number).toPlainString();
     }

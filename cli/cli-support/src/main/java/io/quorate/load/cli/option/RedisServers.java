@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RedisServers {
 
-    /** The compiler copies it to its users, who therefore need no further jar. */
+    /** The compiler inlines this constant, so its users do not need the Redis jar. */
     static final int DEFAULT_PORT = RedisServer.DEFAULT_PORT;
 
     private static final String NEEDED = "io.quorate.transport.redis.RedisTransport";

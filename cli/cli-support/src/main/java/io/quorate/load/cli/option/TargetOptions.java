@@ -56,8 +56,8 @@ public final class TargetOptions {
     }
 
     /**
-     * Returns null if gRPC may reach more. Every node serves gRPC, so one transport does for a mixed cluster. Nothing
-     * has been written by then.
+     * Connects by the direct transport. Returns null if gRPC, which every node serves, may reach more nodes. Nothing
+     * has been written yet, so the caller can fall back.
      */
     private @Nullable QuorateClient tryDirect(
             final Supplier<QuorateClientBuilder> options, final ConnectionOptions reach) {

@@ -91,7 +91,7 @@ public final class Interruption {
             synchronized (isOpening) {
                 isOpening.set(false);
                 if (requested) {
-                    // It was meant for the opening only.
+                    // Clear the interrupt flag: it was set only to abort the opening.
                     Thread.interrupted();
                 }
             }
@@ -109,7 +109,7 @@ public final class Interruption {
         synchronized (lock) {
             if (requested) {
                 if (signal.equals(Signals.HANG_UP)) {
-                    // Kernel and shell may both tell of the same end of a terminal.
+                    // Not a second request: both kernel and shell may send SIGHUP when a terminal closes.
                     return;
                 }
                 // Hooks stop the nodes. This thread belongs to the JVM and must not wait for them.

@@ -21,7 +21,7 @@ public final class Logging {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
 
-    /** A strong reference: the JDK forgets the level of an unreferenced logger. */
+    /** A strong reference: the JDK loses the level of an unreferenced logger. */
     private static final Logger OWN = Logger.getLogger("io.quorate");
 
     private static final Logger NODES = Logger.getLogger("io.quorate.nodes");

@@ -30,7 +30,7 @@ public final class OutputOptions {
     @Mixin
     private ProgressOptions progress;
 
-    /** Below the run folder, if that is for something else. */
+    /** The subfolder for this run, if the folder that the user names holds more than this run. */
     private @Nullable String place;
 
     /** {@return the style of progress output} */

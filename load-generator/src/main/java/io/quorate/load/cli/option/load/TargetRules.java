@@ -151,7 +151,7 @@ public final class TargetRules {
     }
 
     /** Sets the client's limits for a number of operations in flight, of any allowed size. */
-    public static QuorateClientBuilder withRoomFor(
+    public static QuorateClientBuilder withCapacityFor(
             final ClientOptions client, final QuorateClientBuilder builder, final int maxInFlight) {
         final KeyValuePolicy policy = client.reach().policy();
         final long operationBytes = (long) policy.maxKeyBytes() + policy.maxValueBytes();

@@ -107,7 +107,7 @@ public final class TraceOptions {
         final long counted = operations != null && warmup.isZero() ? operations : Long.MAX_VALUE;
         final Trace.Limit limit = isTimed()
                 ? new Trace.Limit(counted, (long) Math.ceil((double) totalNs * speed()))
-                : new Trace.Limit(Math.min(counted, asked.mostArrivals(totalNs)), Long.MAX_VALUE);
+                : new Trace.Limit(Math.min(counted, asked.maxArrivals(totalNs)), Long.MAX_VALUE);
         options.output().say("reading " + file);
         final Trace trace;
         try {

@@ -42,11 +42,11 @@ public final class Access {
         ADMIN
     }
 
-    /** Whether a call may go on. */
+    /** Whether a call may proceed. */
     public sealed interface Verdict {}
 
     /**
-     * The call may go on.
+     * The call may proceed.
      *
      * @param node the node as the caller may see it
      */

@@ -34,7 +34,7 @@ public final class AccessFile implements AutoCloseable {
 
     private volatile List<Token> tokens = List.of();
 
-    // Only the reader's.
+    // Only the thread that reads the file uses the fields below.
     /** The owners of tokens, by the token's hash. They stay here too. */
     private final Map<String, Principal> tokenOwners = new HashMap<>();
 
@@ -95,7 +95,7 @@ public final class AccessFile implements AutoCloseable {
         reader.shutdownNow();
     }
 
-    /** Takes a changed file when two looks have found the same, since somebody may still be writing it. */
+    /** Applies a changed file only after two polls have read the same content, since somebody may still be writing it. */
     private void look() {
         try {
             final String now = UserFile.ACCESS.text(file);

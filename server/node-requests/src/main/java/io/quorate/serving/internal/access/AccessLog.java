@@ -18,13 +18,13 @@ public final class AccessLog {
     private final LongAdder unauthenticated = new LongAdder();
     private final AtomicLong nextLogNs = new AtomicLong(System.nanoTime());
 
-    /** Somebody known asked for more than their rights. */
+    /** An authenticated client lacks the right for a request. */
     void denied(final String refusal) {
         denied.increment();
         log(refusal);
     }
 
-    /** Somebody could not say who they are. */
+    /** A client has failed to authenticate. */
     void unauthenticated(final String refusal) {
         unauthenticated.increment();
         log(refusal);

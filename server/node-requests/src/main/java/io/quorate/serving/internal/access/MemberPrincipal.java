@@ -29,12 +29,12 @@ final class MemberPrincipal extends Principal {
         this.ring = ring;
     }
 
-    @SuppressWarnings("ReferenceEquality") // to compare the content would cost as much as to decide anew
+    @SuppressWarnings("ReferenceEquality") // to compare the content would cost as much as to decide again
     boolean isMember() {
         final RingState state = ring.get();
         Verdict verdict = last;
         if (verdict == null || verdict.state() != state) {
-            // Those that leave are needed until the change has ended.
+            // Leaving members keep their rights until the membership change has ended.
             verdict = new Verdict(
                     state,
                     Stream.concat(state.nodes().stream(), state.former().stream())

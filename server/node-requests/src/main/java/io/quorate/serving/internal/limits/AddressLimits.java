@@ -13,8 +13,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one address has: open connections, failed logins, floods, and what is under way. After too many of either, it gets no new connection
- * until the window has passed. An IPv6 network of 64 bits counts as one address, since its owner has them all.
+ * Counts the open connections, failed logins, floods and requests in flight of each address. After too many failed
+ * logins or floods, an address gets no new connection until the window has passed. An IPv6 network of 64 bits counts as
+ * one address, since its owner has them all.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -75,7 +76,7 @@ public final class AddressLimits {
         final Long key = keyOf(address);
         if (key != null) {
             usages.compute(key, (same, before) -> kept(now(before).opened(-1)));
-            // Those that closed with something under way are still there.
+            // Evict idle addresses that still had requests in flight when their last connection closed.
             sweep();
         }
     }
@@ -91,7 +92,10 @@ public final class AddressLimits {
         count(address, 1, 0);
     }
 
-    /** Counts a flood that is as bad as so many failed logins. Other connections of the address go on, since they may be of others behind one proxy. */
+    /**
+     * Counts a flood that is as bad as so many failed logins. Other connections of the address stay open, since they
+     * may be of others behind one proxy.
+     */
     public void flooded(final SocketAddress address, final int weight) {
         count(address, 0, weight);
     }

@@ -22,7 +22,7 @@ public final class ClientLimits {
         return maxBytes;
     }
 
-    /** Counts a request that a client had no room for. */
+    /** Counts a request that exceeded its client's limit. */
     public void refused() {
         refused.increment();
     }

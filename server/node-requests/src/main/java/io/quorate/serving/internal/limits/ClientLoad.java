@@ -26,7 +26,7 @@ public final class ClientLoad {
         return requests;
     }
 
-    /** The size of the last answer to a single call that did not fit; 0 once there has been room for it. */
+    /** The size of the last answer to a single call that did not fit; 0 once there has been capacity for it. */
     public AtomicLong refusedAnswerBytes() {
         return refusedAnswerBytes;
     }

@@ -21,7 +21,7 @@ public final class ConnectionPace {
     private static final int SWEEP_AT = 4_096;
 
     private final long gapNs;
-    /** When each address has its whole burst again. */
+    /** For each address, when its burst allowance is fully restored. */
     private final Map<Long, Long> restedAtNs = new HashMap<>();
 
     /** Waiting connections count as open, so no more than {@code maxConnections} of an address wait. */
@@ -29,7 +29,7 @@ public final class ConnectionPace {
         this.gapNs = Math.min(LONGEST_GAP_NS, LONGEST_WAIT_NS / maxConnections);
     }
 
-    /** Takes the next turn of an address, and returns the time until then. */
+    /** Reserves the next admission time for an address, and returns the wait until then. */
     public long nextWaitNs(final @Nullable SocketAddress address, final long nowNs) {
         final Long key = AddressLimits.keyOf(address);
         if (key == null) {

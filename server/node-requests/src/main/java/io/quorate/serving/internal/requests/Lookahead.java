@@ -50,7 +50,8 @@ final class Lookahead {
                 }
             }
         } catch (final FrameFormatException e) {
-            // The entries before the flaw are answered first; their reader then throws the same.
+            // Not reported here: the valid entries are answered first, and the main reader then throws the same
+            // exception.
             hasMore = false;
         }
         frame.prefetch();

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * protocol. Answers from a storage engine's own thread are handed to the event loop.
  *
  * <p><b>Bounds.</b> Requests beyond the limits of the connection or of its client are refused as overloaded. No request
- * is handled while the client does not read its answers (backpressure), or while the connection waits for its turn.
+ * is handled while the client does not read its answers (backpressure), or while the connection waits for its next time slice.
  *
  * <p><b>Threads.</b> One event loop. <b>Allocation.</b> None in steady state.
  */
@@ -49,7 +49,7 @@ public final class OpenRequests {
         /** Whether the client has so much to read that no further request should be handled. */
         boolean isTooFarAhead();
 
-        /** Sends the answers that it has taken, and goes on with requests. */
+        /** Sends the answers that it has taken, and continues with requests. */
         void drain();
     }
 
@@ -76,7 +76,7 @@ public final class OpenRequests {
     private final ConcurrentLinkedQueue<Answer> answeredElsewhere = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean willDrainElsewhere = new AtomicBoolean();
     private final Runnable drain = this::drain;
-    private final Runnable onTurn = this::onTurn;
+    private final Runnable onSlice = this::onSlice;
     private final Runnable wakeLoop = this::wakeLoop;
 
     private long receivedNs = System.nanoTime();
@@ -85,7 +85,7 @@ public final class OpenRequests {
     private boolean isInFrame;
     private boolean isHandling;
     private boolean isDrainPlanned;
-    private boolean awaitsTurn;
+    private boolean awaitsSlice;
     private boolean isOver;
 
     public OpenRequests(
@@ -125,14 +125,14 @@ public final class OpenRequests {
         isInFrame = true;
     }
 
-    /** Whether requests may be handled now. If the connection has to wait for its turn, a drain follows then. */
-    public boolean mayGoOn() {
+    /** Whether requests may be handled now. If the connection has to wait for its next time slice, a drain follows then. */
+    public boolean mayContinue() {
         if (!share.isUsedUp()) {
             return !protocol.isTooFarAhead();
         }
-        if (!awaitsTurn) {
-            share.defer(onTurn);
-            awaitsTurn = true;
+        if (!awaitsSlice) {
+            share.defer(onSlice);
+            awaitsSlice = true;
         }
         return false;
     }
@@ -140,14 +140,14 @@ public final class OpenRequests {
     /** Handles the rest of the frame, as long as it may. The caller sees to it that the answers are sent. */
     public void handleOn() {
         if (isHandling) {
-            // A write has called back. The loop below goes on by itself, and an engine's frames must not nest.
+            // A write has called back. The loop below continues by itself, and an engine's frames must not nest.
             return;
         }
         nodeFrame.begin();
         isHandling = true;
         try {
             long waitedUs = 0;
-            for (int count = 0; isInFrame && mayGoOn(); count++) {
+            for (int count = 0; isInFrame && mayContinue(); count++) {
                 if (reader.next()) {
                     if (count % ENTRIES_PER_CLOCK_READ == 0) {
                         waitedUs = (System.nanoTime() - receivedNs) / NS_PER_US;
@@ -237,14 +237,14 @@ public final class OpenRequests {
         }
     }
 
-    private void onTurn() {
-        awaitsTurn = false;
+    private void onSlice() {
+        awaitsSlice = false;
         protocol.drain();
     }
 
     private void drain() {
         isDrainPlanned = false;
-        // First, so that an answer that comes now has a drain of its own.
+        // Clear the flag before polling, so that an answer that arrives now schedules another drain.
         willDrainElsewhere.set(false);
         for (Answer answer = answeredElsewhere.poll(); answer != null; answer = answeredElsewhere.poll()) {
             take(answer);
@@ -332,7 +332,7 @@ public final class OpenRequests {
         }
 
         NodeReply reply() {
-            return hasBorrowed ? share.loop().roomyReply() : own;
+            return hasBorrowed ? share.loop().largeReply() : own;
         }
 
         void close() {

@@ -23,7 +23,7 @@ public final class ReplyPacker implements NodeFrame.Output {
         /** The frame starts at index 0 of the lent buffer, or of a heap buffer that is valid during the call. */
         void onFrame(ByteBuffer frame, int length);
 
-        /** Lends the buffer in which the next frame will leave, with room for the largest. Null if there is none. */
+        /** Lends the buffer in which the next frame will leave, with space for the largest. Null if there is none. */
         default @Nullable ByteBuffer lend() {
             return null;
         }
@@ -88,18 +88,18 @@ public final class ReplyPacker implements NodeFrame.Output {
     /** Adds an answer that is not large. */
     public void reply(final long callId, final NodeReply reply) {
         if (attributed && !isSameNode(reply)) {
-            // Its value may lie in the buffer that leaves now.
+            // Copy the value first: it may lie in the buffer that is about to be sent.
             reply.setValue(reply.bytes(), reply.valueOffset(), reply.valueLength());
             send();
         }
-        makeRoom((int) ReplyFrameWriter.entryLength(reply));
+        ensureCapacity((int) ReplyFrameWriter.entryLength(reply));
         attribute(reply);
         at += ReplyFrameWriter.entry(reply, callId, frame, at);
         count++;
     }
 
     public void failure(final long callId, final int fate, final int code, final @Nullable String detail) {
-        makeRoom(ReplyFrameWriter.MAX_BARE_ENTRY_BYTES);
+        ensureCapacity(ReplyFrameWriter.MAX_BARE_ENTRY_BYTES);
         at += ReplyFrameWriter.failure(callId, fate, code, detail, frame, at);
         count++;
     }
@@ -115,7 +115,7 @@ public final class ReplyPacker implements NodeFrame.Output {
 
     /** Answers a read with "too large", which makes a gRPC client repeat it as a unary call. */
     public void askAgainUnary(final long callId) {
-        makeRoom(ReplyFrameWriter.MAX_BARE_ENTRY_BYTES);
+        ensureCapacity(ReplyFrameWriter.MAX_BARE_ENTRY_BYTES);
         at += ReplyFrameWriter.tooLarge(callId, frame, at);
         count++;
     }
@@ -132,7 +132,7 @@ public final class ReplyPacker implements NodeFrame.Output {
         receiver.onFrame(full, length);
     }
 
-    /** Forgets the current frame, and a buffer that the receiver has lent for it. */
+    /** Discards the current frame, and a buffer that the receiver has lent for it. */
     public void clear() {
         count = 0;
         at = FrameFormat.REPLY_FRAME_HEADER_BYTES;
@@ -154,7 +154,7 @@ public final class ReplyPacker implements NodeFrame.Output {
         }
     }
 
-    private void makeRoom(final int entryBytes) {
+    private void ensureCapacity(final int entryBytes) {
         if (at + entryBytes > FrameFormat.MAX_FRAME_BYTES) {
             send();
         }

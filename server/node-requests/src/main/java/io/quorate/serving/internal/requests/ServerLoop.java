@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One event loop of a node, with what its connections share: turns, and memory for large values.
+ * One event loop of a node, with what its connections share: time slices, and memory for large values.
  *
- * <p>Connections that have used up their {@link Share} wait here in a line. One of them gets a turn in each pass of the
- * loop, so every other connection is read between two such turns, however many wait.
+ * <p>Connections that have used up their {@link Share} wait here in a queue. One of them gets a time slice in each iteration of the
+ * loop, so every other connection is read between two such slices, however many wait.
  *
  * <p><b>Threads.</b> That of the loop, except for {@link #executor()}. <b>Allocation.</b> None in steady state.
  */
@@ -27,12 +27,12 @@ public final class ServerLoop {
     private final ArrayDeque<Share> waiting = new ArrayDeque<>();
     private final LargeBuffers buffers = new LargeBuffers();
     private final ByteBufAllocator allocator = new LoopAllocator();
-    private final Runnable turn = this::turn;
+    private final Runnable runSlice = this::runSlice;
     private final Runnable afterPass = this::afterPass;
-    private final NodeReply roomyReply = new NodeReply();
+    private final NodeReply largeReply = new NodeReply();
     private @Nullable Share lastServed;
-    private boolean isRoomyReplyLent;
-    private boolean isTurnPlanned;
+    private boolean isLargeReplyLent;
+    private boolean isSlicePlanned;
 
     ServerLoop(final SingleThreadEventLoop executor) {
         this.executor = executor;
@@ -51,21 +51,21 @@ public final class ServerLoop {
         return buffers;
     }
 
-    /** The one reply that keeps room for a large value. An engine that answers at once needs no other. */
-    NodeReply roomyReply() {
-        return roomyReply;
+    /** The one reply that keeps a buffer for a large value. An engine that answers at once needs no other. */
+    NodeReply largeReply() {
+        return largeReply;
     }
 
-    /** False if {@link #roomyReply()} is in use. */
+    /** False if {@link #largeReply()} is in use. */
     boolean borrowReply() {
-        final boolean wasFree = !isRoomyReplyLent;
-        isRoomyReplyLent = true;
+        final boolean wasFree = !isLargeReplyLent;
+        isLargeReplyLent = true;
         return wasFree;
     }
 
     void returnReply() {
-        roomyReply.trim(MAX_KEPT_VALUE_BYTES);
-        isRoomyReplyLent = false;
+        largeReply.trim(MAX_KEPT_VALUE_BYTES);
+        isLargeReplyLent = false;
     }
 
     boolean isLastServed(final Share share) {
@@ -78,17 +78,17 @@ public final class ServerLoop {
 
     void lineUp(final Share share) {
         waiting.addLast(share);
-        planTurn();
+        planSlice();
     }
 
-    /** A task that is added while tasks run would run in the same pass. One that is added after them does not. */
-    private void planTurn() {
-        if (isTurnPlanned || waiting.isEmpty()) {
+    /** A task that is added while tasks run would run in the same iteration. One that is added after them does not. */
+    private void planSlice() {
+        if (isSlicePlanned || waiting.isEmpty()) {
             return;
         }
         try {
             executor.executeAfterEventLoopIteration(afterPass);
-            isTurnPlanned = true;
+            isSlicePlanned = true;
         } catch (final RejectedExecutionException e) {
             LOG.debug("the server is being stopped", e);
         }
@@ -96,18 +96,18 @@ public final class ServerLoop {
 
     private void afterPass() {
         try {
-            executor.execute(turn);
+            executor.execute(runSlice);
         } catch (final RejectedExecutionException e) {
             LOG.debug("the server is being stopped", e);
         }
     }
 
-    private void turn() {
+    private void runSlice() {
         try {
-            waiting.removeFirst().onTurn();
+            waiting.removeFirst().onSlice();
         } finally {
-            isTurnPlanned = false;
-            planTurn();
+            isSlicePlanned = false;
+            planSlice();
         }
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 
 /**
  * One connection's share of its event loop. The connection is served as its requests arrive, until it has moved
- * {@value #TURN_BYTES} bytes at a stretch. Then it waits for a turn of the {@link ServerLoop}.
+ * {@value #SLICE_BYTES} bytes at a stretch. Then it waits for a time slice from the {@link ServerLoop}.
  *
  * <p>Bytes stand for time, because a small request can cause a large answer, and because counting them needs no clock.
  *
@@ -12,10 +12,10 @@ import java.util.ArrayDeque;
  */
 public final class Share {
 
-    /** Room for a few hundred small requests, so that a busy client of those seldom waits. */
-    public static final int TURN_BYTES = 64 << 10;
+    /** Enough for a few hundred small requests, so that a busy client of those seldom waits. */
+    public static final int SLICE_BYTES = 64 << 10;
 
-    /** How many times as long a turn is for the frames of a connection that has the loop to itself. */
+    /** How many times as long a time slice is for the frames of a connection that has the loop to itself. */
     static final int UNCONTESTED_FACTOR = 4;
     /** It has the loop to itself after so many stretches in which no other was served. */
     static final int UNCONTESTED_STRETCHES = 16;
@@ -34,7 +34,7 @@ public final class Share {
         return loop;
     }
 
-    /** Like {@link #spend}, but cheaper while no other connection needs the loop: each turn costs system calls. */
+    /** Like {@link #spend}, but cheaper while no other connection needs the loop: each time slice costs system calls. */
     void spendOnFrame(final int bytes) {
         spend(stretchesAlone >= UNCONTESTED_STRETCHES && loop.isLastServed(this) ? bytes / UNCONTESTED_FACTOR : bytes);
     }
@@ -45,7 +45,7 @@ public final class Share {
             stretchesAlone = 0;
         }
         spentBytes += bytes;
-        if (spentBytes >= TURN_BYTES && !isUsedUp) {
+        if (spentBytes >= SLICE_BYTES && !isUsedUp) {
             loop.lineUp(this);
             isUsedUp = true;
         }
@@ -63,12 +63,12 @@ public final class Share {
         return isUsedUp;
     }
 
-    /** Runs work in a later turn. Only while the share is used up. */
+    /** Runs work in a later time slice. Only while the share is used up. */
     public void defer(final Runnable work) {
         deferred.addLast(work);
     }
 
-    void onTurn() {
+    void onSlice() {
         isUsedUp = false;
         spentBytes = 0;
         try {
@@ -77,8 +77,8 @@ public final class Share {
             }
         } finally {
             if (!isUsedUp && !deferred.isEmpty()) {
-                // One has thrown.
-                spend(TURN_BYTES);
+                // A deferred task has thrown. Queue up again, so that the remaining ones still run.
+                spend(SLICE_BYTES);
             }
         }
     }

@@ -31,7 +31,7 @@ class ShareTest {
     void shouldNeverWaitWhenAConnectionRestsBetweenSmallStretches() {
         final Share share = new Share(loop);
         for (int i = 0; i < 10; i++) {
-            share.spend(Share.TURN_BYTES - 1);
+            share.spend(Share.SLICE_BYTES - 1);
             assertFalse(share.isUsedUp());
             share.rest();
         }
@@ -46,13 +46,13 @@ class ShareTest {
                         share.spendOnFrame(1);
                         share.rest();
                     }
-                    share.spendOnFrame(Share.UNCONTESTED_FACTOR * Share.TURN_BYTES - 1);
+                    share.spendOnFrame(Share.UNCONTESTED_FACTOR * Share.SLICE_BYTES - 1);
                     assertFalse(share.isUsedUp());
                     share.rest();
 
                     new Share(loop).spend(1);
                     share.spendOnFrame(1);
-                    share.spendOnFrame(Share.TURN_BYTES - 1);
+                    share.spendOnFrame(Share.SLICE_BYTES - 1);
                     assertTrue(share.isUsedUp());
                 })
                 .get(30, TimeUnit.SECONDS);
@@ -68,11 +68,11 @@ class ShareTest {
             for (int i = 0; i < GREEDY; i++) {
                 final int connection = i;
                 final Share share = new Share(loop);
-                share.spend(Share.TURN_BYTES);
+                share.spend(Share.SLICE_BYTES);
                 for (int turn = 0; turn < TURNS; turn++) {
                     share.defer(() -> {
                         order.add(connection);
-                        share.spend(Share.TURN_BYTES);
+                        share.spend(Share.SLICE_BYTES);
                         final int turns = order.size();
                         final var unused = loop.executor()
                                 .schedule(
@@ -99,7 +99,7 @@ class ShareTest {
         final CountDownLatch done = new CountDownLatch(1);
         loop.executor().execute(() -> {
             final Share share = new Share(loop);
-            share.spend(Share.TURN_BYTES);
+            share.spend(Share.SLICE_BYTES);
             share.defer(() -> {
                 throw new IllegalStateException("thrown by the test");
             });

@@ -95,7 +95,7 @@ public final class InitCommand implements Callable<Integer> {
         try (RingSource opened = source.open()) {
             final RingState before = opened.read();
             if (before == null || isSame(before, first)) {
-                // Write the history before the ring: waiting nodes found the cluster as soon as the ring appears.
+                // Write the history before the ring: waiting nodes bootstrap the cluster as soon as the ring appears.
                 prepareHistory(opened, before == null);
             }
             if (before == null ? !opened.publish(first) : !isSame(before, first)) {

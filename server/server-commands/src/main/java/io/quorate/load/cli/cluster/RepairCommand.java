@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         footer = {"Example:", "  quorate cluster repair --ring file:ring.json"},
         description = {
             "Makes one node after the other compare its keys with the other replicas, and pull the writes that it has missed.",
-            "Every node does so once a day anyway. If you stop the command, the node that it waits for goes on."
+            "Every node does so once a day anyway. If you stop the command, the node that it waits for continues its repair."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RepairCommand implements Callable<Integer> {

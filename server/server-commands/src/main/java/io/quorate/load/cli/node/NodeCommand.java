@@ -197,7 +197,7 @@ public final class NodeCommand implements Callable<Integer> {
                 .listen(address)
                 .placement(ring.config())
                 .linearizablePuts(linearizablePuts)
-                // An operator reads what the node waits for, and can stop it.
+                // No timeout: the operator sees what the node waits for, and can stop it.
                 .joinTimeout(ChronoUnit.FOREVER.getDuration())
                 .onWaiting(reason -> spec.commandLine().getErr().println("quorate: waiting: " + reason));
         if (advertise != null) {

@@ -42,7 +42,7 @@ public final class ConfigureCommand implements Callable<Integer> {
     @Option(
             names = "--atomic",
             description =
-                    "Turn atomic keys on for a cluster that an older release has founded. From then on, rebuild only"
+                    "Turn atomic keys on for a cluster that an older release bootstrapped. From then on, rebuild only"
                             + " with a release that has them.")
     private boolean atomic;
 

@@ -26,7 +26,7 @@ final class Destination implements AutoCloseable {
 
     private static final int MAX_CONCURRENT_CALLS = 32;
     private static final int BATCH_BYTES = 512 << 10;
-    /** The room that every node allows in a message in addition to its longest value. */
+    /** The space that every node allows in a message in addition to its longest value. */
     private static final int SPARE_BYTES = 32 << 10;
     /** The bytes of a record's version, lengths and field tags. */
     private static final int RECORD_OVERHEAD_BYTES = 40;
@@ -83,8 +83,8 @@ final class Destination implements AutoCloseable {
     }
 
     /** Whether a record can be added before the next {@link #flush}. */
-    boolean hasRoomFor(final PeerEntry record) {
-        return replicasOf(record).stream().allMatch(member -> member.hasRoomFor(record));
+    boolean hasCapacityFor(final PeerEntry record) {
+        return replicasOf(record).stream().allMatch(member -> member.hasCapacityFor(record));
     }
 
     /** Buffers a record for the next {@link #flush}. */
@@ -140,7 +140,7 @@ final class Destination implements AutoCloseable {
             this.maxBytes = Math.min(BATCH_BYTES, (long) description.maxValueBytes() + SPARE_BYTES);
         }
 
-        boolean hasRoomFor(final PeerEntry record) {
+        boolean hasCapacityFor(final PeerEntry record) {
             return batch.isEmpty() || (batch.size() < RecordImport.MAX_RECORDS && bytes + sizeOf(record) <= maxBytes);
         }
 

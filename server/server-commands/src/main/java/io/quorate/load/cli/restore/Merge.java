@@ -114,7 +114,8 @@ final class Merge {
     }
 
     private void noteReserved(final Copy copy, final PeerEntry record) {
-        // Its release has hashed all its bytes. Today's hash leaves out one suffix, so it gets a second one.
+        // The older release hashed the whole key. Today's hash ignores one reserved suffix, so append another to get
+        // the old token.
         final byte[] padded = AtomicNames.stateOf(record.key());
         if (copy.rankAt(hash.hash(padded, 0, padded.length)) < 0) {
             unownedCount++;
@@ -133,7 +134,7 @@ final class Merge {
         }
         final List<Copy> witnesses = new ArrayList<>();
         for (final Copy copy : source.copies()) {
-            if (!holders.contains(copy) && mayHaveForgotten(copy, highest, holders)) {
+            if (!holders.contains(copy) && mayHavePurgedKey(copy, highest, holders)) {
                 witnesses.add(copy);
             }
         }
@@ -154,7 +155,7 @@ final class Merge {
      * Whether a copy may lack a key because the key was deleted, and its tombstone purged, after the holders' copies
      * were made.
      */
-    private static boolean mayHaveForgotten(final Copy copy, final Head value, final List<Copy> holders) {
+    private static boolean mayHavePurgedKey(final Copy copy, final Head value, final List<Copy> holders) {
         final long timeMs = copy.age().timeMs();
         return timeMs - HybridLogicalClock.wallMsOf(value.record().timestamp())
                         > copy.age().graceMs()

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
             "Writes the keys of node backups, with their versions, into a running cluster of any size and any addresses."
                     + " The highest version of each key wins, deletes included.",
             "It first says how often the backups cover each part of the ring, and exits with 2 if acknowledged writes"
-                    + " may be missing. If it is stopped, run it again: it goes on where it was."
+                    + " may be missing. If it is stopped, run it again: it resumes where it stopped."
         },
         footer = {
             "",

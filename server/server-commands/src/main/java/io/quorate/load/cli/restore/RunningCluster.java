@@ -62,7 +62,8 @@ final class RunningCluster {
                 final ClusterFacts cluster = own.cluster();
                 final RestoreCalls.Page first = calls.scan(FIRST, 1);
                 byte[] next = first.next();
-                // Such a name tells no order, since that release gives it another token.
+                // Skip keys with reserved names: an older release gives them other tokens, so they do not reveal the
+                // order.
                 while (cluster == null && next != null && AtomicNames.isReserved(next, 0, next.length)) {
                     next = calls.scan(next, 1).next();
                 }

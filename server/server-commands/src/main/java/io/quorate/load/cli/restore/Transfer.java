@@ -53,8 +53,7 @@ final class Transfer {
         added = start;
         written = start;
         if (start.restoredCount() > 0) {
-            progress.print(
-                    "goes on behind the " + Numbers.counted(start.restoredCount(), "key") + " of an earlier run");
+            progress.print("resumes after the " + Numbers.counted(start.restoredCount(), "key") + " of an earlier run");
         }
         batchBeganNs = System.nanoTime();
         try {
@@ -76,7 +75,7 @@ final class Transfer {
             if (!doubtful.restores(key.fate())) {
                 continue;
             }
-            if (unflushedCount() >= keysPerS / BATCHES_PER_S || !destination.hasRoomFor(key.record())) {
+            if (unflushedCount() >= keysPerS / BATCHES_PER_S || !destination.hasCapacityFor(key.record())) {
                 flush();
             }
             destination.add(key.record());

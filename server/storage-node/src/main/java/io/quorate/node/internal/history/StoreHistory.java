@@ -115,7 +115,8 @@ public final class StoreHistory {
             return;
         }
         final boolean isLower = theirs.id().compareTo(history.id()) < 0;
-        // A founder that hears of the founding before it is recorded agrees on the ID as if the cluster were older.
+        // FOUNDED wins over UPGRADED: an initial member that hears of the bootstrap before it is recorded settles the
+        // ID as in an older cluster.
         final boolean takesId = isLower || theirs.origin() == Origin.FOUNDED;
         change((takesId ? history.withId(theirs.id(), theirs.origin()) : history).withFactsOf(theirs), lossAtVoteMs);
     }
@@ -154,7 +155,7 @@ public final class StoreHistory {
         change(next, lossAtVoteMs);
     }
 
-    /** Records that this store goes on without all its data. */
+    /** Records that this store continues without all its data. */
     public synchronized void noteLoss(final long nowMs) {
         change(history.withLoss(Math.max(nowMs, history.lossAcceptedMs() + 1)), lossAtVoteMs);
     }

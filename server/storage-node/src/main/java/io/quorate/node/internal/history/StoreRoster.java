@@ -201,8 +201,8 @@ public final class StoreRoster {
         }
     }
 
-    /** Forgets the stores of other members, because they belong to another cluster. */
-    synchronized void forgetOthers() {
+    /** Drops the stores of other members, because they belong to another cluster. */
+    synchronized void dropOthers() {
         if (!others.isEmpty()) {
             remember(new TreeMap<>(), number);
             publish();

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of the next few requests, with their hashes. It keeps no entries: each request looks its key up when its turn
- * comes, and so sees every write before it.
+ * The keys of the next few requests, with their hashes. It keeps no entries: each request looks its key up when it is
+ * handled, and so sees every write before it.
  *
  * <p><b>Threads.</b> Not thread-safe. <b>Allocation.</b> None.
  */

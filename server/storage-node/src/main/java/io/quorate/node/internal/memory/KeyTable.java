@@ -17,7 +17,7 @@ public final class KeyTable {
      * place to the first empty slot meets every entry that was added before it loaded that array. A slot is written
      * with release and read with acquire, which publishes the entry's final fields and first value. Resizing copies
      * into a new array and publishes that with release. A reader that still walks the old one can only miss keys that
-     * are being added at the same time as it reads, or find a forgotten one, which is absent.
+     * are being added at the same time as it reads, or find a dropped one, which is absent.
      */
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(MemoryEntry[].class);
     private static final int INITIAL_SLOTS = 16;
@@ -69,7 +69,7 @@ public final class KeyTable {
     }
 
     /** Resizes the table if needed, so that {@link #add} cannot fail. */
-    public void ensureRoom() {
+    public void ensureCapacity() {
         final @Nullable MemoryEntry[] current = slots;
         // At a load factor of two thirds, a miss probes 5 slots on average.
         if (3L * (count + removedCount + 1) <= 2L * current.length) {

@@ -52,7 +52,7 @@ public final class MemoryEntry {
     /** The key is absent, because its version was purged. */
     private static final int ABSENT_LENGTH = -2;
     /** The key is absent, and this entry is leaving its table: it accepts no more writes. */
-    private static final int FORGOTTEN_LENGTH = -3;
+    private static final int DROPPED_LENGTH = -3;
 
     /** The bytes that a remembered purged version takes. */
     private static final int PURGED_BYTES = 32;
@@ -60,7 +60,7 @@ public final class MemoryEntry {
     private static final byte[] NO_VALUE = new byte[0];
 
     /** A shorter value gets a new array if the unused space exceeds both this and three quarters of the old array. */
-    private static final int KEEP_ROOM_BYTES = 256;
+    private static final int KEEP_SPARE_BYTES = 256;
 
     private final byte[] place;
     private final int hash;
@@ -86,7 +86,7 @@ public final class MemoryEntry {
     public MemoryEntry(final int hash, final byte[] place, final ReplicaRequest request) {
         this.hash = hash;
         this.place = place;
-        this.value = newRoom(request.valueLength());
+        this.value = newBuffer(request.valueLength());
         if (isPurge(request)) {
             this.valueLength = ABSENT_LENGTH;
             this.purged = new Purged(request.timestamp(), request.writerId(), null);
@@ -159,10 +159,10 @@ public final class MemoryEntry {
 
     /**
      * Stores a version if it is newer, and sets the outcome in the reply. Returns false and changes nothing if the
-     * entry is forgotten, the value is late, or there is no space.
+     * entry is dropped, the value is late, or there is no space.
      */
     public synchronized boolean store(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
-        if (valueLength == FORGOTTEN_LENGTH) {
+        if (valueLength == DROPPED_LENGTH) {
             return false;
         }
         final long newTimestamp = request.timestamp();
@@ -177,12 +177,12 @@ public final class MemoryEntry {
         }
         if (order > 0 && !isPurged(newTimestamp, newWriterId)) {
             final int newLength = request.valueLength();
-            final byte[] room = hasGoodRoom(newLength) ? value : newRoom(newLength);
-            if (room != value && !capacity.tryResize((long) room.length - value.length)) {
+            final byte[] buffer = canReuseBuffer(newLength) ? value : newBuffer(newLength);
+            if (buffer != value && !capacity.tryResize((long) buffer.length - value.length)) {
                 return false;
             }
             setPrevious(request, reply);
-            replace(request, room);
+            replace(request, buffer);
             reply.setHeld(ReplicaReply.STORED, newTimestamp, newWriterId);
         } else {
             setPrevious(request, reply);
@@ -191,7 +191,7 @@ public final class MemoryEntry {
         return true;
     }
 
-    /** Forgets a version and makes sure that it is never accepted again. */
+    /** Purges a version and makes sure that it is never accepted again. */
     private boolean purge(
             final long purgedTimestamp,
             final long purgedWriterId,
@@ -213,23 +213,23 @@ public final class MemoryEntry {
     }
 
     /**
-     * Marks this entry as forgotten if it holds the request's version, and sets the outcome in the reply. Returns
+     * Marks this entry as dropped if it holds the request's version, and sets the outcome in the reply. Returns
      * whether the caller has to remove it.
      */
-    public synchronized boolean forget(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
+    public synchronized boolean drop(final ReplicaRequest request, final NodeReply reply, final Capacity capacity) {
         final boolean isHeld = stateOf(valueLength) != ReplicaReply.ABSENT
                 && request.timestamp() == timestamp
                 && request.writerId() == writerId;
         if (isHeld) {
             capacity.removeEntry(usedBytes());
-            endChange(beginChange(), NO_VALUE, FORGOTTEN_LENGTH, 0, 0);
+            endChange(beginChange(), NO_VALUE, DROPPED_LENGTH, 0, 0);
         }
         reply.setHeld(isHeld ? ReplicaReply.STORED : ReplicaReply.KEPT_NEWER, timestamp, writerId);
         return isHeld;
     }
 
-    public synchronized boolean isForgotten() {
-        return valueLength == FORGOTTEN_LENGTH;
+    public synchronized boolean isDropped() {
+        return valueLength == DROPPED_LENGTH;
     }
 
     private boolean isPurged(final long otherTimestamp, final long otherWriterId) {
@@ -241,17 +241,17 @@ public final class MemoryEntry {
         return false;
     }
 
-    private void replace(final ReplicaRequest request, final byte[] room) {
+    private void replace(final ReplicaRequest request, final byte[] buffer) {
         final int newLength = isTombstone(request) ? TOMBSTONE_LENGTH : request.valueLength();
-        final boolean newRoom = room != value;
-        if (newRoom) {
-            copyValue(request, room);
+        final boolean newBuffer = buffer != value;
+        if (newBuffer) {
+            copyValue(request, buffer);
         }
         final int before = beginChange();
-        if (!newRoom) {
-            copyValue(request, room);
+        if (!newBuffer) {
+            copyValue(request, buffer);
         }
-        endChange(before, room, newLength, request.timestamp(), request.writerId());
+        endChange(before, buffer, newLength, request.timestamp(), request.writerId());
     }
 
     private int beginChange() {
@@ -262,8 +262,12 @@ public final class MemoryEntry {
     }
 
     private void endChange(
-            final int before, final byte[] room, final int newLength, final long newTimestamp, final long newWriterId) {
-        VALUE.setOpaque(this, room);
+            final int before,
+            final byte[] buffer,
+            final int newLength,
+            final long newTimestamp,
+            final long newWriterId) {
+        VALUE.setOpaque(this, buffer);
         VALUE_LENGTH.setOpaque(this, newLength);
         timestamp = newTimestamp;
         writerId = newWriterId;
@@ -285,19 +289,19 @@ public final class MemoryEntry {
         }
     }
 
-    private boolean hasGoodRoom(final int length) {
+    private boolean canReuseBuffer(final int length) {
         final int unused = value.length - length;
-        return unused >= 0 && (unused <= KEEP_ROOM_BYTES || unused <= value.length / 4 * 3);
+        return unused >= 0 && (unused <= KEEP_SPARE_BYTES || unused <= value.length / 4 * 3);
     }
 
-    private static byte[] newRoom(final int length) {
+    private static byte[] newBuffer(final int length) {
         return length == 0 ? NO_VALUE : new byte[length];
     }
 
-    private static void copyValue(final ReplicaRequest request, final byte[] room) {
+    private static void copyValue(final ReplicaRequest request, final byte[] buffer) {
         // Without a value, the offset is unused.
         if (request.valueLength() > 0) {
-            request.bytes().get(request.valueOffset(), room, 0, request.valueLength());
+            request.bytes().get(request.valueOffset(), buffer, 0, request.valueLength());
         }
     }
 

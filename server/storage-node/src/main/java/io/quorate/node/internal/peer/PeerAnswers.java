@@ -35,7 +35,7 @@ public final class PeerAnswers {
     /** The answers of peers in this cluster. */
     private final Map<String, PeerAnswer> latest = new TreeMap<>();
     /** The answers of stores that use a member's name, but belong to another cluster. They prove nothing. */
-    private final Map<String, PeerAnswer> strangers = new TreeMap<>();
+    private final Map<String, PeerAnswer> foreignAnswers = new TreeMap<>();
     /** Why members have not answered. */
     private final Map<String, String> problems = new TreeMap<>();
 
@@ -60,9 +60,9 @@ public final class PeerAnswers {
         latest.put(answer.member(), answer);
     }
 
-    void putStranger(final PeerAnswer answer) {
-        putProblem(answer.member(), Peers.STRANGER);
-        strangers.put(answer.member(), answer);
+    void putForeign(final PeerAnswer answer) {
+        putProblem(answer.member(), Peers.OTHER_CLUSTER);
+        foreignAnswers.put(answer.member(), answer);
     }
 
     void putProblem(final String member, final String problem) {
@@ -72,21 +72,21 @@ public final class PeerAnswers {
 
     void remove(final String member) {
         latest.remove(member);
-        strangers.remove(member);
+        foreignAnswers.remove(member);
         problems.remove(member);
     }
 
-    /** Forgets all answers, because the store has changed its cluster. */
+    /** Drops all answers, because the store has changed its cluster. */
     public void clear() {
         latest.clear();
-        strangers.clear();
+        foreignAnswers.clear();
         problems.clear();
     }
 
-    /** Forgets members that have left. */
+    /** Drops members that have left. */
     public void follow() {
         latest.keySet().retainAll(ring.others());
-        strangers.keySet().retainAll(ring.others());
+        foreignAnswers.keySet().retainAll(ring.others());
         problems.keySet().retainAll(ring.others());
     }
 
@@ -131,7 +131,7 @@ public final class PeerAnswers {
     /** A peer that votes in the same ring with a store of another history, or null. */
     @Nullable
     public PeerAnswer rival() {
-        return strangers.values().stream()
+        return foreignAnswers.values().stream()
                 .filter(answer -> answer.votes() && ring.isSameAs(answer))
                 .findFirst()
                 .orElse(null);
@@ -143,7 +143,7 @@ public final class PeerAnswers {
         if (history.isSettled() && latest.values().stream().anyMatch(PeerAnswer::votes)) {
             return null;
         }
-        return strangers.values().stream()
+        return foreignAnswers.values().stream()
                 .filter(answer -> answer.history() != null && answer.history().isSettled())
                 .filter(answer -> answer.votes() || !history.isSettled())
                 .filter(answer -> answer.ringEpoch() != ring.epoch() || ring.isSameAs(answer))
@@ -156,7 +156,7 @@ public final class PeerAnswers {
         return areComplete() && !isClusterOlder();
     }
 
-    /** Whether the cluster has been founded, somebody has data, or somebody has heard of this member. */
+    /** Whether the cluster has been bootstrapped, somebody has data, or somebody has heard of this member. */
     public boolean isClusterOlder() {
         return history.isSettled()
                 || latest.values().stream().anyMatch(answer -> !answer.isNew() || answer.remembered() != null);
@@ -228,17 +228,18 @@ public final class PeerAnswers {
     }
 
     /**
-     * Whether this store is a founder: a peer or the source knows it in the first generation, or the history has its
+     * Whether this store is an initial member: a peer or the source knows it in the first generation, or the history has its
      * UUID.
      */
-    public boolean isFounder() {
+    public boolean isInitialMember() {
         final StoreRecord self = roster.self();
         if (ring.others().isEmpty()
                 && history.isSettled()
                 && history.get().id().equals(new UUID(self.high(), self.low()))) {
             return true;
         }
-        // A peer that founds the cluster while it answers lists this store, but did not remember it before the call.
+        // A peer that bootstraps the cluster while it answers lists this store, but did not remember it before the
+        // call.
         return Stream.concat(remembered(), latest.values().stream().flatMap(answer -> answer.stores().stream()))
                 .anyMatch(known -> known.generation() == StoreRecord.FIRST_GENERATION && known.isSameStore(self));
     }
@@ -275,7 +276,7 @@ public final class PeerAnswers {
 
     /**
      * Whether a peer's store remembers all that its member was told. It does if it has voted, or if it is the member's
-     * first store, which had nothing to forget. Of a member that came with a later ring, this store cannot tell which
+     * first store, which had nothing to lose. Of a member that came with a later ring, this store cannot tell which
      * store was the first, so only a vote counts there.
      */
     private boolean isWitness(final PeerAnswer answer) {

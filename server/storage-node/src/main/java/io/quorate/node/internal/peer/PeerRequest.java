@@ -29,9 +29,11 @@ public sealed interface PeerRequest {
             return new Page(call.ringEpoch(), range, call.limitCount(), call.salvages());
         }
         if (call.keys().isEmpty()) {
-            return new Greeting(call.votes());
+            return new Handshake(call.votes());
         }
-        return call.forgets() ? new Forget(call.ringEpoch(), call.keys()) : new LookUp(call.ringEpoch(), call.keys());
+        return call.forgets()
+                ? new PurgeTombstones(call.ringEpoch(), call.keys())
+                : new LookUp(call.ringEpoch(), call.keys());
     }
 
     /**
@@ -39,7 +41,7 @@ public sealed interface PeerRequest {
      *
      * @param votes whether the caller's store has all its data, so that the peer must remember it
      */
-    record Greeting(boolean votes) implements PeerRequest {
+    record Handshake(boolean votes) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
             return aboutStore(from, votes, false, history);
@@ -103,7 +105,7 @@ public sealed interface PeerRequest {
      * @param epoch the epoch that the peer must serve, or 0 for any
      * @param tombstones their keys and versions
      */
-    record Forget(long epoch, List<PeerEntry> tombstones) implements PeerRequest {
+    record PurgeTombstones(long epoch, List<PeerEntry> tombstones) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
             return aboutKeys(from, epoch, tombstones, true, history);

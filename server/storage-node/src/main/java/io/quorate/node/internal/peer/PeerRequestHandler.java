@@ -7,7 +7,7 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.RangeDigests;
-import io.quorate.node.internal.history.Lineage;
+import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;
@@ -42,36 +42,36 @@ public final class PeerRequestHandler {
     private final DigestMatcher matcher;
     private final StoreRoster roster;
     private final StoreHistory history;
-    private final Lineage lineage;
+    private final ClusterIdentity identity;
 
     public PeerRequestHandler(
             final LocalStore store,
             final NodeRing nodeRing,
             final StoreRoster roster,
             final StoreHistory history,
-            final Lineage lineage,
+            final ClusterIdentity identity,
             final Env env) {
         this.store = store;
         this.nodeRing = nodeRing;
         this.matcher = new DigestMatcher(store, env);
         this.roster = roster;
         this.history = history;
-        this.lineage = lineage;
+        this.identity = identity;
     }
 
     public PeerAnswer answer(final PeerCall call) {
         final PeerRequest request = PeerRequest.of(call);
         final StoreRecord from = call.from();
         final StoreRecord remembered = roster.of(from.member());
-        final boolean isStranger = history.get().contradicts(call.history());
-        if (!isStranger) {
+        final boolean isForeign = history.get().contradicts(call.history());
+        if (!isForeign) {
             learnFrom(request, call, remembered);
         }
         // Read only now: a fence must take effect before its answer, and so before the first page is read.
         final ServedRing served = nodeRing.served();
         final Standing standing = served.hasLeft ? Standing.ASKING : served.standing;
         final StoreRecord known = roster.of(from.member());
-        final boolean knowsAsker = !isStranger && known != null && known.isSameStore(from);
+        final boolean knowsAsker = !isForeign && known != null && known.isSameStore(from);
         final boolean isTrusted =
                 call.salvages() ? maySalvage(call.history()) : standing == Standing.VOTES && knowsAsker;
         // In an older ring, this node may still acknowledge writes that the caller would miss.
@@ -82,17 +82,17 @@ public final class PeerRequestHandler {
                     "a record is damaged, and the release of " + from.member() + " cannot skip it");
         }
         if (call.history() == null && hasAtomicRecords(result.page())) {
-            // It would keep them at other tokens, and purge promises too early.
+            // An older release would store atomic records under other tokens, and purge promises too early.
             throw new IllegalStateException("this cluster has atomic keys, which the release of " + from.member()
                     + " cannot copy: upgrade that node");
         }
-        final boolean isAboutStores = request instanceof PeerRequest.Greeting || request instanceof PeerRequest.Fence;
-        // Read before the stores: a peer that learns of a settled history must get its founders too.
+        final boolean isAboutStores = request instanceof PeerRequest.Handshake || request instanceof PeerRequest.Fence;
+        // Read before the stores: a peer that learns of a settled history must get its initial members too.
         final ClusterHistory own = history.get();
         return new PeerAnswer(
                 roster.self(),
                 standing,
-                lineage.isNew(),
+                identity.isNew(),
                 roster.phase() == Phase.VOTED,
                 remembered,
                 knowsAsker,
@@ -117,8 +117,8 @@ public final class PeerRequestHandler {
     /** Remembers the caller's store, and what it knows of the cluster. */
     private void learnFrom(final PeerRequest request, final PeerCall call, final @Nullable StoreRecord remembered) {
         final ClusterHistory theirs = call.history();
-        // A node that was started without its peers must not take over their proposal: it would found a second cluster
-        // with their ID.
+        // A node that was started without its peers must not take over their proposal: it would bootstrap a second
+        // cluster with their ID.
         if (theirs != null
                 && (theirs.isSettled()
                         || nodeRing.served().hasMember(call.from().member()))) {
@@ -130,17 +130,17 @@ public final class PeerRequestHandler {
             }
             history.merge(theirs);
         }
-        // This store has no ID and the caller has one. Only this store's own greeting can prove that they are of one
+        // This store has no ID and the caller has one. Only this store's own handshake can prove that they are of one
         // cluster.
         final boolean isUnproven = theirs != null && theirs.isSettled() && !history.isSettled();
         if (request instanceof PeerRequest.Fence) {
             roster.fence(call.from());
-        } else if (request instanceof PeerRequest.Greeting greeting && greeting.votes() && !isUnproven) {
+        } else if (request instanceof PeerRequest.Handshake handshake && handshake.votes() && !isUnproven) {
             roster.learn(List.of(call.from()));
         }
     }
 
-    /** A store without an ID gives no records to a cluster that was founded with one: they cannot be that cluster's. */
+    /** A store without an ID gives no records to a cluster that was bootstrapped with one: they cannot be that cluster's. */
     private boolean maySalvage(final @Nullable ClusterHistory theirs) {
         final ClusterHistory own = history.get();
         return theirs != null && (own.isSettled() ? own.id().equals(theirs.id()) : theirs.origin() != Origin.FOUNDED);
@@ -156,8 +156,8 @@ public final class PeerRequestHandler {
         if (request instanceof PeerRequest.LookUp lookUp) {
             return isPulling() ? Result.REFUSED : lookUp(lookUp.keys());
         }
-        if (request instanceof PeerRequest.Forget forget) {
-            return isPulling() ? Result.REFUSED : forget(forget.tombstones());
+        if (request instanceof PeerRequest.PurgeTombstones purge) {
+            return isPulling() ? Result.REFUSED : purge(purge.tombstones());
         }
         return Result.DONE;
     }
@@ -186,12 +186,12 @@ public final class PeerRequestHandler {
         return new Result(true, new PageReader.Page(held, null, false), 0);
     }
 
-    private Result forget(final List<PeerEntry> tombstones) {
+    private Result purge(final List<PeerEntry> tombstones) {
         final List<PeerEntry> old =
                 tombstones.stream().filter(key -> store.grace().isOverFor(key)).toList();
         history.notePurge(old, store.grace().isFinite());
         // No need to wait: the next purge finds those that are left.
-        store.forgetAll(old, gone -> {});
+        store.dropAll(old, gone -> {});
         return Result.DONE;
     }
 }

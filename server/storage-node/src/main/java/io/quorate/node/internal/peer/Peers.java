@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
 public final class Peers {
-    static final String STRANGER = "belongs to another cluster";
+    static final String OTHER_CLUSTER = "belongs to another cluster";
 
     private final PeerNetwork network;
     private final StoreRoster roster;
@@ -56,7 +56,7 @@ public final class Peers {
     /** Returns why the answer must not be used, or null. */
     private @Nullable String merge(final @Nullable ClusterHistory theirs) {
         if (history.get().contradicts(theirs)) {
-            return STRANGER;
+            return OTHER_CLUSTER;
         }
         try {
             if (theirs != null) {

@@ -31,7 +31,7 @@ public interface Puller {
     void onProgress();
 
     /**
-     * Some keys cannot be stored, because this node's records of them are damaged. Returns whether to go on without
+     * Some keys cannot be stored, because this node's records of them are damaged. Returns whether to continue without
      * them.
      */
     default boolean skipsDamaged(final int keyCount) {

@@ -112,7 +112,7 @@ public final class Pulls {
     }
 
     /** Drops the pull from a member, so that its ranges have to be pulled again. */
-    public void forget(final String member) {
+    public void drop(final String member) {
         pause(member);
         ended.remove(member);
         byMember.remove(member);

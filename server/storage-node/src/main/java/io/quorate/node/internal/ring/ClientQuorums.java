@@ -21,7 +21,7 @@ public record ClientQuorums(int read, int write) {
     }
 
     /** The fewest sources that another store of this member can have had, even if its node ran with default options. */
-    int fewestSources(final int replicas) {
+    int minSources(final int replicas) {
         return Math.min(sources(replicas), new ClientQuorums(0, write).sources(replicas));
     }
 

@@ -88,7 +88,7 @@ public final class PullPlan {
 
     /** How many replicas of a key can lose their stores at once and still be rebuilt; at least one. */
     public int maxLostStores() {
-        return Math.max(1, replicaCount - quorums.fewestSources(replicaCount));
+        return Math.max(1, replicaCount - quorums.minSources(replicaCount));
     }
 
     /**
@@ -104,7 +104,7 @@ public final class PullPlan {
         // A store that joined before the change needed sources only for the keys that its member had then. A new member
         // had no store before the change.
         final IntPredicate slots = hasKeysFromBefore() ? this::hadBefore : this::lacks;
-        return new Coverage(silent, Collections.emptyMap(), quorums.fewestSources(replicaCount)).includesAll(slots);
+        return new Coverage(silent, Collections.emptyMap(), quorums.minSources(replicaCount)).includesAll(slots);
     }
 
     private boolean hasKeysFromBefore() {

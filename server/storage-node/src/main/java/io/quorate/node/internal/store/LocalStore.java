@@ -144,14 +144,14 @@ public final class LocalStore {
         write(entry, entry.tombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0, sink);
     }
 
-    /** Forgets a key, unless it has another version by now. */
-    public void forget(final PeerEntry entry, final ReplySink sink) {
+    /** Drops a key, unless it has another version by now. */
+    public void drop(final PeerEntry entry, final ReplySink sink) {
         write(entry, StorageEngine.FLAG_FORGET, sink);
     }
 
-    /** Forgets keys, unless they have other versions by now. The callback gets the number that are gone. */
-    public void forgetAll(final List<PeerEntry> keys, final IntConsumer callback) {
-        StoreTally.run(keys, this::forget, tally -> callback.accept(tally.changedCount()));
+    /** Drops keys, unless they have other versions by now. The callback gets the number that are gone. */
+    public void dropAll(final List<PeerEntry> keys, final IntConsumer callback) {
+        StoreTally.run(keys, this::drop, tally -> callback.accept(tally.changedCount()));
     }
 
     private void write(final PeerEntry entry, final int flags, final ReplySink sink) {

@@ -84,8 +84,8 @@ final class Advice {
                 + " delete " + location + ", and start all nodes on their real folders";
     }
 
-    private static String otherHistoryAtPeer(final ClusterHistory own, final PeerAnswer stranger) {
-        return "its data folder " + belongsTo(own) + ", but " + stranger.member() + " votes in another one. The folder"
+    private static String otherHistoryAtPeer(final ClusterHistory own, final PeerAnswer foreign) {
+        return "its data folder " + belongsTo(own) + ", but " + foreign.member() + " votes in another one. The folder"
                 + " is left as it is: " + EMPTY_FOLDER + ". If the others were started on empty folders by mistake,"
                 + " stop all nodes, and start all on their real folders. To bring a backup into this cluster, use"
                 + " 'quorate cluster restore'";

@@ -165,19 +165,19 @@ public final class StaleRecords implements KeySweep.Rules {
     }
 
     @Override
-    public void onEnd(final boolean hadCandidates, final long forgottenCount) {
-        if (forgottenCount > 0) {
+    public void onEnd(final boolean hadCandidates, final long droppedCount) {
+        if (droppedCount > 0) {
             LOG.warn(
                     "{} has discarded {} records from before {}: their keys have been deleted since, or belong to other"
                             + " members",
                     selfName,
-                    forgottenCount,
+                    droppedCount,
                     Instant.ofEpochMilli(HybridLogicalClock.wallMsOf(purgedUpTo)));
         }
         if (outcome != Outcome.RUNNING) {
             return;
         }
-        if (discards && forgottenCount < foundCount) {
+        if (discards && droppedCount < foundCount) {
             // The disk has refused some deletes. Give it time to recover.
             peers.after(KeySweep.RETRY_NS, () -> {
                 outcome = Outcome.FAILED;

@@ -184,7 +184,7 @@ final class StoreJoin extends JoinPuller {
 
     /** Stops counting what has been pulled from a member, and pulls from it again if it is still a source. */
     void pullAgain(final String member) {
-        pulls.forget(member);
+        pulls.drop(member);
         final PeerAnswer source = answers.of(member);
         if (source != null && fenced.contains(member)) {
             addPull(source);

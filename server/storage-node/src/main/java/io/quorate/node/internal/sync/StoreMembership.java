@@ -5,7 +5,7 @@ import io.quorate.node.HistoryRecord;
 import io.quorate.node.HistorySource;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerNetwork;
-import io.quorate.node.internal.history.Lineage;
+import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.PeerAnswers;
@@ -29,7 +29,7 @@ final class StoreMembership {
     private final @Nullable HistorySource source;
     private final StoreRoster roster;
     private final StoreHistory history;
-    private final Lineage lineage;
+    private final ClusterIdentity identity;
     private final PeerAnswers answers;
     private final NodeRing nodeRing;
     private final CurrentRing ring;
@@ -41,14 +41,14 @@ final class StoreMembership {
             final @Nullable HistorySource source,
             final StoreRoster roster,
             final StoreHistory history,
-            final Lineage lineage,
+            final ClusterIdentity identity,
             final PeerAnswers answers,
             final NodeRing nodeRing,
             final CurrentRing ring) {
         this.source = source;
         this.roster = roster;
         this.history = history;
-        this.lineage = lineage;
+        this.identity = identity;
         this.answers = answers;
         this.nodeRing = nodeRing;
         this.ring = ring;
@@ -63,12 +63,12 @@ final class StoreMembership {
 
     /** Whether the store has no record and has never voted, so that it may join any cluster. */
     boolean isBlank() {
-        return lineage.isBlank();
+        return identity.isBlank();
     }
 
-    /** Whether the store may help to found a cluster. */
+    /** Whether the store may help to bootstrap a cluster. */
     boolean isNew() {
-        return lineage.isNew();
+        return identity.isNew();
     }
 
     /**
@@ -77,18 +77,18 @@ final class StoreMembership {
      * @return whether the store has changed its cluster, so that the answers so far do not count
      */
     boolean chooseCluster() {
-        if (!lineage.isBlank()) {
+        if (!identity.isBlank()) {
             return false;
         }
         final HistoryRecord record = record();
         final PeerAnswer better = record.history().isSettled() ? null : answers.betterCluster();
         if (better != null) {
-            lineage.choose(Objects.requireNonNull(better.history()), PeerAnswers.storesOf(better));
+            identity.choose(Objects.requireNonNull(better.history()), PeerAnswers.storesOf(better));
             return true;
         }
         if (record.history().isSettled()
                 && (!history.isSettled() || history.get().contradicts(record.history()))) {
-            lineage.choose(record.history(), record.stores());
+            identity.choose(record.history(), record.stores());
             return true;
         }
         return false;
@@ -101,7 +101,7 @@ final class StoreMembership {
             history.declare(record.history().writeQuorum());
             return true;
         }
-        return lineage.meet(record.history(), record.stores(), true);
+        return identity.meet(record.history(), record.stores(), true);
     }
 
     /** What the operator has to do if the ring's source records another cluster; null if it does not. */
@@ -116,27 +116,28 @@ final class StoreMembership {
         return source == null ? HistoryRecord.EMPTY : source.latest();
     }
 
-    /** Asks the ring's source to record the stores that have answered, and this one, as the founders. */
-    void recordFounders(final Runnable tried) {
-        final List<StoreRecord> founders = Stream.concat(
+    /** Asks the ring's source to record the stores that have answered, and this one, as the initial members. */
+    void recordInitialMembers(final Runnable tried) {
+        final List<StoreRecord> initialMembers = Stream.concat(
                         answers.all().stream().map(PeerAnswer::self), Stream.of(roster.self()))
                 .toList();
         final ClusterHistory proposed = history.get();
         Objects.requireNonNull(source)
                 .remember(
-                        new HistoryRecord(proposed.withId(proposed.id(), ClusterHistory.Origin.FOUNDED), founders),
+                        new HistoryRecord(
+                                proposed.withId(proposed.id(), ClusterHistory.Origin.FOUNDED), initialMembers),
                         tried);
     }
 
-    /** Founds the cluster with the stores that have answered. It gets an ID only if all of them can keep one. */
-    void found(final UUID proposal) {
+    /** Bootstraps the cluster with the stores that have answered. It gets an ID only if all of them can keep one. */
+    void bootstrap(final UUID proposal) {
         roster.learn(answers.all().stream().map(PeerAnswer::self).toList());
         if (answers.allHaveAHistory()) {
             history.settle(proposal, ClusterHistory.Origin.FOUNDED);
         }
     }
 
-    /** Gives an ID to a cluster that an older release has founded, once all members agree. Returns whether it did. */
+    /** Gives an ID to a cluster that an older release has bootstrapped, once all members agree. Returns whether it did. */
     boolean tryToSettleHistory() {
         final UUID proposal = history.get().id();
         return !history.isSettled()
@@ -161,7 +162,7 @@ final class StoreMembership {
     // ---- the ring
 
     /** Whether the store's member had left the ring, so that the store lacks the writes of that time. */
-    boolean hasBeenAway() {
+    boolean hadLeftRing() {
         return ring.isNewMember() && !roster.isComplete(ring.epoch());
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.node.internal.sync;
 
 import static io.quorate.node.internal.sync.SyncState.ASKING;
+import static io.quorate.node.internal.sync.SyncState.BOOTSTRAPPING;
 import static io.quorate.node.internal.sync.SyncState.CLOSED;
 import static io.quorate.node.internal.sync.SyncState.DISCARDING;
 import static io.quorate.node.internal.sync.SyncState.FENCING;
-import static io.quorate.node.internal.sync.SyncState.FOUNDING;
 import static io.quorate.node.internal.sync.SyncState.LEFT;
 import static io.quorate.node.internal.sync.SyncState.PULLING;
 import static io.quorate.node.internal.sync.SyncState.SALVAGING;
@@ -17,10 +17,10 @@ import io.quorate.node.PeerNetwork;
 import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.history.Lineage;
+import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
-import io.quorate.node.internal.peer.Greetings;
+import io.quorate.node.internal.peer.Handshakes;
 import io.quorate.node.internal.peer.PeerAnswers;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;
@@ -73,7 +73,7 @@ public final class SyncMachine {
     private final PeerAnswers answers;
     private final StoreMembership membership;
     private final Events events = new Events();
-    private final Greetings greetings;
+    private final Handshakes handshakes;
     private final StoreJoin join;
     private final Salvage salvage;
     private final Upkeep upkeep;
@@ -82,8 +82,8 @@ public final class SyncMachine {
     private final Advice advice;
 
     private SyncState state = ASKING;
-    /** Whether the ring's source has been asked to record the founders, and has answered. */
-    private boolean isFoundingTried;
+    /** Whether the ring's source has been asked to record the initial members, and has answered. */
+    private boolean isBootstrapTried;
     /** Whether the store has records from before this join that no source has confirmed yet. */
     private boolean hasOldRecords;
     /** The search of {@code DISCARDING}. */
@@ -105,7 +105,7 @@ public final class SyncMachine {
             final StoreRoster roster,
             final StoreHistory history,
             final Peers peers,
-            final Lineage lineage,
+            final ClusterIdentity identity,
             final @Nullable HistorySource source) {
         this.store = store;
         this.nodeRing = nodeRing;
@@ -118,8 +118,8 @@ public final class SyncMachine {
                 new CurrentRing(store.config(), nodeRing, peers::setMembers, options.readQuorum(), () -> history.get()
                         .writeQuorum());
         this.answers = new PeerAnswers(roster, history, ring, source);
-        this.membership = new StoreMembership(source, roster, history, lineage, answers, nodeRing, ring);
-        this.greetings = new Greetings(peers, roster, history, lineage, ring, answers, events);
+        this.membership = new StoreMembership(source, roster, history, identity, answers, nodeRing, ring);
+        this.handshakes = new Handshakes(peers, roster, history, identity, ring, answers, events);
         this.join = new StoreJoin(store, peers, roster, answers, ring, options, events);
         this.salvage = new Salvage(store, peers, options.bytesPerSecond(), events);
         this.upkeep = new Upkeep(store, nodeRing, roster, history, ring, peers, options);
@@ -135,7 +135,7 @@ public final class SyncMachine {
     public void start() {
         peers.after(0, () -> {
             timer.restart();
-            greetings.greetAll();
+            handshakes.handshakeAll();
             advance();
         });
     }
@@ -219,7 +219,7 @@ public final class SyncMachine {
         }
         return switch (state) {
             case ASKING -> stepAsking();
-            case FOUNDING -> isFoundingTried ? to(ASKING) : stay();
+            case BOOTSTRAPPING -> isBootstrapTried ? to(ASKING) : stay();
             case FENCING -> stepFencing();
             case PULLING -> stepPulling();
             case SALVAGING -> stepSalvaging();
@@ -233,7 +233,7 @@ public final class SyncMachine {
     private void enter(final Step step) {
         switch (step.next()) {
             case ASKING -> enterAsking();
-            case FOUNDING -> enterFounding();
+            case BOOTSTRAPPING -> enterBootstrapping();
             case FENCING -> enterFencing(step.reason());
             case PULLING -> enterPulling();
             case SALVAGING -> salvage.stop();
@@ -241,7 +241,7 @@ public final class SyncMachine {
             case VOTING -> enterVoting(step.reason());
             case LEFT -> report.end();
             case CLOSED -> {
-                greetings.close();
+                handshakes.close();
                 report.end();
                 stopWork();
             }
@@ -270,7 +270,7 @@ public final class SyncMachine {
     }
 
     /**
-     * Whether the operator lets the store go on without the peers that it waits for. A store that lacks data still
+     * Whether the operator lets the store continue without the peers that it waits for. A store that lacks data still
      * waits for a peer that has data and is about to get its vote.
      */
     private boolean isLossAccepted() {
@@ -282,7 +282,7 @@ public final class SyncMachine {
     // ---- ASKING
 
     private void enterAsking() {
-        if (state == FOUNDING || state == LEFT) {
+        if (state == BOOTSTRAPPING || state == LEFT) {
             return;
         }
         stopWork();
@@ -290,8 +290,8 @@ public final class SyncMachine {
         roster.setStanding(Standing.ASKING, "begins again");
         report.end();
         timer.restart();
-        // Greetings have stopped for the peers that have fenced, and for all while the store voted.
-        ring.others().forEach(greetings::greetLater);
+        // Handshakes have stopped for the peers that have fenced, and for all while the store voted.
+        ring.others().forEach(handshakes::handshakeLater);
     }
 
     private Step stepAsking() {
@@ -316,13 +316,13 @@ public final class SyncMachine {
         }
         answers.clear();
         timer.restart();
-        greetings.greetAll();
+        handshakes.handshakeAll();
         return true;
     }
 
     /** The store has its data, unless it was replaced or rolled back, or has missed a change of members. */
     private Step stepVotedBefore() {
-        if (membership.hasBeenAway()) {
+        if (membership.hadLeftRing()) {
             return toJoin("it becomes a member again");
         }
         final StoreRecord later = answers.laterStore();
@@ -346,11 +346,11 @@ public final class SyncMachine {
     }
 
     /**
-     * The store is empty. It may vote only in a new cluster, or as a founder that has not heard of the founding yet.
+     * The store is empty. It may vote only in a new cluster, or as an initial member that has not heard of the bootstrap yet.
      */
     private Step stepNew() {
-        if (answers.isFounder() && answers.laterStore() == null) {
-            return mayVoteAsItIs() ? toVote("it has founded the cluster with the others") : stay();
+        if (answers.isInitialMember() && answers.laterStore() == null) {
+            return mayVoteAsItIs() ? toVote("it has bootstrapped the cluster with the others") : stay();
         }
         if (answers.isClusterOlder()) {
             return toJoin("it is empty, but the cluster is not new");
@@ -359,26 +359,26 @@ public final class SyncMachine {
         if (!answers.allPropose(proposal) || !(answers.areAllNew() || isLossAccepted())) {
             return stay();
         }
-        if (membership.hasSource() && !isFoundingTried && answers.allHaveAHistory()) {
-            return to(FOUNDING);
+        if (membership.hasSource() && !isBootstrapTried && answers.allHaveAHistory()) {
+            return to(BOOTSTRAPPING);
         }
-        membership.found(proposal);
+        membership.bootstrap(proposal);
         return toVote(
                 answers.areComplete()
                         ? "all members are new"
                         : "its operator accepts the loss of what others may have");
     }
 
-    /** For a store of which nobody has named a successor: whether enough peers have been asked. */
+    /** Whether enough peers have answered to rule out that this store was replaced. Call it only if none has named a successor. */
     private boolean mayVoteAsItIs() {
         return ring.others().isEmpty() || answers.hasEnoughWitnesses() || isLossAccepted();
     }
 
-    // ---- FOUNDING
+    // ---- BOOTSTRAPPING
 
-    private void enterFounding() {
-        membership.recordFounders(() -> peers.after(0, () -> {
-            isFoundingTried = true;
+    private void enterBootstrapping() {
+        membership.recordInitialMembers(() -> peers.after(0, () -> {
+            isBootstrapTried = true;
             advance();
         }));
     }
@@ -540,12 +540,12 @@ public final class SyncMachine {
         salvage.stop();
         stopDiscarding();
         // Peers must know of this start to detect a later rollback of the store.
-        greetings.greetAll();
+        handshakes.handshakeAll();
         upkeep.begin(read);
     }
 
     private Step stepVoting() {
-        if (!nodeRing.isAccepted() || membership.hasBeenAway()) {
+        if (!nodeRing.isAccepted() || membership.hadLeftRing()) {
             return to(ASKING);
         }
         if (membership.tryToSettleHistory()) {
@@ -553,7 +553,7 @@ public final class SyncMachine {
                     "{} and the other members have agreed on history {}",
                     selfName,
                     history.get().id());
-            greetings.greetAll();
+            handshakes.handshakeAll();
         }
         membership.recordSelf();
         return stay();
@@ -566,10 +566,10 @@ public final class SyncMachine {
             return;
         }
         answers.follow();
-        greetings.follow();
+        handshakes.follow();
         // New members must know this store, so that they can recognise a replacement.
-        greetings.greetAll();
-        if (state == VOTING && nodeRing.isAccepted() && !membership.hasBeenAway()) {
+        handshakes.handshakeAll();
+        if (state == VOTING && nodeRing.isAccepted() && !membership.hadLeftRing()) {
             upkeep.begin(Collections.emptySet());
         } else {
             enter(to(ASKING));
@@ -578,7 +578,7 @@ public final class SyncMachine {
         advance();
     }
 
-    private final class Events implements Greetings.Listener, JoinListener {
+    private final class Events implements Handshakes.Listener, JoinListener {
 
         @Override
         public boolean votes() {
@@ -620,7 +620,7 @@ public final class SyncMachine {
                 // Stop counting on this source, so that another one can take its place.
                 join.pullAgain(member);
             }
-            greetings.fail(member, problem);
+            handshakes.fail(member, problem);
         }
     }
 
@@ -638,7 +638,7 @@ public final class SyncMachine {
         }
         if (state == LEFT) {
             report.waiting("has left the ring", null);
-        } else if (state == FOUNDING) {
+        } else if (state == BOOTSTRAPPING) {
             report.waiting("waits for the ring's source", null);
         } else if (pulling != null) {
             report.working(pulling);

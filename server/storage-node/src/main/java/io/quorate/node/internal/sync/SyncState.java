@@ -4,15 +4,15 @@ package io.quorate.node.internal.sync;
  * The states of a {@link SyncMachine}. {@code docs/sync-before-vote.md} has the same table.
  *
  * <pre>{@code
- * state       reads    writes       next state
- * ASKING      refused  refused      VOTING, FENCING, FOUNDING or LEFT
- * FOUNDING    refused  refused      ASKING
- * FENCING     refused  refused      PULLING
- * PULLING     refused  accepted (*) VOTING, DISCARDING or SALVAGING
- * SALVAGING   refused  accepted (*) VOTING, DISCARDING or PULLING
- * DISCARDING  refused  refused      VOTING or PULLING
- * VOTING      served   accepted
- * LEFT        refused  refused      ASKING
+ * state          reads    writes       next state
+ * ASKING         refused  refused      VOTING, FENCING, BOOTSTRAPPING or LEFT
+ * BOOTSTRAPPING  refused  refused      ASKING
+ * FENCING        refused  refused      PULLING
+ * PULLING        refused  accepted (*) VOTING, DISCARDING or SALVAGING
+ * SALVAGING      refused  accepted (*) VOTING, DISCARDING or PULLING
+ * DISCARDING     refused  refused      VOTING or PULLING
+ * VOTING         served   accepted
+ * LEFT           refused  refused      ASKING
  *
  * (*) unless the store may hold deleted values
  * }</pre>
@@ -23,8 +23,8 @@ package io.quorate.node.internal.sync;
 enum SyncState {
     /** Finds out which cluster the store belongs to, and whether it lacks data. */
     ASKING,
-    /** All members are new. Waits until the ring's source has recorded them as the founders. */
-    FOUNDING,
+    /** All members are new. Waits until the ring's source has recorded them as the initial members. */
+    BOOTSTRAPPING,
     /** Lacks data. Waits for enough sources, and makes them refuse requests that rely on the previous store. */
     FENCING,
     /** Copies its keys from the sources. */
@@ -42,6 +42,6 @@ enum SyncState {
 
     /** Whether the store has taken a generation, and so has to start again if peers know a later one. */
     boolean claimsMember() {
-        return this != ASKING && this != FOUNDING && this != LEFT && this != CLOSED;
+        return this != ASKING && this != BOOTSTRAPPING && this != LEFT && this != CLOSED;
     }
 }

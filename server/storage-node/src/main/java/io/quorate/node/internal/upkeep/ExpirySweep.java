@@ -120,7 +120,7 @@ final class ExpirySweep {
             } else {
                 peers.call(
                         member,
-                        new PeerRequest.Greeting(false),
+                        new PeerRequest.Handshake(false),
                         answer -> onClock.accept(answer.wallMs()),
                         problem -> onClock.accept(0));
             }

@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forgets the keys that a change of members has given to others, to free their space. It waits first, so that operators
+ * Drops the keys that a change of members has given to others, to free their space. It waits first, so that operators
  * have time to undo the change.
  *
- * <p><b>Why it is safe.</b> A version is forgotten only after every replica of its key has confirmed that it holds this
+ * <p><b>Why it is safe.</b> A version is dropped only after every replica of its key has confirmed that it holds this
  * version or a newer one. So no operation in the current ring needs this copy, and the node refuses operations of older
  * rings. If members change again and the node becomes a replica of the key, it pulls the key from those replicas before
- * the change can end, and until then no operation counts on it alone. That holds only if nothing is forgotten once the
+ * the change can end, and until then no operation counts on it alone. That holds only if nothing is dropped once the
  * pull has begun, see {@link #stop}.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
@@ -77,7 +77,7 @@ final class KeyReclaim implements KeySweep.Rules {
         peers.after(inNs, next::run);
     }
 
-    /** Stops, and runs the callback as soon as no forget is in flight. */
+    /** Stops, and runs the callback as soon as no key is being dropped. */
     void stop(final Runnable callback) {
         stops++;
         final KeySweep last = sweep;
@@ -123,12 +123,12 @@ final class KeyReclaim implements KeySweep.Rules {
     }
 
     @Override
-    public void onEnd(final boolean hadCandidates, final long forgottenCount) {
-        if (forgottenCount > 0) {
+    public void onEnd(final boolean hadCandidates, final long droppedCount) {
+        if (droppedCount > 0) {
             LOG.info(
                     "{} has freed the space of {} keys that others have now",
                     roster.self().member(),
-                    forgottenCount);
+                    droppedCount);
         }
         if (hadCandidates) {
             // Sweep again: a replica may have lacked some keys, or late writes may have arrived.

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Walks over the keys of a store, asks peers which versions they hold, and forgets the keys that all of them confirm.
+ * Walks over the keys of a store, asks peers which versions they hold, and drops the keys that all of them confirm.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
@@ -36,7 +36,7 @@ public final class KeySweep {
     public static final long RETRY_NS = 10_000_000_000L;
     private static final byte[] NO_END = new byte[0];
 
-    /** Decides which keys may be forgotten. */
+    /** Decides which keys may be dropped. */
     public interface Rules {
         /** The peers that must confirm a key of this slot, or null to keep all its keys. */
         @Nullable
@@ -45,7 +45,7 @@ public final class KeySweep {
         /** The epoch that members must serve to be asked, or 0 for any. */
         long epochOfMembers();
 
-        /** Whether a record may be forgotten if the peers confirm it. */
+        /** Whether a record may be dropped if the peers confirm it. */
         boolean isCandidate(PeerEntry own);
 
         /** The record whose version the peers are asked for. */
@@ -59,7 +59,7 @@ public final class KeySweep {
         }
 
         /**
-         * Whether a peer's version allows this record to be forgotten. {@code held} is null if the peer lacks the key.
+         * Whether a peer's version allows this record to be dropped. {@code held} is null if the peer lacks the key.
          */
         boolean confirms(PeerEntry own, @Nullable PeerEntry held, String member, int slot);
 
@@ -68,7 +68,7 @@ public final class KeySweep {
             return true;
         }
 
-        /** All peers have confirmed these keys. Returns whether to forget them. */
+        /** All peers have confirmed these keys. Returns whether to drop them. */
         default boolean onConfirmed(final List<PeerEntry> keys, final int slot) {
             return true;
         }
@@ -82,7 +82,7 @@ public final class KeySweep {
         long retryAfterNs(String member, @Nullable PeerAnswer answer);
 
         /** The sweep has ended, unless it was stopped. {@code hadCandidates} tells whether it found any candidate. */
-        void onEnd(boolean hadCandidates, long forgottenCount);
+        void onEnd(boolean hadCandidates, long droppedCount);
     }
 
     private final LocalStore store;
@@ -96,9 +96,9 @@ public final class KeySweep {
 
     private byte @Nullable [] from;
     private boolean hadCandidates;
-    private long forgottenCount;
+    private long droppedCount;
     private boolean isStopped;
-    private boolean isForgetting;
+    private boolean isDropping;
     private Runnable onEnded = () -> {};
 
     public KeySweep(final LocalStore store, final Peers peers, final RingSnapshot ring, final Rules rules) {
@@ -108,10 +108,10 @@ public final class KeySweep {
         this.rules = rules;
     }
 
-    /** Stops, and runs the callback as soon as no forget is in flight. */
+    /** Stops, and runs the callback as soon as no key is being dropped. */
     public void stop(final Runnable callback) {
         isStopped = true;
-        if (isForgetting) {
+        if (isDropping) {
             final Runnable earlier = onEnded;
             onEnded = () -> {
                 earlier.run();
@@ -137,7 +137,7 @@ public final class KeySweep {
                 }
             } catch (final IllegalStateException | UncheckedIOException e) {
                 LOG.warn(
-                        "{} cannot look for keys that it may forget now, and tries again",
+                        "{} cannot look for keys that it may drop now, and tries again",
                         store.config().selfName(),
                         e);
                 peers.after(RETRY_NS, this::run);
@@ -150,7 +150,7 @@ public final class KeySweep {
 
     private void end() {
         isStopped = true;
-        rules.onEnd(hadCandidates, forgottenCount);
+        rules.onEnd(hadCandidates, droppedCount);
     }
 
     private int slot() {
@@ -177,7 +177,7 @@ public final class KeySweep {
     /** Asks one peer after the other, and removes from the list the keys that a peer does not confirm. */
     private void ask(final List<PeerEntry> keys, final byte @Nullable [] next, final Iterator<String> members) {
         if (!members.hasNext() || keys.isEmpty()) {
-            forget(keys, next);
+            drop(keys, next);
             return;
         }
         final String member = members.next();
@@ -220,20 +220,19 @@ public final class KeySweep {
         }
     }
 
-    private void forget(final List<PeerEntry> keys, final byte @Nullable [] next) {
+    private void drop(final List<PeerEntry> keys, final byte @Nullable [] next) {
         if (!keys.isEmpty() && !rules.onConfirmed(keys, slot())) {
             keys.clear();
         }
-        isForgetting = true;
-        store.forgetAll(
+        isDropping = true;
+        store.dropAll(
                 keys,
-                count -> peers.after(
-                        PAUSE_PER_PAGE_NS + keys.size() * PAUSE_PER_KEY_NS, () -> onForgotten(count, next)));
+                count -> peers.after(PAUSE_PER_PAGE_NS + keys.size() * PAUSE_PER_KEY_NS, () -> onDropped(count, next)));
     }
 
-    private void onForgotten(final int count, final byte @Nullable [] next) {
-        isForgetting = false;
-        forgottenCount += count;
+    private void onDropped(final int count, final byte @Nullable [] next) {
+        isDropping = false;
+        droppedCount += count;
         moveTo(next);
         if (isStopped) {
             onEnded.run();

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * meanwhile: as long as the change is under way, no operation counts on it alone.
  *
  * <p>The store is complete when it has read as many of these replicas as the cluster's write quorum needs, which is
- * enough to go on without a dead member. It reads the others too, and reports progress until then. So a change loses no
+ * enough to continue without a dead member. It reads the others too, and reports progress until then. So a change loses no
  * write if all members run, whatever its W was.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
@@ -88,7 +88,7 @@ final class RingMove implements Puller {
         }
         if (!unread.isEmpty()) {
             onProgress();
-            unread.forEach(this::greet);
+            unread.forEach(this::handshake);
         }
         next();
     }
@@ -106,18 +106,18 @@ final class RingMove implements Puller {
         ready.clear();
     }
 
-    /** A peer serves pages only to a store that it knows, so a greeting comes first. */
-    private void greet(final String member) {
+    /** A peer serves pages only to a store that it knows, so a handshake comes first. */
+    private void handshake(final String member) {
         final PullPlan current = plan;
         peers.call(
                 member,
-                new PeerRequest.Greeting(true),
+                new PeerRequest.Handshake(true),
                 answer -> {
                     if (current == null || current != plan) {
                         return;
                     }
                     if (!answer.votes() || !answer.knowsAsker()) {
-                        greetLater(member);
+                        handshakeLater(member);
                         return;
                     }
                     pulls.add(answer.self(), current.sharedWith(member));
@@ -126,13 +126,13 @@ final class RingMove implements Puller {
                 },
                 problem -> {
                     if (current == plan) {
-                        greetLater(member);
+                        handshakeLater(member);
                     }
                 });
     }
 
-    private void greetLater(final String member) {
-        later(() -> greet(member));
+    private void handshakeLater(final String member) {
+        later(() -> handshake(member));
         next();
     }
 
@@ -199,9 +199,9 @@ final class RingMove implements Puller {
                 "{} may lack some of its new keys, and its operator accepts that: {}",
                 roster.self().member(),
                 Objects.requireNonNullElse(pulls.damage(), unread + " could not be read"));
-        // Spread the news of the loss: every greeting carries the history.
+        // Spread the news of the loss: every handshake carries the history.
         ring.others()
-                .forEach(member -> peers.call(member, new PeerRequest.Greeting(true), answer -> {}, problem -> {}));
+                .forEach(member -> peers.call(member, new PeerRequest.Handshake(true), answer -> {}, problem -> {}));
     }
 
     @Override
@@ -219,7 +219,7 @@ final class RingMove implements Puller {
         waitsSinceNs = peers.nowNs();
         ready.remove(member);
         pulls.pause(member);
-        greetLater(member);
+        handshakeLater(member);
     }
 
     @Override

@@ -174,13 +174,13 @@ final class TombstonePurge implements KeySweep.Rules {
 
     @Override
     public boolean onConfirmed(final List<PeerEntry> keys, final int slot) {
-        final PeerRequest forget = new PeerRequest.Forget(ring.epoch(), List.copyOf(keys));
+        final PeerRequest purge = new PeerRequest.PurgeTombstones(ring.epoch(), List.copyOf(keys));
         for (final String member : ring.others()) {
             if (isReplica(member, slot)) {
                 // A failure is harmless: the next repair brings the tombstones back, and a later purge removes them.
                 peers.call(
                         member,
-                        forget,
+                        purge,
                         answer -> {},
                         problem -> LOG.debug("{} may keep old tombstones: {}", member, problem));
             }
@@ -194,9 +194,9 @@ final class TombstonePurge implements KeySweep.Rules {
     }
 
     @Override
-    public void onEnd(final boolean hadCandidates, final long forgottenCount) {
-        if (forgottenCount > 0) {
-            LOG.info("{} has forgotten {} old tombstones", roster.self().member(), forgottenCount);
+    public void onEnd(final boolean hadCandidates, final long droppedCount) {
+        if (droppedCount > 0) {
+            LOG.info("{} has purged {} old tombstones", roster.self().member(), droppedCount);
         }
         onEnded.run();
     }

@@ -51,7 +51,7 @@ public final class Upkeep {
         repair.begin();
     }
 
-    /** Stops all that forgets keys, since a later ring may need them. The callback runs once no forget is in flight. */
+    /** Stops all work that drops keys, since a later ring may need them. The callback runs once no key is being dropped. */
     public void pauseForLaterRing(final Runnable callback) {
         repair.stop();
         reclaim.stop(callback);

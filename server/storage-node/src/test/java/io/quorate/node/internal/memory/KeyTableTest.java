@@ -16,7 +16,7 @@ class KeyTableTest {
         final KeyTable table = new KeyTable();
         final NodeRequest request = new NodeRequest().begin(ReplicaRequest.STORE);
         for (int i = 0; i < 100; i++) {
-            table.ensureRoom();
+            table.ensureCapacity();
             table.add(new MemoryEntry(7, RingPlace.of(i, new byte[] {(byte) i}, 1), request));
         }
 

@@ -9,7 +9,7 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZI_Result;
 
-/** Two failures come at the same time: both count, and one of them makes the node sick. */
+/** Two failures come at the same time: both count, and one of them makes the node unhealthy. */
 @JCStressTest
 @Outcome(id = "true, false, 2", expect = ACCEPTABLE, desc = "The first came last.")
 @Outcome(id = "false, true, 2", expect = ACCEPTABLE, desc = "The second came last.")
@@ -21,7 +21,7 @@ public class NodeHealthCountStress {
     /**
      * A failure.
      *
-     * @param r whether it made the node sick
+     * @param r whether it made the node unhealthy
      */
     @Actor
     public void first(final ZZI_Result r) {
@@ -31,7 +31,7 @@ public class NodeHealthCountStress {
     /**
      * Another failure.
      *
-     * @param r whether it made the node sick
+     * @param r whether it made the node unhealthy
      */
     @Actor
     public void second(final ZZI_Result r) {

@@ -9,12 +9,12 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 
-/** The failure that makes a node sick and a success come at the same time: what was announced agrees with what is. */
+/** The failure that makes a node unhealthy and a success come at the same time: what was announced agrees with what is. */
 @JCStressTest
 @Outcome(
         id = "true, true, false",
         expect = ACCEPTABLE,
-        desc = "The failure came first: sickness and recovery were announced.")
+        desc = "The failure came first: the node was reported unhealthy, then recovered.")
 @Outcome(
         id = "false, false, false",
         expect = ACCEPTABLE,
@@ -24,7 +24,7 @@ public class NodeHealthStress {
 
     private final NodeHealth health = new NodeHealth(2);
 
-    /** Creates a node that is one failure from sick. */
+    /** Creates a node that is one failure short of being unhealthy. */
     public NodeHealthStress() {
         health.failed();
     }
@@ -32,7 +32,7 @@ public class NodeHealthStress {
     /**
      * A failure.
      *
-     * @param r whether it made the node sick
+     * @param r whether it made the node unhealthy
      */
     @Actor
     public void fail(final ZZZ_Result r) {
@@ -52,10 +52,10 @@ public class NodeHealthStress {
     /**
      * Looks at the node.
      *
-     * @param r whether it is sick
+     * @param r whether it is unhealthy
      */
     @Arbiter
     public void end(final ZZZ_Result r) {
-        r.r3 = health.isSick();
+        r.r3 = health.isUnhealthy();
     }
 }

@@ -34,7 +34,7 @@ final class FrozenCall implements Target.Completion {
         assertTrue(
                 endNs - resumedNs < TargetContract.MARGIN.toNanos(),
                 () -> "an operation has ended only " + TimeUnit.NANOSECONDS.toMillis(endNs - resumedNs)
-                        + " ms after the server went on");
+                        + " ms after the server resumed");
     }
 
     @Override

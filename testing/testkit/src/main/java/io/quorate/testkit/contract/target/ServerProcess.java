@@ -41,7 +41,7 @@ public final class ServerProcess implements TargetServer {
      *
      * @param port where it will listen, see {@link #freePort}
      * @param command program and arguments, which name the port
-     * @param log file for its output, written anew at each start
+     * @param log file for its output, overwritten at each start
      * @return the server
      * @throws IOException if it does not serve
      * @throws InterruptedException if the thread is interrupted
@@ -130,7 +130,7 @@ public final class ServerProcess implements TargetServer {
     @Override
     public void pause() throws IOException, InterruptedException {
         signal("STOP");
-        // The signal has an effect only once one of the process's threads has had its turn.
+        // The signal has an effect only once one of the process's threads has been scheduled.
         final Path stat = Path.of("/proc", Long.toString(process.pid()), "stat");
         while (Files.exists(stat) && !isStopped(Files.readString(stat))) {
             process.waitFor(1, TimeUnit.MILLISECONDS);

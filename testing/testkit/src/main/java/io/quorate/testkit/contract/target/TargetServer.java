@@ -38,7 +38,7 @@ public interface TargetServer extends AutoCloseable {
     void pause() throws IOException, InterruptedException;
 
     /**
-     * Lets a frozen server go on.
+     * Lets a frozen server continue.
      *
      * @throws IOException if that fails
      * @throws InterruptedException if the thread is interrupted

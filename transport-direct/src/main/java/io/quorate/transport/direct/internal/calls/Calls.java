@@ -49,10 +49,10 @@ public final class Calls {
             new Failure(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, "no answer by the deadline");
     private static final Failure UNSENT = new Failure(
             ReplicaListener.NOT_SENT, ReplicaListener.CODE_DEADLINE, "the deadline passed before the request was sent");
-    private static final Failure NO_ROOM = new Failure(
+    private static final Failure NO_CAPACITY = new Failure(
             ReplicaListener.NOT_SENT,
             ReplicaListener.CODE_OVERLOADED,
-            "the node had no room for the request within the attempt timeout");
+            "the node had no capacity for the request within the attempt timeout");
 
     private final Limits limits;
     private final ReplicaListener listener;
@@ -64,7 +64,7 @@ public final class Calls {
     private final Sweep sweep = new Sweep();
 
     private boolean isAccepting = true;
-    /** Whether the bytes of {@link #out} are being written, or wait for room in the socket. */
+    /** Whether the bytes of {@link #out} are being written, or wait for space in the socket. */
     private boolean isWriting;
 
     private int atNode;
@@ -186,7 +186,7 @@ public final class Calls {
         isWriting = true;
         out.clear();
         writeOwed();
-        // Small requests go first, but a backlog of them must not take all the room for ever.
+        // Small requests go first, but a backlog of them must not take all the capacity for ever.
         if (isLargeDue) {
             writeLarge(nowNs);
             writeSmall(nowNs);
@@ -234,7 +234,7 @@ public final class Calls {
         large.writeDrop(out);
     }
 
-    /** The bytes of a write that has had to wait for room in the socket. */
+    /** The bytes of a write that has had to wait for space in the socket. */
     public ByteBuffer resumeWrite() {
         return out.rest();
     }
@@ -340,7 +340,7 @@ public final class Calls {
     }
 
     private void endIf(final IntPredicate ends) {
-        ended.makeRoom(table.openCount());
+        ended.makeSpace(table.openCount());
         small.removeIf(ends);
         large.removeIf(ends);
         for (int call = 0; call < table.capacity(); call++) {
@@ -360,7 +360,7 @@ public final class Calls {
         return true;
     }
 
-    /** Accepts no more sends. Those accepted before go on. */
+    /** Accepts no more sends. Those accepted before continue. */
     public void stopAccepting() {
         isAccepting = false;
     }
@@ -384,14 +384,15 @@ public final class Calls {
 
         @Override
         public boolean test(final int call) {
-            // Requests that the node has no room for get no more time: in a growing queue, all of them would be late.
+            // Requests that the node has no capacity for get no more time: in a growing queue, all of them would be
+            // late.
             final boolean isHeldBack = isNodeFull && table.stage(call) == CallTable.QUEUED;
             final long endNs = isHeldBack
                     ? table.deadlineNs(call)
                     : SoftDeadline.endNs(
                             table.deadlineNs(call), table.silenceNs(call), table.finalDeadlineNs(call), heardNs);
             if (endNs - nowNs <= 0 || table.finalDeadlineNs(call) - nowNs <= 0) {
-                return end(call, table.stage(call) == CallTable.SENT ? UNANSWERED : isHeldBack ? NO_ROOM : UNSENT);
+                return end(call, table.stage(call) == CallTable.SENT ? UNANSWERED : isHeldBack ? NO_CAPACITY : UNSENT);
             }
             if (endNs - firstNs < 0) {
                 firstNs = endNs;

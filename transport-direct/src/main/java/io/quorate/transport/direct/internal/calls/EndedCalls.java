@@ -13,7 +13,7 @@ final class EndedCalls {
     private int count;
 
     /** Before any call is ended: running out of memory in the middle would lose callbacks. */
-    void makeRoom(final int more) {
+    void makeSpace(final int more) {
         if (count + more > correlationIds.length) {
             final int size = 2 * (count + more);
             failures = Arrays.copyOf(failures, size);

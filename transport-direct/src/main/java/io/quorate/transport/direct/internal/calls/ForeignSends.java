@@ -79,7 +79,7 @@ public final class ForeignSends {
     /** For the loop: passes all to the sink, and fails those that it declines. If this throws, it has done nothing. */
     public void drain() {
         synchronized (this) {
-            declined.makeRoom(count);
+            declined.makeSpace(count);
             long keptBytes = 0;
             for (int i = 0; i < count; i++) {
                 final RequestCopy copy = copies.get(i);

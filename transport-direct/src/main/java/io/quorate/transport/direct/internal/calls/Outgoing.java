@@ -19,7 +19,7 @@ final class Outgoing {
         return buffer.position() >= FULL_BYTES;
     }
 
-    /** Adds the header of a packet. Returns the buffer, with room for the body at its position. */
+    /** Adds the header of a packet. Returns the buffer, with space for the body at its position. */
     ByteBuffer begin(final int type, final int bodyBytes) {
         final int needed = Packets.HEADER_BYTES + bodyBytes;
         if (buffer.remaining() < needed) {

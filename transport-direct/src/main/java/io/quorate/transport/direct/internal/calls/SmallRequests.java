@@ -33,9 +33,9 @@ final class SmallRequests {
         this.queue = new CallQueue(table);
     }
 
-    /** Copies a request; false if there can be no room for it. {@link #add} must follow, or the copy is void. */
+    /** Copies a request; false if there can be no space for it. {@link #add} must follow, or the copy is void. */
     boolean encode(final int call, final ReplicaRequest request, final int length) {
-        if (length > array.length - tail && !makeRoom(length)) {
+        if (length > array.length - tail && !makeSpace(length)) {
             return false;
         }
         if (request instanceof RequestFrameWriter.Encoded encoded) {
@@ -51,7 +51,7 @@ final class SmallRequests {
         tail += length;
     }
 
-    private boolean makeRoom(final int bytes) {
+    private boolean makeSpace(final int bytes) {
         final int kept = tail - head;
         if (kept + bytes > MAX_BYTES / 2) {
             return false;

@@ -25,7 +25,7 @@ import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to nodes and greets them.
+ * Connects to nodes and performs the handshake.
  *
  * <p><b>Threads.</b> Thread-safe. A dial blocks, so that lookups and certificates cost an event loop no time.
  */
@@ -49,13 +49,13 @@ public final class Dialer implements AutoCloseable {
         this.credentials = tls == null ? null : new Credentials(tls, options.tokenFile());
     }
 
-    /** How often the files with certificates or token have changed. A node checks those only in the greeting. */
+    /** How often the files with certificates or token have changed. A node checks those only in the handshake. */
     public int credentialChanges() {
         return credentials == null ? 0 : credentials.changeCount();
     }
 
     /** Ends by the deadline, apart from a slow lookup, or when the thread is interrupted. */
-    public Greeted dial(final NodeDescriptor node, final long deadlineNs) throws IOException {
+    public DialledSocket dial(final NodeDescriptor node, final long deadlineNs) throws IOException {
         final int changes = credentialChanges();
         final HostPort address = HostPort.parse(node.address());
         final SocketChannel channel = FirstAnswer.connect(hosts, address.host(), address.port(), deadlineNs);
@@ -64,7 +64,7 @@ public final class Dialer implements AutoCloseable {
             exchangePrefaces(channel, wait);
             final PacketReader packets = new PacketReader();
             final Wire wire = secured(channel, node, packets, wait);
-            return new Greeted(channel, wire, packets, greet(wire, packets, wait), changes);
+            return new DialledSocket(channel, wire, packets, exchangeHello(wire, packets, wait), changes);
         } catch (final Throwable e) {
             channel.close();
             throw e;
@@ -97,7 +97,7 @@ public final class Dialer implements AutoCloseable {
     private static String whyNoPreface(final ByteBuffer answer) {
         if (answer.position() == 0) {
             // A release with TLS but without this transport says nothing, and neither does a node that is full.
-            return "the server closed the connection without a greeting: it has too many connections, has blocked"
+            return "the server closed the connection without a handshake: it has too many connections, has blocked"
                     + " this address, or has no direct transport; then use the gRPC transport, or upgrade it";
         }
         return answer.get(0) == 0 && answer.get(FRAME_TYPE_AT) == SETTINGS_FRAME
@@ -125,7 +125,8 @@ public final class Dialer implements AutoCloseable {
         }
     }
 
-    private Welcome greet(final Wire wire, final PacketReader packets, final SocketWait wait) throws IOException {
+    private Welcome exchangeHello(final Wire wire, final PacketReader packets, final SocketWait wait)
+            throws IOException {
         try {
             writeAll(wire, new Hello(0, maxFrameBytes, credentials == null ? "" : credentials.token()).packet(), wait);
         } catch (final IOException e) {

@@ -20,9 +20,9 @@ final class PlainWire implements Wire {
 
     @Override
     public int read(final PacketReader packets) throws IOException {
-        final ByteBuffer room = packets.room(readBytes);
-        final int bytes = channel.read(room);
-        if (!room.hasRemaining()) {
+        final ByteBuffer space = packets.space(readBytes);
+        final int bytes = channel.read(space);
+        if (!space.hasRemaining()) {
             readBytes = Math.min(2 * readBytes, MAX_READ_BYTES);
         }
         return bytes;

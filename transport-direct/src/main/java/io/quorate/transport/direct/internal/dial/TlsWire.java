@@ -48,7 +48,7 @@ final class TlsWire implements Wire {
     /** Waits until the handshake has ended. Bytes that follow it go to the reader. */
     void shakeHands(final PacketReader packets, final SocketWait wait) throws IOException {
         engine.beginHandshake();
-        goOn();
+        advanceHandshake();
         while (true) {
             while (!write(NOTHING)) {
                 wait.until(SelectionKey.OP_WRITE);
@@ -69,11 +69,11 @@ final class TlsWire implements Wire {
         received.flip();
         try {
             while (received.hasRemaining()) {
-                final SSLEngineResult result = engine.unwrap(received, packets.room(plainBytes));
+                final SSLEngineResult result = engine.unwrap(received, packets.space(plainBytes));
                 switch (result.getStatus()) {
                     case OK -> {
                         if (result.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
-                            goOn();
+                            advanceHandshake();
                         }
                     }
                     case BUFFER_UNDERFLOW -> {
@@ -92,14 +92,14 @@ final class TlsWire implements Wire {
     }
 
     /** Does what the engine needs before it can read on. What does not fit the socket leaves with the next write. */
-    private synchronized void goOn() throws IOException {
+    private synchronized void advanceHandshake() throws IOException {
         while (true) {
             final HandshakeStatus status = engine.getHandshakeStatus();
             final Runnable task = status == HandshakeStatus.NEED_TASK ? engine.getDelegatedTask() : null;
             if (task != null) {
                 task.run();
             } else if (status == HandshakeStatus.NEED_WRAP) {
-                makeRoomForAnswer();
+                makeSpaceForAnswer();
                 wrap(NOTHING);
             } else {
                 flush(null);
@@ -108,7 +108,7 @@ final class TlsWire implements Wire {
         }
     }
 
-    private void makeRoomForAnswer() throws SSLException {
+    private void makeSpaceForAnswer() throws SSLException {
         if (unsent.remaining() >= recordBytes) {
             return;
         }

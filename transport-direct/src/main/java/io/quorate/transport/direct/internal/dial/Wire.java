@@ -15,7 +15,7 @@ public interface Wire {
     /** Appends what has arrived. Returns how many bytes came from the socket, or -1 if the peer has closed it. */
     int read(PacketReader packets) throws IOException;
 
-    /** Writes bytes; false if the socket is full. Then call it with the same buffer once there is room. */
+    /** Writes bytes; false if the socket is full. Then call it with the same buffer once there is space. */
     default boolean write(final ByteBuffer bytes) throws IOException {
         return write(bytes, null);
     }

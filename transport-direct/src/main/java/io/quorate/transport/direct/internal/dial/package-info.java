@@ -1,4 +1,4 @@
-/** Makes connections: TCP, TLS and the greeting. */
+/** Makes connections: TCP, TLS and the handshake. */
 @NullMarked
 package io.quorate.transport.direct.internal.dial;
 

@@ -9,7 +9,7 @@ import io.quorate.transport.SafeListener;
 import io.quorate.transport.direct.DirectTransportOptions;
 import io.quorate.transport.direct.internal.dial.Causes;
 import io.quorate.transport.direct.internal.dial.Dialer;
-import io.quorate.transport.direct.internal.dial.Greeted;
+import io.quorate.transport.direct.internal.dial.DialledSocket;
 import io.quorate.transport.internal.FrameListener;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -178,7 +178,7 @@ public final class DirectConnection implements ReplicaConnection {
     private void dial(final long deadlineNs) {
         final Thread self = Thread.currentThread();
         try {
-            final Greeted socket = dialer.dial(node, deadlineNs);
+            final DialledSocket socket = dialer.dial(node, deadlineNs);
             loop.execute(() -> onDialled(self, socket));
         } catch (final SocketTimeoutException e) {
             loop.execute(() -> onDialFailed(self, timeoutText()));
@@ -192,7 +192,7 @@ public final class DirectConnection implements ReplicaConnection {
                 + TimeUnit.NANOSECONDS.toMillis(dialer.timeout().ns()) + " ms)";
     }
 
-    private void onDialled(final Thread source, final Greeted socket) {
+    private void onDialled(final Thread source, final DialledSocket socket) {
         if (source != dial) {
             socket.close();
             return;

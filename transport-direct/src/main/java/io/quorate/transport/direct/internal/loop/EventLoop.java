@@ -44,9 +44,9 @@ public final class EventLoop implements LentLoop {
     static final long TICK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
-    /** Each sweep looks at all calls, so calls that fail one after the other must not get one each. */
+    /** A sweep scans all calls for deadlines, so calls that expire in quick succession share one sweep. */
     private static final long MIN_SWEEP_GAP_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** So that a fault that stays does not use up a processor. */
+    /** Keeps a persistent fault from using up a processor. */
     private static final long PAUSE_AFTER_FAULT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final int STAGING_BYTES = 32 << 10;
@@ -213,7 +213,10 @@ public final class EventLoop implements LentLoop {
         }
     }
 
-    /** Makes the loop write a link at the end of its pass. Once, until it calls {@link Link#onFlush}. */
+    /**
+     * Makes the loop write a link at the end of its pass. A link may ask only once until its {@link Link#onFlush} is
+     * called.
+     */
     void flushSoon(final Link link) {
         unflushed.add(link);
     }
@@ -225,7 +228,7 @@ public final class EventLoop implements LentLoop {
 
     // ---- on the loop
 
-    /** Never inside a callback. Tasks that these defer wait for the next call. */
+    /** Runs the deferred tasks; must not be called inside a callback. Tasks that these defer wait for the next call. */
     private void runDeferred() {
         for (int left = deferred.size(); left > 0; left--) {
             runGuarded(deferred.remove(0));
@@ -236,7 +239,7 @@ public final class EventLoop implements LentLoop {
         try {
             task.run();
         } catch (final Throwable e) {
-            onFault("an event loop goes on after a fault", e);
+            onFault("an event loop continues after a fault", e);
         }
     }
 
@@ -267,7 +270,7 @@ public final class EventLoop implements LentLoop {
             try {
                 pass();
             } catch (final Throwable e) {
-                onFault("an event loop goes on after a fault", e);
+                onFault("an event loop continues after a fault", e);
                 Pauses.onOwnThread(PAUSE_AFTER_FAULT_NS);
             }
         }
@@ -280,7 +283,7 @@ public final class EventLoop implements LentLoop {
     }
 
     private void pass() throws IOException {
-        // Before the sockets are read, so that an answer that has come by this time is not taken for late.
+        // Read the clock before the sockets, so that no answer that has arrived by this time counts as late.
         final long nowNs = System.nanoTime();
         final boolean isSweepDue = nowNs - nextSweepNs() >= 0;
         final boolean isTaskDue = scheduled != null && nowNs - scheduledNs >= 0;
@@ -292,7 +295,7 @@ public final class EventLoop implements LentLoop {
         if (hasTasks) {
             runTasks();
         }
-        // A task may have moved it.
+        // Check the time again, since a task may have rescheduled it.
         if (isTaskDue && nowNs - scheduledNs >= 0) {
             runScheduled();
         }

@@ -9,7 +9,7 @@ import io.quorate.transport.direct.DirectTransportOptions;
 import io.quorate.transport.direct.internal.calls.Calls;
 import io.quorate.transport.direct.internal.calls.ForeignSends;
 import io.quorate.transport.direct.internal.dial.Causes;
-import io.quorate.transport.direct.internal.dial.Greeted;
+import io.quorate.transport.direct.internal.dial.DialledSocket;
 import io.quorate.transport.internal.FrameListener;
 import io.quorate.transport.internal.frame.FrameFormatException;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One socket to a node, from its greeting to its end: writes requests, reads answers, and notices silence.
+ * One socket to a node, from its handshake to its end: writes requests, reads answers, and notices silence.
  *
  * <p><b>Who writes.</b> Waking the event loop costs about as much as a write. So a caller writes itself if the loop
  * sleeps and the link is quiet. Otherwise the loop writes, and everything that has collected shares a system call.
@@ -43,10 +43,10 @@ final class Link {
         void onLost(Link link, String cause);
     }
 
-    /** So many requests are worth a write of their own: the node works on them while the loop makes more. */
+    /** This many queued requests are written at once, so that the node can work while the loop makes more. */
     private static final int EARLY_WRITE_COUNT = 64;
 
-    private final Greeted socket;
+    private final DialledSocket socket;
     private final EventLoop loop;
     private final Ownership ownership;
     private final Owner owner;
@@ -74,7 +74,7 @@ final class Link {
     private boolean isClosed;
 
     Link(
-            final Greeted socket,
+            final DialledSocket socket,
             final EventLoop loop,
             final Owner owner,
             final ReplicaListener listener,
@@ -121,7 +121,7 @@ final class Link {
     }
 
     private void callLoop() {
-        // Without the task, the next sweep or the close takes the sends.
+        // If the loop refuses the task, the next sweep or the close drains the sends.
         if (!isLoopCalled.get() && isLoopCalled.compareAndSet(false, true) && !loop.offer(onCalled)) {
             isLoopCalled.set(false);
         }
@@ -141,7 +141,7 @@ final class Link {
             loop.sweepBy(System.nanoTime());
             return ReplicaConnection.ACCEPTED;
         } else if (result == ReplicaConnection.BACK_PRESSURED) {
-            // A burst that fills the link before its flush must not wait for itself.
+            // Flush early: a burst that fills the link would otherwise wait for its own unsent requests.
             flushSoon();
         }
         return result;
@@ -178,7 +178,7 @@ final class Link {
 
     /** For the loop. Never throws. */
     void onFlush() {
-        // First, so that a later send asks for a flush of its own.
+        // Clear the flag first, so that a later send asks for a flush of its own.
         willFlush = false;
         write(null);
     }
@@ -207,7 +207,7 @@ final class Link {
 
     // ---- on the loop
 
-    /** The socket has something to read, or room to write. */
+    /** The socket has something to read, or space to write. */
     void onReady() {
         if (isClosed) {
             return;
@@ -226,7 +226,7 @@ final class Link {
         }
     }
 
-    /** Handles what has arrived together with the greeting. */
+    /** Handles what has arrived together with the handshake. */
     void start() {
         try {
             onPackets();
@@ -256,7 +256,7 @@ final class Link {
                 onOther(packet);
             }
         }
-        goOn();
+        closeOrFlush();
     }
 
     private void onAnswers(final ReplyFrameReader frame) {
@@ -316,8 +316,8 @@ final class Link {
         }
     }
 
-    /** After calls have ended: others may have waited for them. */
-    private void goOn() {
+    /** After calls have ended: closes a retired link that is now empty, or writes what has waited for capacity. */
+    private void closeOrFlush() {
         if (isRetired && calls.isEmpty()) {
             close(ReplicaListener.CODE_DISCONNECTED, Causes.CLOSED);
         } else if (!willFlush && calls.hasOutput()) {
@@ -355,7 +355,7 @@ final class Link {
             calls.trim();
             foreign.trim();
         }
-        goOn();
+        closeOrFlush();
     }
 
     /** Takes no more requests, and closes once the last one has ended. */
@@ -363,13 +363,13 @@ final class Link {
         isRetired = true;
         foreign.close();
         calls.stopAccepting();
-        // Also for senders whose flush reaches the link that replaces this one.
-        goOn();
+        // This also flushes for senders whose own flush goes to the link that replaces this one.
+        closeOrFlush();
     }
 
     private void breakOff(final Throwable cause) {
         if (!(cause instanceof IOException || cause instanceof FrameFormatException || isClosed)) {
-            loop.onFault("a connection is given up after a fault", cause);
+            loop.onFault("a connection is closed after a fault", cause);
         }
         close(
                 cause instanceof FrameFormatException

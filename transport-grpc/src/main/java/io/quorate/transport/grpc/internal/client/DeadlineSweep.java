@@ -109,7 +109,7 @@ final class DeadlineSweep {
         try {
             firstNs = sweeper.sweep(nowNs);
         } catch (final Throwable e) {
-            FaultLog.error(LOG, "a sweep failed, and is made again", e);
+            FaultLog.error(LOG, "a check of deadlines failed, and will be repeated", e);
             firstNs = nowNs + RETRY_NS;
         }
         if (firstNs != NONE) {

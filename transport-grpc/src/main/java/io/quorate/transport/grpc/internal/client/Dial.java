@@ -26,7 +26,7 @@ final class Dial {
     private static final long LATEST_END_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The share of the longest age after which a connection may be replaced. */
-    private static final double LEAST_AGE = 0.9;
+    private static final double MIN_AGE_FACTOR = 0.9;
 
     private static final String STREAM_NOT_OPENED = "the stream was not opened in time";
 
@@ -49,7 +49,7 @@ final class Dial {
         // Not all at once, if many connections are as old.
         this.renewalNs = runtime.nowNs()
                 + (long) (runtime.options().maxConnectionAgeNs()
-                        * ThreadLocalRandom.current().nextDouble(LEAST_AGE, 1));
+                        * ThreadLocalRandom.current().nextDouble(MIN_AGE_FACTOR, 1));
         this.deadline = Deadline.after(runtime.channels().dialTimeout().ns(), TimeUnit.NANOSECONDS);
     }
 

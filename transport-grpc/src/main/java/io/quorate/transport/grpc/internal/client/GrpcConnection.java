@@ -78,10 +78,10 @@ public final class GrpcConnection implements ReplicaConnection {
     @Override
     public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
         // Reserve first: a concurrent close either sees the reservation and waits for this call, or is seen here.
-        final boolean hasRoom = calls.acquire();
+        final boolean hasCapacity = calls.acquire();
         final Established current = established;
-        if (closing || current == null || !hasRoom) {
-            if (hasRoom) {
+        if (closing || current == null || !hasCapacity) {
+            if (hasCapacity) {
                 calls.release();
             } else if (current != null) {
                 current.session.full();
@@ -258,7 +258,7 @@ public final class GrpcConnection implements ReplicaConnection {
     void dialOtherwise(final Dial source, final boolean older) {
         events.execute(() -> {
             if (source.isSecond()) {
-                dialFailed(source, "two kinds of servers answer at this address by turns");
+                dialFailed(source, "two kinds of servers answer at this address alternately");
                 return;
             }
             source.drop();

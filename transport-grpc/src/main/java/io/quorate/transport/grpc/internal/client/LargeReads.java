@@ -10,23 +10,23 @@ package io.quorate.transport.grpc.internal.client;
  */
 final class LargeReads {
     private static final int MANY = 32;
-    private static final int MOST = 64;
+    private static final int MAX_SCORE = 64;
     private static final int SMALL_COUNTS_FOR = 8;
     private static final int TRY_ONE_IN = 16;
 
     private volatile int score;
 
     /** Races may lose steps, which only shifts the occasional tries. */
-    private int turn;
+    private int readCount;
 
     /** Whether the next read should use a unary call. */
     boolean expected() {
-        return score >= MANY && ++turn % TRY_ONE_IN != 0;
+        return score >= MANY && ++readCount % TRY_ONE_IN != 0;
     }
 
     void sawLarge() {
         final int before = score;
-        if (before < MOST) {
+        if (before < MAX_SCORE) {
             score = before + 1;
         }
     }

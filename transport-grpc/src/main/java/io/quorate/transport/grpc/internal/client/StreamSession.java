@@ -50,8 +50,8 @@ final class StreamSession extends ClientCall.Listener<InputStream> implements Se
     /** Number of answers requested from gRPC at a time. gRPC counts them; there is no value for "all". */
     private static final int FRAMES_ASKED_FOR = 1 << 20;
 
-    private static final Failure NO_ROOM = Failure.notSent(
-            ReplicaListener.CODE_OVERLOADED, "the node had no room for the request within the attempt timeout");
+    private static final Failure NO_CAPACITY = Failure.notSent(
+            ReplicaListener.CODE_OVERLOADED, "the node had no capacity for the request within the attempt timeout");
     private static final Failure EXPIRED =
             Failure.maybeApplied(ReplicaListener.CODE_DEADLINE, "no answer by the deadline");
 
@@ -286,14 +286,14 @@ final class StreamSession extends ClientCall.Listener<InputStream> implements Se
             if (place == null || !StreamCall.isOpen(state)) {
                 continue;
             }
-            // Requests that the node has no room for do not get more time: waiting in a growing queue would make all of
-            // them late.
+            // Requests that the node has no capacity for do not get more time: waiting in a growing queue would make
+            // all of them late.
             final boolean heldBack =
                     StreamCall.stage(state) == StreamCall.WAITING && openCalls.isHeld() && call.isReady();
             final long deadlineNs = heldBack ? place.firstDeadlineNs() : place.deadlineNs(heardNs);
             if (place.state() == state && deadlineNs - nowNs <= 0) {
                 if (heldBack) {
-                    openCalls.end(place, state, NO_ROOM);
+                    openCalls.end(place, state, NO_CAPACITY);
                 } else {
                     expire(place, state, nowNs);
                 }

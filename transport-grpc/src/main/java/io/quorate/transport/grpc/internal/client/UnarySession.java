@@ -175,7 +175,7 @@ final class UnarySession implements Session {
         return ReplicaConnection.ACCEPTED;
     }
 
-    /** A call whose value counts as in flight; null if there is no room for it. */
+    /** A call whose value counts as in flight; null if there is no capacity for it. */
     private <M> @Nullable UnaryCall<M> newCountedCall(
             final long correlationId,
             final ReplicaRequest request,

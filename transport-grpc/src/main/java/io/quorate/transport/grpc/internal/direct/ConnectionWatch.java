@@ -27,7 +27,7 @@ final class ConnectionWatch {
     private final int allowance;
     private final long openedNs;
     private long heardNs;
-    private boolean isGreeted;
+    private boolean isHandshakeDone;
     private boolean awaitsPong;
     private long pingedNs;
     private boolean isLeaving;
@@ -62,8 +62,8 @@ final class ConnectionWatch {
         return heardNs;
     }
 
-    void onGreeted() {
-        isGreeted = true;
+    void onHandshakeDone() {
+        isHandshakeDone = true;
     }
 
     /** False if it has been said before. */
@@ -91,7 +91,7 @@ final class ConnectionWatch {
 
     /** {@code idleNs} is for how long the connection has had no request. */
     Step look(final long nowNs, final long idleNs) {
-        if (!isGreeted) {
+        if (!isHandshakeDone) {
             return nowNs - openedNs >= options.handshakeTimeoutNs() ? Step.CLOSE : Step.NOTHING;
         }
         if ((awaitsPong && nowNs - pingedNs >= options.keepAliveTimeoutNs())

@@ -44,7 +44,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(DirectConnection.class);
     /** What a packet costs of the connection's share, beside the requests in it. */
     private static final int PACKET_COST_BYTES = 64;
-    /** A reader grows until it has room for so much, or for a whole packet. */
+    /** A reader grows until it has space for so much, or for a whole packet. */
     private static final int READ_BYTES = 1 << 10;
     /** The time that a client gets to read why its connection ends. */
     private static final long LINGER_MS = 1_000;
@@ -84,7 +84,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message) {
         final ByteBuf bytes = (ByteBuf) message;
-        // A gate that refuses a certificate closes the connection, but TLS goes on with the bytes that it has.
+        // A gate that refuses a certificate closes the connection, but TLS continues with the bytes that it has.
         if (isOver || !channel.isActive()) {
             bytes.release();
             return;
@@ -144,10 +144,10 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
         if (bytes == null) {
             return false;
         }
-        final ByteBuffer room = packet.room(Math.min(bytes.readableBytes(), READ_BYTES));
-        final int count = Math.min(bytes.readableBytes(), room.remaining());
-        bytes.readBytes(room.array(), room.position(), count);
-        room.position(room.position() + count);
+        final ByteBuffer space = packet.space(Math.min(bytes.readableBytes(), READ_BYTES));
+        final int count = Math.min(bytes.readableBytes(), space.remaining());
+        bytes.readBytes(space.array(), space.position(), count);
+        space.position(space.position() + count);
         fedNs = watch.heardNs();
         if (!bytes.isReadable()) {
             arrived.removeFirst().release();
@@ -207,7 +207,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
 
     private void welcome(final Session.Login login) {
         session = new Session(channel, out, share, service, login, this::serve, this::onFault);
-        watch.onGreeted();
+        watch.onHandshakeDone();
         out.add(new Welcome(0, service.maxFrameBytes(), service.options().maxConcurrentCallsPerConnection()).packet());
     }
 
@@ -284,7 +284,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
     private void onFault(final Throwable cause) {
         channel.close();
         release();
-        FaultLog.error(LOG, "a direct connection is given up after a fault", cause);
+        FaultLog.error(LOG, "a direct connection is closed after a fault", cause);
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class DirectServer {
 
     private void addTls(final ChannelPipeline pipeline, final GrpcCredentials files) throws SSLException {
         final SslHandler handler = context(files).newHandler(pipeline.channel().alloc());
-        // The connection has its own deadline for the greeting, and no client waits for the end of TLS.
+        // The connection has its own deadline for the handshake, and no client waits for the end of TLS.
         handler.setHandshakeTimeoutMillis(0);
         handler.setCloseNotifyFlushTimeout(1, TimeUnit.SECONDS);
         pipeline.addBefore(pipeline.context(DirectConnection.class).name(), null, handler);

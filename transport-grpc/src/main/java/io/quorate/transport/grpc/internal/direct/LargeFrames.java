@@ -58,7 +58,7 @@ final class LargeFrames {
         this.maxAnswerBytes = maxAnswerBytes;
     }
 
-    /** A buffer whose limit is that many bytes; null if the budget has no room. */
+    /** A buffer whose limit is that many bytes; null if the budget has no capacity. */
     private @Nullable ByteBuffer take(final int bytes) {
         if (!budget.take(client, bytes)) {
             return null;

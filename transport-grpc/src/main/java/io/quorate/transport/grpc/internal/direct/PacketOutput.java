@@ -29,12 +29,12 @@ final class PacketOutput implements ReplyPacker.Receiver {
 
     /** Adds a packet with its header. */
     void add(final byte[] packet) {
-        room(packet.length).writeBytes(packet);
+        space(packet.length).writeBytes(packet);
     }
 
-    /** Adds the header of a packet. Returns the buffer, with room for the body. */
+    /** Adds the header of a packet. Returns the buffer, with space for the body. */
     ByteBuf begin(final int type, final int bodyBytes) {
-        return room(Packets.HEADER_BYTES + bodyBytes).writeIntLE(Packets.header(type, bodyBytes));
+        return space(Packets.HEADER_BYTES + bodyBytes).writeIntLE(Packets.header(type, bodyBytes));
     }
 
     @Override
@@ -60,7 +60,7 @@ final class PacketOutput implements ReplyPacker.Receiver {
         }
     }
 
-    private ByteBuf room(final int bytes) {
+    private ByteBuf space(final int bytes) {
         ByteBuf current = buffer;
         if (current == null || current.maxFastWritableBytes() < bytes) {
             queue();

@@ -44,7 +44,7 @@ final class Session implements OpenRequests.Protocol {
 
     private boolean isOver;
 
-    /** {@code serve} goes on with the connection's packets, and then calls {@link #flush}. */
+    /** {@code serve} continues with the connection's packets, and then calls {@link #flush}. */
     Session(
             final Channel channel,
             final PacketOutput out,
@@ -87,7 +87,7 @@ final class Session implements OpenRequests.Protocol {
      */
     record Login(NodeHandler node, ClientLoad client, int maxFrameBytes) {}
 
-    /** Goes on with a frame that has begun. Returns whether the next packet may follow now. */
+    /** Continues with a frame that has begun. Returns whether the next packet may follow now. */
     boolean isReady() {
         if (requests.isInFrame()) {
             requests.handleOn();
@@ -96,7 +96,7 @@ final class Session implements OpenRequests.Protocol {
             }
             large.endRequest();
         }
-        return requests.mayGoOn();
+        return requests.mayContinue();
     }
 
     /** Takes a packet that is about requests or answers. Returns how many packets without data it earns; 0 if it is one. */
@@ -152,7 +152,7 @@ final class Session implements OpenRequests.Protocol {
         serve.run();
     }
 
-    /** Writes the answers, and as many pieces as the client and the socket have room for. */
+    /** Writes the answers, and as many pieces as the client and the socket have space for. */
     void flush() {
         packer.send();
         packer.rest();
@@ -189,16 +189,16 @@ final class Session implements OpenRequests.Protocol {
         }
     }
 
-    /** The socket has room again. */
+    /** The socket has space again. */
     void onWritable() {
         if (unreadBytes > 0) {
-            forgetUnread();
+            releaseUnread();
             // Not at once, since this may be inside a write.
             requests.planDrain();
         }
     }
 
-    private void forgetUnread() {
+    private void releaseUnread() {
         load.give(0, unreadBytes);
         unreadBytes = 0;
     }
@@ -214,6 +214,6 @@ final class Session implements OpenRequests.Protocol {
         requests.end();
         packer.clear();
         large.release();
-        forgetUnread();
+        releaseUnread();
     }
 }

@@ -65,7 +65,7 @@ final class LastingLoops extends MultiThreadIoEventLoopGroup {
                     super.run();
                     ended = true;
                 } catch (final Throwable e) {
-                    faults.report("an event loop goes on after a fault", e, System.nanoTime());
+                    faults.report("an event loop continues after a fault", e, System.nanoTime());
                     Pauses.onOwnThread(PAUSE_NS);
                 }
             }

@@ -122,8 +122,8 @@ public final class MessageMemory extends ServerStreamTracer.Factory implements S
         }
 
         /**
-         * Whether the node should read a value: not while there is still no room for the client's last refused answer. Otherwise each small
-         * request would make an event loop copy a large value, only to drop it.
+         * Whether the node should read a value: not while there is still no capacity for the client's last refused
+         * answer. Otherwise each small request would make an event loop copy a large value, only to drop it.
          */
         synchronized boolean mayAnswer() {
             final ClientLoad from = client;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCall.class);
-    /** With a smaller value, most of a call's cost lies in gRPC, and is paid before the call could wait for a turn. */
+    /** With a smaller value, most of a call's cost lies in gRPC, and is paid before the call could be deferred. */
     private static final int MIN_COSTLY_BYTES = 4 << 10;
 
     private final ServerCall<Q, M> call;
@@ -75,7 +75,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
             return;
         }
         if (share.isUsedUp()) {
-            share.defer(this::onTurn);
+            share.defer(this::onResume);
             return;
         }
         final NodeRequest request = method.request(received);
@@ -130,7 +130,7 @@ final class NodeCall<Q, M> extends ServerCall.Listener<Q> implements ReplySink {
     }
 
     /** gRPC is not there to end the call if this throws. */
-    private void onTurn() {
+    private void onResume() {
         try {
             onHalfClose();
         } catch (final Throwable e) {

@@ -143,7 +143,10 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
         end(Status.INVALID_ARGUMENT.withDescription("malformed frame: " + flaw.getMessage()));
     }
 
-    /** Handles what it may of the frame. The rest follows in a later turn, or once the client has caught up. */
+    /**
+     * Handles what it may of the frame. The rest follows in a later iteration of the event loop, or once the client has
+     * caught up.
+     */
     private void handleOn() {
         requests.handleOn();
         requests.planDrain();
@@ -166,7 +169,7 @@ public final class NodeStream extends ServerCall.Listener<InputStream> implement
         }
         if (requests.isInFrame()) {
             try {
-                if (requests.mayGoOn()) {
+                if (requests.mayContinue()) {
                     handleOn();
                 }
             } catch (final FrameFormatException e) {

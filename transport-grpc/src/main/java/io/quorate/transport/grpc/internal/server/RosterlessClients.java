@@ -53,7 +53,7 @@ public final class RosterlessClients implements NodeHandler {
             node.handle(request, reply, sink);
         } else {
             reply.setNode(0, 0, state.epoch());
-            // With this code, a newer client that merely has not heard the number yet asks for it and goes on.
+            // With this code, a newer client that merely has not heard the number yet asks for it and continues.
             sink.onFailure(reply, ReplicaListener.STALE_EPOCH, ReplicaListener.CODE_STALE_ROSTER, refusal);
         }
     }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>Only one scan runs at a time, and few may wait, so that scans do not disturb normal requests. A page ends at {@link #MAX_PAGE_BYTES}.
  */
 public final class ScanService implements AutoCloseable {
-    /** Below the clients' default message limit, with room for one more entry of normal size. */
+    /** Below the clients' default message limit, with space for one more entry of normal size. */
     static final int MAX_PAGE_BYTES = 1 << 20;
 
     static final int MAX_PAGE_ENTRIES = 10_000;

@@ -28,7 +28,7 @@ class ConnectionWatchTest {
 
     @Test
     void shouldCloseOnlyWhenAPingIsNotAnswered() {
-        watch.onGreeted();
+        watch.onHandshakeDone();
 
         assertEquals(ConnectionWatch.Step.PING, watch.look(30 * S, 0));
         watch.onBytes(31 * S);
@@ -40,7 +40,7 @@ class ConnectionWatchTest {
 
     @Test
     void shouldSayGoodbyeWhenIdle() {
-        watch.onGreeted();
+        watch.onHandshakeDone();
         watch.onBytes(900 * S);
 
         assertEquals(ConnectionWatch.Step.GOODBYE_IDLE, watch.look(900 * S, 900 * S));
@@ -48,7 +48,7 @@ class ConnectionWatchTest {
 
     @Test
     void shouldCloseWhenABusyClientIgnoresThatItsLoginIsOld() {
-        watch.onGreeted();
+        watch.onHandshakeDone();
         watch.onBytes(MAX_AGE_NS);
         assertEquals(ConnectionWatch.Step.GOODBYE_OLD, watch.look(MAX_AGE_NS, 0));
         assertTrue(watch.onGoodbye(MAX_AGE_NS));

@@ -84,7 +84,7 @@ public final class VoteOptions {
 
     @Option(
             names = "--atomic",
-            description = "Turn atomic keys on for a cluster that an older release has founded, once all its nodes are"
+            description = "Turn atomic keys on for a cluster that an older release bootstrapped, once all its nodes are"
                     + " upgraded. Needed once, on one node. A new cluster has them anyway.")
     private boolean atomic;
 

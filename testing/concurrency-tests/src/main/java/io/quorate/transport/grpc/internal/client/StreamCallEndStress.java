@@ -29,7 +29,7 @@ import org.openjdk.jcstress.infra.results.II_Result;
 public class StreamCallEndStress {
 
     private static final TestRequest REQUEST = TestRequest.read("key".getBytes(StandardCharsets.US_ASCII));
-    private static final int ROOM = 128;
+    private static final int CAPACITY = 128;
 
     private final StreamCall place = Objects.requireNonNull(new StreamCalls(1).take());
     private final long staleId;
@@ -38,9 +38,9 @@ public class StreamCallEndStress {
 
     /** Creates a call at a place that had one before. */
     public StreamCallEndStress() {
-        staleId = place.begin(REQUEST, 1, 1, ROOM);
+        staleId = place.begin(REQUEST, 1, 1, CAPACITY);
         place.clear();
-        place.publish(place.begin(REQUEST, 2, 1, ROOM));
+        place.publish(place.begin(REQUEST, 2, 1, CAPACITY));
     }
 
     /** Writes the call into a frame, and takes the answer to the call that was here before. */

@@ -10,7 +10,8 @@ import java.util.ArrayDeque;
 
 /**
  * Lets an HTTP/2 connection start only a few calls at a stretch. One read can hold a thousand, and gRPC would set them
- * all up before the event loop looks at another connection. The bytes behind the last one wait for a turn.
+ * all up before the event loop looks at another connection. The bytes behind the last one wait for a later iteration of
+ * the loop.
  *
  * <p>It reads only the length and type of each frame, from the connection's preface on.
  *
@@ -18,7 +19,7 @@ import java.util.ArrayDeque;
  */
 final class CallPace extends ChannelDuplexHandler {
 
-    static final int CALLS_PER_TURN = 32;
+    static final int CALLS_PER_ITERATION = 32;
 
     private static final int PREFACE_BYTES =
             Http2CodecUtil.connectionPrefaceBuf().readableBytes();
@@ -51,7 +52,7 @@ final class CallPace extends ChannelDuplexHandler {
             final int count = admit(bytes);
             if (count < bytes.readableBytes()) {
                 context.channel().config().setAutoRead(false);
-                share.defer(() -> onTurn(context));
+                share.defer(() -> onResume(context));
                 if (count > 0) {
                     context.fireChannelRead(bytes.readRetainedSlice(count));
                 }
@@ -78,13 +79,13 @@ final class CallPace extends ChannelDuplexHandler {
                 startBytes = 0;
                 skipBytes = Http2CodecUtil.FRAME_HEADER_LENGTH - START_BYTES + (start >>> Byte.SIZE);
                 if ((byte) start == Http2FrameTypes.HEADERS) {
-                    share.spend(Share.TURN_BYTES / CALLS_PER_TURN);
+                    share.spend(Share.SLICE_BYTES / CALLS_PER_ITERATION);
                 }
             }
         }
     }
 
-    private void onTurn(final ChannelHandlerContext context) {
+    private void onResume(final ChannelHandlerContext context) {
         if (context.isRemoved()) {
             return;
         }

@@ -56,14 +56,14 @@ public final class ConnectionGate extends ChannelInboundHandlerAdapter {
         if (!(accepted instanceof final Channel connection)) {
             context.fireChannelRead(accepted);
         } else if (limit.admit(connection)) {
-            passInTurn(context, connection);
+            passWhenDue(context, connection);
         } else {
             refuse(context, connection);
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it does nothing once the gate is removed
-    private void passInTurn(final ChannelHandlerContext context, final Channel connection) {
+    private void passWhenDue(final ChannelHandlerContext context, final Channel connection) {
         final long waitNs = pace.nextWaitNs(connection.remoteAddress(), NettyIo.nowNs(context.executor()));
         waiting.add(connection);
         if (waitNs == 0) {

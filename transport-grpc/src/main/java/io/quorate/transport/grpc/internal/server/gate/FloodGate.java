@@ -37,7 +37,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
 
     private static final int FRAMES_AFTER_WARNING = 16;
     private static final int SMALLEST_ANSWER_BYTES = 5;
-    private static final int MOST_EARNED = 100_000;
+    private static final int MAX_EARNED = 100_000;
     /** Clients send window updates as they read large answers, and measure the bandwidth with pings in between. */
     private static final int SENT_BYTES_PER_CREDIT = 1 << 10;
     /** The time that a peer gets to read why its connection ends. */
@@ -139,7 +139,7 @@ final class FloodGate extends Http2FrameListenerDecorator {
     }
 
     private void earn(final int more) {
-        credit = Math.min(credit + more, allowance + MOST_EARNED);
+        credit = Math.min(credit + more, allowance + MAX_EARNED);
     }
 
     private void pay() throws Http2Exception {

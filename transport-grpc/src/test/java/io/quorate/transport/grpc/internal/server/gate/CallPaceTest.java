@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 class CallPaceTest {
 
-    private static final int CALLS = 5 * CallPace.CALLS_PER_TURN + 3;
+    private static final int CALLS = 5 * CallPace.CALLS_PER_ITERATION + 3;
 
     private final TransportThreads threads = new TransportThreads("test", 1);
 
@@ -51,7 +51,7 @@ class CallPaceTest {
                         .writeInt(call)
                         .writeBytes(body);
             }
-            if (call % CallPace.CALLS_PER_TURN == 0 || call == CALLS) {
+            if (call % CallPace.CALLS_PER_ITERATION == 0 || call == CALLS) {
                 expectedEnds.add(sent.writerIndex());
             }
         }

@@ -2,7 +2,7 @@ package io.quorate.node.internal.peer;
 
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerNetwork;
-import io.quorate.node.internal.history.Lineage;
+import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;
@@ -15,16 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Greets the peers and keeps their answers in {@link PeerAnswers}. Repeats the greeting with backoff for as long as the
+ * Sends handshakes to the peers, and keeps their answers in {@link PeerAnswers}. Repeats the handshake with backoff for as long as the
  * store waits for news.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}.
  */
-public final class Greetings {
-    private static final Logger LOG = LoggerFactory.getLogger(Greetings.class);
+public final class Handshakes {
+    /** Keeps its released name, which logging configurations may use. */
+    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.node.internal.peer.Greetings");
+
     private static final long FIRST_PAUSE_NS = 50_000_000;
     private static final long MAX_PAUSE_NS = 1_000_000_000;
-    /** A store that votes waits for nobody. It greets only so that its peers know it. */
+    /** A store that votes waits for nobody. It sends handshakes only so that its peers know it. */
     private static final long MAX_PAUSE_WHILE_VOTING_NS = 10_000_000_000L;
 
     /** The state machine that waits for the answers. */
@@ -32,7 +34,7 @@ public final class Greetings {
         /** Whether the store votes. */
         boolean votes();
 
-        /** Whether a peer that has answered must be greeted again. */
+        /** Whether a peer that has answered needs another handshake. */
         boolean awaitsNewsOf(String member);
 
         /** A peer has answered. */
@@ -45,44 +47,44 @@ public final class Greetings {
     private final Peers peers;
     private final StoreRoster roster;
     private final StoreHistory history;
-    private final Lineage lineage;
+    private final ClusterIdentity identity;
     private final CurrentRing ring;
     private final PeerAnswers answers;
     private final Listener listener;
     private final Map<String, Long> pauses = new LinkedHashMap<>();
-    /** Peers with a pending greeting. Each has one timer, however many calls fail. */
+    /** Peers with a pending handshake. Each has one timer, however many calls fail. */
     private final Set<String> scheduled = new LinkedHashSet<>();
 
     private boolean isClosed;
 
-    public Greetings(
+    public Handshakes(
             final Peers peers,
             final StoreRoster roster,
             final StoreHistory history,
-            final Lineage lineage,
+            final ClusterIdentity identity,
             final CurrentRing ring,
             final PeerAnswers answers,
             final Listener listener) {
         this.peers = peers;
         this.roster = roster;
         this.history = history;
-        this.lineage = lineage;
+        this.identity = identity;
         this.ring = ring;
         this.answers = answers;
         this.listener = listener;
     }
 
     /** Asks all peers what they know, and makes this store known to them. */
-    public void greetAll() {
-        ring.others().forEach(this::greet);
+    public void handshakeAll() {
+        ring.others().forEach(this::handshake);
     }
 
-    private void greet(final String member) {
+    private void handshake(final String member) {
         // Without a history ID, the peer cannot tell whether this store belongs to its cluster. So such a store
         // announces itself only once it votes.
         final boolean announcesItself = roster.phase() == Phase.VOTED && (history.isSettled() || listener.votes());
         peers.callAnyone(
-                member, new PeerRequest.Greeting(announcesItself), this::onAnswer, problem -> fail(member, problem));
+                member, new PeerRequest.Handshake(announcesItself), this::onAnswer, problem -> fail(member, problem));
     }
 
     private void onAnswer(final PeerAnswer answer) {
@@ -91,9 +93,9 @@ public final class Greetings {
             return;
         }
         try {
-            if (!lineage.meet(answer.history(), PeerAnswers.storesOf(answer), answer.hasVoted())) {
-                answers.putStranger(answer);
-                greetLater(member);
+            if (!identity.meet(answer.history(), PeerAnswers.storesOf(answer), answer.hasVoted())) {
+                answers.putForeign(answer);
+                handshakeLater(member);
                 listener.onLost(member);
                 return;
             }
@@ -105,13 +107,13 @@ public final class Greetings {
                     roster.self().member(),
                     member,
                     e);
-            greetLater(member);
+            handshakeLater(member);
             return;
         }
         answers.put(answer);
         listener.onAnswer();
         if (listener.awaitsNewsOf(member)) {
-            greetLater(member);
+            handshakeLater(member);
         }
     }
 
@@ -119,7 +121,7 @@ public final class Greetings {
     public void fail(final String member, final String problem) {
         if (isWanted(member)) {
             answers.putProblem(member, problem);
-            greetLater(member);
+            handshakeLater(member);
             listener.onLost(member);
         }
     }
@@ -129,8 +131,8 @@ public final class Greetings {
         return !isClosed && ring.others().contains(member);
     }
 
-    /** Greets a member after a pause, which grows each time. */
-    public void greetLater(final String member) {
+    /** Sends a handshake to a member after a pause, which grows each time. */
+    public void handshakeLater(final String member) {
         if (!scheduled.add(member)) {
             return;
         }
@@ -139,7 +141,7 @@ public final class Greetings {
         peers.after(pauseNs, () -> {
             scheduled.remove(member);
             if (isWanted(member)) {
-                greet(member);
+                handshake(member);
             }
         });
     }

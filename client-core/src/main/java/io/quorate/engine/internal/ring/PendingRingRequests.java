@@ -6,11 +6,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outstanding ring requests: those of the current refresh (one at a time), and those that greet or probe a single node.
+ * The outstanding ring requests: those of the current refresh (one at a time), and those that identify or probe a
+ * single node.
  *
  * <p><b>Threads.</b> Guarded by the lock of its {@link RingManager}.
  */
-final class RingAsks {
+final class PendingRingRequests {
 
     /** By correlation id; true for requests of the refresh. */
     private final Map<Long, Boolean> pending = new HashMap<>();

@@ -16,9 +16,11 @@ import org.slf4j.LoggerFactory;
  * @param welcome the node's limits
  * @param credentialChanges {@link Dialer#credentialChanges()} when the dial began
  */
-public record Greeted(SocketChannel channel, Wire wire, PacketReader packets, Welcome welcome, int credentialChanges) {
+public record DialledSocket(
+        SocketChannel channel, Wire wire, PacketReader packets, Welcome welcome, int credentialChanges) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Greeted.class);
+    /** Keeps its released name, which users may have configured. */
+    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.transport.direct.internal.dial.Greeted");
 
     public void close() {
         try {

@@ -10,15 +10,15 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * The threads that wait for room among the operations in flight, in the order of their arrival.
+ * The threads that wait for capacity among the operations in flight, in the order of their arrival.
  *
  * <p><b>Threads.</b> Thread-safe and lock-free, so a virtual thread is never pinned.
  */
-final class RoomQueue {
+final class AdmissionQueue {
 
     /*
-     * Room is taken on behalf of the first waiter before it is woken, so nobody can snatch it. No wake-up is lost: a
-     * waiter joins and then serves the queue, and an operation leaves and then looks for waiters.
+     * Capacity is taken on behalf of the first waiter before it is woken, so nobody can snatch it. No wake-up is lost:
+     * a waiter joins and then serves the queue, and an operation leaves and then looks for waiters.
      */
 
     private final LongPredicate take;
@@ -27,10 +27,10 @@ final class RoomQueue {
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicInteger serveRequests = new AtomicInteger();
 
-    /** {@code isSettled} is set by whoever is first: the thread that gives it room, or its own as it gives up. */
+    /** {@code isSettled} is set by whoever is first: the thread that gives it capacity, or its own as it gives up. */
     private record Waiter(Thread thread, long bytes, AtomicBoolean isSettled) {}
 
-    RoomQueue(final LongPredicate take, final LongConsumer giveBack) {
+    AdmissionQueue(final LongPredicate take, final LongConsumer giveBack) {
         this.take = take;
         this.giveBack = giveBack;
     }
@@ -39,7 +39,7 @@ final class RoomQueue {
         return count.get() == 0;
     }
 
-    /** Returns true with room for one operation; false at the deadline, or after an interrupt, which stays set. */
+    /** Returns true with capacity for one operation; false at the deadline, or after an interrupt, which stays set. */
     boolean await(final long bytes, final long deadlineNs, final Env env) {
         final Waiter waiter = new Waiter(Thread.currentThread(), bytes, new AtomicBoolean());
         waiters.add(waiter);
@@ -58,7 +58,7 @@ final class RoomQueue {
         return true;
     }
 
-    /** Hands out the room that there is. If another thread is doing that, it does so once more instead. */
+    /** Hands out the free capacity. If another thread is already doing that, makes that thread repeat it instead. */
     void serve() {
         if (serveRequests.getAndIncrement() != 0) {
             return;

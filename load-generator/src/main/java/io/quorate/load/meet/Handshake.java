@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 /**
- * What a generator says when it comes.
+ * The first message that a generator sends to shard 1.
  *
  * @param token shared by all generators of one load; may be empty
  * @param shard number of the generator, from 1
  * @param shards how many there are
  */
-record Greeting(String token, String version, int shard, int shards) {
+record Handshake(String token, String version, int shard, int shards) {
     private static final int MAGIC = 0x514D4554;
 
     void write(final DataOutputStream out) throws IOException {
@@ -25,15 +25,15 @@ record Greeting(String token, String version, int shard, int shards) {
         out.flush();
     }
 
-    static Greeting read(final DataInputStream in) throws IOException {
+    static Handshake read(final DataInputStream in) throws IOException {
         if (in.readInt() != MAGIC) {
             throw new IOException("it is no load generator");
         }
-        return new Greeting(in.readUTF(), in.readUTF(), in.readInt(), in.readInt());
+        return new Handshake(in.readUTF(), in.readUTF(), in.readInt(), in.readInt());
     }
 
     /** Why the host does not let a guest in; empty if it does. */
-    String objection(final Greeting guest) {
+    String objection(final Handshake guest) {
         if (!MessageDigest.isEqual(
                 token.getBytes(StandardCharsets.UTF_8), guest.token.getBytes(StandardCharsets.UTF_8))) {
             return "it has another " + Meeting.TOKEN;

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. Methods that change something wait for the disk.
  */
-public final class Lineage {
+public final class ClusterIdentity {
 
     private final StorageEngine engine;
     private final StoreRoster roster;
     private final StoreHistory history;
     private final boolean isBackup;
 
-    public Lineage(final StorageEngine engine, final StoreRoster roster, final StoreHistory history) {
+    public ClusterIdentity(final StorageEngine engine, final StoreRoster roster, final StoreHistory history) {
         this.engine = engine;
         this.roster = roster;
         this.history = history;
@@ -37,7 +37,7 @@ public final class Lineage {
     }
 
     /**
-     * Whether the store may help to found a cluster. A backup may not, because it proves that a cluster has existed.
+     * Whether the store may help to bootstrap a cluster. A backup may not, because it proves that a cluster has existed.
      */
     public boolean isNew() {
         return roster.phase() == Phase.NEW && isBlank() && !isBackup;
@@ -60,7 +60,7 @@ public final class Lineage {
             return true;
         }
         if (areTheirsSettled && !history.isSettled() && (hasVoted || knowsAnyOf(stores))) {
-            // Stores first: a peer that learns the ID from this store must get the founders with it.
+            // Stores first: a peer that learns the ID from this store must get the initial members with it.
             roster.learn(stores);
             history.adopt(theirs);
         }
@@ -80,7 +80,8 @@ public final class Lineage {
         if (roster.phase() == Phase.VOTED || !roster.others().isEmpty()) {
             return !hasVoted;
         }
-        // This is a backup, which knows no stores. Having no ID, it cannot be from a cluster that was founded with one.
+        // This is a backup, which knows no stores. Having no ID, it cannot be from a cluster that was bootstrapped with
+        // one.
         return theirs == null || theirs.origin() != Origin.FOUNDED;
     }
 
@@ -95,7 +96,7 @@ public final class Lineage {
 
     /** Makes a blank store part of the given cluster. */
     public void choose(final ClusterHistory settled, final List<StoreRecord> stores) {
-        roster.forgetOthers();
+        roster.dropOthers();
         roster.learn(stores);
         history.adopt(settled);
     }

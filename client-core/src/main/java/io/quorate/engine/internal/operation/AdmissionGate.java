@@ -1,8 +1,8 @@
 package io.quorate.engine.internal.operation;
 
 import io.quorate.engine.internal.slot.InFlight;
-import io.quorate.engine.internal.slot.Patient;
-import io.quorate.engine.internal.slot.Patient.Turn;
+import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.engine.internal.slot.WaitingCaller.AdmissionState;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.OperationCancelledException;
@@ -15,11 +15,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets operations into the client once it is connected and has room. Blocking callers wait here; see {@link Patient}.
+ * Lets operations into the client once it is connected and has capacity. Blocking callers wait here; see
+ * {@link WaitingCaller}.
  *
  * <p><b>Threads.</b> Thread-safe. Only {@link #await} and {@link #retry} block.
  */
-public final class Entrance {
+public final class AdmissionGate {
 
     private final Env env;
     private final InFlight inFlight;
@@ -27,8 +28,8 @@ public final class Entrance {
     private final CountDownLatch started = new CountDownLatch(1);
     private volatile boolean isOpen;
 
-    /** It is closed at first only if callers have the client before its start has ended. */
-    public Entrance(
+    /** The gate starts closed only if callers get the client before it has connected. */
+    public AdmissionGate(
             final Env env,
             final InFlight inFlight,
             final boolean isOpen,
@@ -39,7 +40,7 @@ public final class Entrance {
         this.startProblem = startProblem;
     }
 
-    /** The start has ended, if only because the client was closed. */
+    /** Opens the gate once the start has ended, even if it ended because the client was closed. */
     public void open() {
         isOpen = true;
         started.countDown();
@@ -51,12 +52,14 @@ public final class Entrance {
 
     /** Counts an operation as in flight, if it may begin. */
     public boolean enter(final long bytes, final @Nullable Object attachment) {
-        return attachment instanceof Patient patient ? inFlight.enter(bytes, patient.turn()) : inFlight.enter(bytes);
+        return attachment instanceof WaitingCaller caller
+                ? inFlight.enter(bytes, caller.admissionState())
+                : inFlight.enter(bytes);
     }
 
-    /** The error of an operation that could not {@link #enter}, or found the entrance closed. */
+    /** The error of an operation that could not {@link #enter}, or found the gate closed. */
     public QuorateException refusal(final @Nullable Object attachment, final boolean wasOpen) {
-        final boolean hasWaited = attachment instanceof Patient;
+        final boolean hasWaited = attachment instanceof WaitingCaller;
         if (hasWaited && Thread.currentThread().isInterrupted()) {
             return new OperationCancelledException(
                     "the operation was not started: thread "
@@ -72,22 +75,25 @@ public final class Entrance {
         return Admission.overloaded(inFlight.describe() + (hasWaited ? ", until the call's deadline" : ""));
     }
 
-    /** Starts an operation that was turned away, after a wait. {@code begin} takes the time that is left. */
-    public <T> T retry(final Patient patient, final long bytes, final long timeoutNs, final LongFunction<T> begin) {
+    /** Starts an operation that was deferred, after a wait. {@code begin} takes the time that is left. */
+    public <T> T retry(
+            final WaitingCaller caller, final long bytes, final long timeoutNs, final LongFunction<T> begin) {
         final long deadlineNs = env.nowNs() + timeoutNs;
-        final Turn turn = await(bytes, deadlineNs);
+        final AdmissionState admissionState = await(bytes, deadlineNs);
         try {
             final long leftNs = deadlineNs - env.nowNs();
-            patient.turn(leftNs > 0 ? turn : Turn.GAVE_UP);
+            caller.admissionState(leftNs > 0 ? admissionState : AdmissionState.GAVE_UP);
             return begin.apply(Math.max(1, leftNs));
         } finally {
-            release(turn, bytes);
+            release(admissionState, bytes);
         }
     }
 
-    /** Waits for the start and for room. The caller begins its operation, and then calls {@link #release}. */
-    public Turn await(final long bytes, final long deadlineNs) {
-        return awaitOpen(deadlineNs) && inFlight.awaitRoom(bytes, deadlineNs, env) ? Turn.HOLDS_ROOM : Turn.GAVE_UP;
+    /** Waits for the start and for capacity. The caller begins its operation, and then calls {@link #release}. */
+    public AdmissionState await(final long bytes, final long deadlineNs) {
+        return awaitOpen(deadlineNs) && inFlight.awaitCapacity(bytes, deadlineNs, env)
+                ? AdmissionState.HOLDS_CAPACITY
+                : AdmissionState.GAVE_UP;
     }
 
     /** Blocks until the client is connected. Returns false at the deadline, and on an interrupt, which it keeps. */
@@ -100,8 +106,8 @@ public final class Entrance {
         }
     }
 
-    public void release(final Turn turn, final long bytes) {
-        if (turn == Turn.HOLDS_ROOM) {
+    public void release(final AdmissionState admissionState, final long bytes) {
+        if (admissionState == AdmissionState.HOLDS_CAPACITY) {
             inFlight.leave(bytes);
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> One step after the other, on any event loop; never blocks.
  */
-final class Greeting {
+final class Handshake {
     private final RedisTransport transport;
     private final String address;
     private final RedisConnection connection;
@@ -29,7 +29,7 @@ final class Greeting {
      * @param serverWallMs its time
      * @param admitted receives the key prefix if the server has a vote
      */
-    Greeting(
+    Handshake(
             final RedisTransport transport,
             final String address,
             final RedisConnection connection,

@@ -1,0 +1,43 @@
+package io.quorate.engine.internal.slot;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attachment of an operation whose caller would rather wait than be refused. The engine never blocks: if it is
+ * full or not connected yet, it only marks the operation as deferred, and its caller waits and starts it again.
+ *
+ * <p><b>Threads.</b> Confined to the thread that starts the operation.
+ */
+public class WaitingCaller {
+
+    /** The state of a caller's wait for capacity. */
+    public enum AdmissionState {
+        /** It has not waited yet. */
+        FIRST,
+        /** The operation was not started, and its handler is not called. */
+        DEFERRED,
+        /** It has waited, and holds capacity for the operation. */
+        HOLDS_CAPACITY,
+        /** Its wait has timed out, or was interrupted. */
+        GAVE_UP
+    }
+
+    private AdmissionState admissionState = AdmissionState.FIRST;
+
+    public final AdmissionState admissionState() {
+        return admissionState;
+    }
+
+    public final void admissionState(final AdmissionState next) {
+        admissionState = next;
+    }
+
+    /** Defers an operation if its caller can still wait. Otherwise it has to be refused. */
+    public static boolean tryDefer(final @Nullable Object attachment) {
+        if (attachment instanceof WaitingCaller caller && caller.admissionState == AdmissionState.FIRST) {
+            caller.admissionState = AdmissionState.DEFERRED;
+            return true;
+        }
+        return false;
+    }
+}
