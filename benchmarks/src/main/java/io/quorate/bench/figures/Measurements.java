@@ -37,6 +37,7 @@ final class Measurements implements AutoCloseable {
             case HEADLINE -> new PeerComparison(program(), rounds).headline();
             case DELAY -> new PeerComparison(program(), rounds).delayed();
             case PEERS -> new PeerComparison(program(), rounds).withAll(root.resolve(CASSANDRA));
+            case YCSB -> new PeerComparison(program(), rounds).withYcsb(root.resolve("integrations/ycsb/target/quick"));
             case STEPS -> Steps.measure(rounds);
             case START ->
                 rounds.equals(Rounds.SMOKE)

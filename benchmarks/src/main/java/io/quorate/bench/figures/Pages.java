@@ -28,6 +28,7 @@ final class Pages {
             new Block(PERFORMANCE, Part.DURABLE, Tables::durable),
             new Block(PERFORMANCE, Part.REDIS, Tables::redis),
             new Block(PERFORMANCE, Part.ATOMIC, Tables::atomic),
+            new Block("docs/ycsb.md", Part.YCSB, Tables::ycsb),
             new Block(PERFORMANCE, Part.STEPS, Steps::table));
 
     private record Block(String page, Part part, Function<Row, String> figures) {}

@@ -12,6 +12,7 @@ import java.util.Locale;
 enum Part {
     HEADLINE(""),
     DELAY(""),
+    YCSB(""),
     START(""),
     TRANSPORTS("--sides quorate-stream,quorate-direct,minimal-tcp --ops get"),
     BLOCKING("--sides quorate-direct-blocking,quorate-direct --ops get --in-flight 1,16"),

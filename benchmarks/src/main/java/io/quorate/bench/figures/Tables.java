@@ -29,6 +29,7 @@ final class Tables {
             Map.entry("lettuce-durable", "synced Redis"),
             Map.entry("lettuce-fan-out", "Lettuce"),
             Map.entry("ycsb-a", "half puts (`ycsb-a`)"),
+            Map.entry("ycsb-b", "95% gets (`ycsb-b`)"),
             Map.entry("ycsb-c", "only gets (`ycsb-c`)"),
             Map.entry(AtomicComparison.OWN_KEYS, "replace the caller's own key"),
             Map.entry(AtomicComparison.NEW_KEYS, "claim a new key"),
@@ -43,6 +44,10 @@ final class Tables {
 
     static String delay(final Row results) {
         return against(results, "peers", "Quorate", DIRECT, REDIS_CLUSTER);
+    }
+
+    static String ycsb(final Row results) {
+        return against(results, "peers", "`quorate run`", DIRECT, "YCSB");
     }
 
     static String transports(final Row results) {

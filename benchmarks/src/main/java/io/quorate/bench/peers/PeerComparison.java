@@ -67,6 +67,24 @@ public final class PeerComparison {
         }
     }
 
+    /** {@return the throughput of {@code quorate run} and of YCSB's own client, whose jars are in a folder} */
+    public Results withYcsb(final Path jars) throws IOException, InterruptedException {
+        try (PeerServers servers = PeerServers.quorate(program)) {
+            final Cell<?> run = servers.clients().get(0).cell("ycsb-b", YcsbClient.THREADS, List.of());
+            rounds.warmUp(List.of(run), rounds.length());
+            try (YcsbClient client = new YcsbClient(jars, servers.seeds(), program.newPath("ycsb"))) {
+                final Cell<?> ycsb = new Cell<>(run.op(), "YCSB", run.inFlight(), client::measure);
+                // Together, since each makes the nodes compile code for it.
+                rounds.warmUp(List.of(ycsb, run), rounds.length());
+                rounds.measure(List.of(ycsb, run), round -> System.out.println("round " + round));
+                return new Results()
+                        .about("rounds", rounds.count())
+                        .about("seconds", rounds.seconds())
+                        .section("peers", List.of(run.row(), ycsb.row()), !run.hasFailed());
+            }
+        }
+    }
+
     private static Results printed(final PeerResults results) {
         System.out.println(results.tables());
         return results.toResults();

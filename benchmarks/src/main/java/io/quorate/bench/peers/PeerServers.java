@@ -41,6 +41,7 @@ final class PeerServers implements AutoCloseable {
     private final List<PeerClient> clients = new ArrayList<>();
     private final Map<String, Kill.Victim> victims = new HashMap<>();
     private final List<Peer> peers = new ArrayList<>();
+    private String seeds = "";
 
     private interface Starts {
         void startAll(PeerServers servers) throws IOException, InterruptedException;
@@ -49,6 +50,10 @@ final class PeerServers implements AutoCloseable {
     private PeerServers(final Program program) throws IOException {
         this.program = program;
         this.folder = Files.createDirectory(program.newPath("servers"));
+    }
+
+    static PeerServers quorate(final Program program) throws IOException, InterruptedException {
+        return start(program, started -> started.startQuorate(port -> port, DIRECT));
     }
 
     static PeerServers headline(final Program program) throws IOException, InterruptedException {
@@ -113,6 +118,11 @@ final class PeerServers implements AutoCloseable {
         return peers;
     }
 
+    /** The addresses of Quorate's nodes. */
+    String seeds() {
+        return seeds;
+    }
+
     List<PeerClient> clients() {
         return clients;
     }
@@ -135,8 +145,8 @@ final class PeerServers implements AutoCloseable {
             return reached;
         });
         closer.register(nodes::close);
-        final String seeds = String.join(",", names);
-        awaitHealthy(seeds);
+        seeds = String.join(",", names);
+        awaitHealthy();
         for (final String side : sides) {
             peers.add(new Peer(
                     side,
@@ -144,11 +154,11 @@ final class PeerServers implements AutoCloseable {
                     List.of("--target=" + seeds, "--transport=" + (side.equals(DIRECT) ? "direct" : "grpc")),
                     "memory of 2 of 3 nodes",
                     "the newest put, and nothing older than an earlier get"));
-            victims.put(side, new Kill.Victim(() -> (ServerProcess) nodes.member(0), node -> awaitHealthy(seeds)));
+            victims.put(side, new Kill.Victim(() -> (ServerProcess) nodes.member(0), node -> awaitHealthy()));
         }
     }
 
-    private void awaitHealthy(final String seeds) throws IOException, InterruptedException {
+    private void awaitHealthy() throws IOException, InterruptedException {
         program.require(List.of("ring", "--target=quorate://" + seeds, "--wait-healthy=2m"));
     }
 
