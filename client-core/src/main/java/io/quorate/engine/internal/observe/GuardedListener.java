@@ -192,7 +192,11 @@ public final class GuardedListener implements ReplyListener {
             final String node, final int failuresInRow, final @Nullable String cause, final boolean isWorthAWarning) {
         try {
             NODES.atLevel(isWorthAWarning ? Level.WARN : Level.DEBUG)
-                    .log("node {} has failed {} times in a row: {}", node, failuresInRow, cause);
+                    .log(
+                            "node {} has failed {} times in a row: {}",
+                            node,
+                            failuresInRow,
+                            cause == null ? "no cause is known" : cause);
             delegate.onSick(node, failuresInRow, cause);
         } catch (final Throwable fault) {
             note("onSick", fault);
