@@ -35,11 +35,14 @@ public class QuorateAutoConfiguration {
     QuorateConnectionDetails quorateConnectionDetails(
             final QuorateProperties properties, final ObjectProvider<TestCluster> testCluster) {
         final String url = StringUtils.hasText(properties.url()) ? properties.url() : null;
-        if (url == null && testCluster.getIfAvailable() == null) {
-            throw new IllegalArgumentException("quorate.url is not set: set it to the cluster's servers, as in"
-                    + " quorate://127.0.0.1:7001, or for tests to quorate+embedded://");
-        }
-        return () -> url == null ? Scheme.EMBEDDED.prefix() : url;
+        // Only the client asks, so a test that replaces it needs no URL.
+        return () -> {
+            if (url == null && testCluster.getIfAvailable() == null) {
+                throw new IllegalArgumentException("quorate.url is not set: set it to the cluster's servers, as in"
+                        + " quorate://127.0.0.1:7001, or for tests to quorate+embedded://");
+            }
+            return url == null ? Scheme.EMBEDDED.prefix() : url;
+        };
     }
 
     @Bean

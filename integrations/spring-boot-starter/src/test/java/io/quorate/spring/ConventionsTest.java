@@ -69,6 +69,16 @@ class ConventionsTest {
                 .run(context -> assertFalse(context.containsBean("quorateLockProvider")));
     }
 
+    /** As {@code @MockitoBean} and {@code @TestBean} do, after the conditions were evaluated. */
+    @Test
+    void shouldNeedNoUrlWhenATestReplacesTheClient() {
+        try (QuorateClient own = QuorateClient.connect(EMBEDDED)) {
+            runner.withInitializer(context ->
+                            context.addBeanFactoryPostProcessor(beans -> beans.registerSingleton("quorateClient", own)))
+                    .run(context -> assertSame(own, context.getBean(QuorateClient.class)));
+        }
+    }
+
     @Test
     void shouldReplaceOnlyTheUrlWhenThereAreConnectionDetails() {
         embedded.withBean(QuorateConnectionDetails.class, () -> () -> EMBEDDED + "?nodes=5")
