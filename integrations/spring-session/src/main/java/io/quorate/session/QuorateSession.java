@@ -53,7 +53,7 @@ final class QuorateSession implements Session {
         writing.lock();
         try {
             // Both are ways to end a session. A request that has merely outlasted the timeout must not end it.
-            if (timeout.isZero() || (accessed.isBefore(known.accessed()) && isExpired())) {
+            if (timeout.isZero() || (isBackdated() && isExpired())) {
                 keys.delete(id);
             } else {
                 write(accessed, timeout.equals(known.timeout()) ? null : timeout, changes());
@@ -170,9 +170,14 @@ final class QuorateSession implements Session {
 
     @Override
     public boolean isExpired() {
-        return timeout.isZero()
-                || Instant.now()
-                        .isAfter(accessed.plus(
-                                known.with(accessed, timeout, Map.of()).ttl()));
+        final StoredSession current = known.with(accessed, timeout, Map.of());
+        final Duration idle = isBackdated() ? current.finiteTimeout() : current.ttl();
+        return timeout.isZero() || Instant.now().isAfter(accessed.plus(idle));
+    }
+
+    /** A smaller step back may only mean that the last writer's clock is ahead of this one. */
+    private boolean isBackdated() {
+        return accessed.plus(known.with(accessed, timeout, Map.of()).renewalGap())
+                .isBefore(known.accessed());
     }
 }

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** The atomic keys of sessions. Only {@link #create} writes to an absent key, so nothing revives a session. */
 final class SessionKeys {
 
-    /** A request that began under an old ID can log out for so long. */
-    private static final Duration FORWARDING = Duration.ofMinutes(10);
-
     private static final int MAX_TRIES = 3;
 
     private final AtomicKeys keys;
@@ -45,9 +42,8 @@ final class SessionKeys {
 
     void change(final String id, final Duration ttl, final UnaryOperator<StoredSession> change) {
         Duration written = ttl;
-        Optional<StoredSession> now =
-                update(keyOf(id), keys.withTtl(ttl), change).filter(StoredSession::isAlive);
-        // Another request may have changed the timeout.
+        Optional<StoredSession> now = update(keyOf(id), keys.withTtl(ttl), change);
+        // Another request may have changed the timeout or the ID.
         for (int i = 0; i < MAX_TRIES && now.isPresent() && !now.get().ttl().equals(written); i++) {
             written = now.get().ttl();
             now = update(keyOf(id), keys.withTtl(written), same -> same);
@@ -60,7 +56,7 @@ final class SessionKeys {
         create(newId, known);
         final String newKey = keyOf(newId);
         final Optional<StoredSession> last = update(
-                        keyOf(oldId), keys.withTtl(FORWARDING), old -> old.withMovedTo(newKey))
+                        keyOf(oldId), keys.withTtl(StoredSession.FORWARDING), old -> old.withMovedTo(newKey))
                 .filter(old -> old.movedTo().equals(newKey))
                 .map(old -> old.withMovedTo(""));
         if (last.isEmpty()) {

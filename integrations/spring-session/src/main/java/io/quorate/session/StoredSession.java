@@ -27,6 +27,9 @@ record StoredSession(
     /** The value of a change that removes its attribute. */
     static final byte[] REMOVED = {};
 
+    /** A request that began under an old ID can log out for so long. */
+    static final Duration FORWARDING = Duration.ofMinutes(10);
+
     private static final int FORMAT = 1;
     private static final Duration LONGEST_RENEWAL_GAP = Duration.ofMinutes(1);
     private static final Duration FOREVER = Duration.ofDays(36_000);
@@ -42,10 +45,10 @@ record StoredSession(
 
     /** Covers the accesses that are not written, so that they cannot make a session end early. */
     Duration ttl() {
-        return finiteTimeout().plus(renewalGap()).plusMillis(1);
+        return isAlive() ? finiteTimeout().plus(renewalGap()).plusMillis(1) : FORWARDING;
     }
 
-    private Duration finiteTimeout() {
+    Duration finiteTimeout() {
         return timeout.isNegative() || timeout.compareTo(FOREVER) > 0 ? FOREVER : timeout;
     }
 

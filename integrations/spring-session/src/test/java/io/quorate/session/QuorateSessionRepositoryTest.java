@@ -168,9 +168,29 @@ class QuorateSessionRepositoryTest {
 
     @Test
     void shouldEndWhenItsLastAccessIsBackdated() {
-        first.setLastAccessedTime(Instant.EPOCH);
+        first.setLastAccessedTime(first.getCreationTime().minus(TIMEOUT).minusSeconds(1));
 
+        assertTrue(first.isExpired());
         assertNull(sessions.findById(save(first, "a", 1)));
+    }
+
+    @Test
+    void shouldStayAliveWhenALongRequestEndsOnAnInstanceWhoseClockIsBehind() {
+        final Instant began = Instant.now().minus(TIMEOUT.multipliedBy(2));
+        final StoredSession read = new StoredSession(began, began.plusSeconds(1), TIMEOUT, "", Map.of());
+        final Session stream = new QuorateSession(keys, new AttributeCodec(List.of(), null), id, read);
+        stream.setLastAccessedTime(began);
+
+        assertNotNull(sessions.findById(save(stream, "a", 1)));
+    }
+
+    @Test
+    void shouldFreeAnOldIdWhenALateSaveHasNoTimeout() {
+        first.changeSessionId();
+        second.setMaxInactiveInterval(Duration.ofSeconds(-1));
+        sessions.save(second);
+
+        assertTrue(expiry().isBefore(Instant.now().plus(TIMEOUT)));
     }
 
     @Test
