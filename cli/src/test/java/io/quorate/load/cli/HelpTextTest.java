@@ -32,7 +32,7 @@ class HelpTextTest {
     @Test
     void shouldKeepAnOptionAndItsValueOnOneLine() {
         final String help = help(Quorate.commandLine().getSubcommands().get("run"), 80);
-        assertTrue(help.contains("\n    --slo 'p99<10ms,errors<0.1%'\n"), help);
+        assertTrue(help.contains("\n    --rate 5k --slo 'p99<10ms,errors<0.1%'\n"), help);
         assertEquals(
                 lines("  quorate put", "    --binary --key-hex 00ff now"),
                 HelpText.broken("  quorate put --binary --key-hex 00ff now", 33));
