@@ -43,7 +43,7 @@ public final class CurrentRing {
         findOthers();
     }
 
-    /** Takes over the ring that the node serves. Returns whether that is a later one. */
+    /** Catches up with {@link NodeRing}. Returns false, and changes nothing, if this copy was not behind. */
     public boolean follow() {
         if (!isBehind()) {
             return false;
