@@ -100,7 +100,7 @@ final class SmallRequests {
         return count;
     }
 
-    /** Offers each call to {@code ends}, and keeps those that it declines, in their order. */
+    /** Removes the queued calls for which {@code ends} returns true. The others keep their order. */
     void removeIf(final IntPredicate ends) {
         int from = head;
         int to = head;
