@@ -111,7 +111,7 @@ public final class Channels {
         return closing;
     }
 
-    /** Shuts all channels down, and stops following the files with credentials. */
+    /** Shuts all channels down, and stops watching the credential files for changes. */
     public void close(final boolean mayWait, final long deadlineNs) {
         for (final ManagedChannel channel : channels.toArray(new ManagedChannel[0])) {
             channel.shutdownNow();
