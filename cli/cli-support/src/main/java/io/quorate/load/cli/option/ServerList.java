@@ -19,7 +19,10 @@ public final class ServerList {
         if (text.contains("://")) {
             throw new UsageError(
                     spec,
-                    option + "=" + Secrets.hide(text) + " is a URL, and this is for Quorate nodes: write host:port");
+                    option + "=" + Secrets.hide(text) + " is a URL, and this is for Quorate nodes: write host:port"
+                            + (option.equals("--target")
+                                    ? ", quorate://host:port, or quorate+redis://host:port for Redis replicas"
+                                    : ""));
         }
         if (!Secrets.hide(text).equals(text)) {
             throw usage(spec, option, text, "has a login, which does not belong there: write host:port");
