@@ -94,6 +94,10 @@ final class Tables {
                                 cluster -> Markdown.whole(
                                         ofKills(results, cluster, "lostWrites").sum())),
                         new Column<>(
+                                "operations failed",
+                                cluster -> Markdown.whole(
+                                        ofKills(results, cluster, "failed").sum())),
+                        new Column<>(
                                 "time without service",
                                 cluster -> Markdown.range(
                                         Spread.of(ofKills(results, cluster, "withoutServiceMs")

@@ -11,12 +11,15 @@ import java.util.List;
  * @param side the cluster
  * @param lostWrites acknowledged writes that were gone afterwards
  * @param failed operations that did not succeed
- * @param withoutServiceMs from the first failed operation to the last, or the slowest response if that is longer: some
- *     clients fail while a key has no server, and others wait
+ * @param withoutServiceMs from the first failed get to the last, or the slowest success if that is longer: some clients
+ *     fail while a key has no server, and others wait. Failed writes do not count: single ones may hang until their timeout
  */
 record Kill(String side, long lostWrites, long failed, double withoutServiceMs) {
 
     private static final double NS_PER_MS = 1e6;
+
+    /** A second before the load ends. */
+    private static final double RECOVERED_BY_NS = 10e9;
 
     /** Chooses a server of a cluster, and sees it back into service. */
     record Victim(Choice choice, Rejoin rejoin) {}
@@ -57,12 +60,13 @@ record Kill(String side, long lostWrites, long failed, double withoutServiceMs) 
                 || lost.has("unread")
                 || failover.rows("commands").get(0).has("problem")
                 || load.number("unfinished") + load.number("unsent") > 0
-                || failover.rows("outages").stream().anyMatch(outage -> !outage.flag("over"))) {
+                || failover.rows("outages").stream()
+                        .anyMatch(outage -> ofGets(outage, "fromNs") + ofGets(outage, "forNs") > RECOVERED_BY_NS)) {
             throw new IOException(
                     side + " was not killed, did not recover in time, or was not read back: " + failover.members());
         }
         final double outagesNs = failover.rows("outages").stream()
-                .mapToDouble(outage -> Math.max(lengthNs(outage, "writes"), lengthNs(outage, "reads")))
+                .mapToDouble(outage -> ofGets(outage, "forNs"))
                 .sum();
         final double slowestNs = run.rows("operations").stream()
                 .mapToDouble(type -> type.row("response").number("maxNs"))
@@ -75,9 +79,9 @@ record Kill(String side, long lostWrites, long failed, double withoutServiceMs) 
                 Math.max(outagesNs, slowestNs) / NS_PER_MS);
     }
 
-    private static double lengthNs(final Row outage, final String kind) {
-        return outage.has(kind) && outage.row(kind).has("forNs")
-                ? outage.row(kind).number("forNs")
+    private static double ofGets(final Row outage, final String name) {
+        return outage.has("reads") && outage.row("reads").has(name)
+                ? outage.row("reads").number(name)
                 : 0;
     }
 }

@@ -35,6 +35,9 @@ final class PeerServers implements AutoCloseable {
     private static final int COPIES = 3;
     private static final String CLUSTER = "peers";
 
+    /** A heap that needs no full collection. */
+    private static final List<String> HAZELCAST_OPTIONS = List.of("-Xms1g", "-Xmx1g");
+
     private final Program program;
     private final Path folder;
     private final Closer closer = Closer.create();
@@ -234,7 +237,8 @@ final class PeerServers implements AutoCloseable {
     }
 
     private void startHazelcast() throws IOException, InterruptedException {
-        final ServerGroup members = HazelcastServers.start(COPIES, program.plugin("hazelcast"), CLUSTER, folder);
+        final ServerGroup members =
+                HazelcastServers.start(COPIES, program.plugin("hazelcast"), CLUSTER, folder, HAZELCAST_OPTIONS);
         victims.put(
                 "hazelcast",
                 new Kill.Victim(

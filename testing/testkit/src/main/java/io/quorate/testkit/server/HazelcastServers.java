@@ -39,6 +39,24 @@ public final class HazelcastServers {
      */
     public static ServerGroup start(final int count, final Path jar, final String cluster, final Path folder)
             throws IOException, InterruptedException {
+        return start(count, jar, cluster, folder, List.of());
+    }
+
+    /**
+     * Starts a cluster whose members have further JVM options.
+     *
+     * @param count how many members
+     * @param jar Hazelcast
+     * @param cluster the cluster's name
+     * @param folder for their configuration and output
+     * @param jvmOptions such as a larger heap; they override the usual ones
+     * @return the cluster, to be closed by the caller
+     * @throws IOException if a member does not start
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public static ServerGroup start(
+            final int count, final Path jar, final String cluster, final Path folder, final List<String> jvmOptions)
+            throws IOException, InterruptedException {
         final List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             ports.add(ServerProcess.freePort());
@@ -63,8 +81,9 @@ public final class HazelcastServers {
                     "-Dhazelcast.partition.count=31",
                     "-Dhazelcast.initial.min.cluster.size=" + count,
                     "-cp",
-                    jar.toString(),
-                    "com.hazelcast.core.server.HazelcastMemberStarter");
+                    jar.toString());
+            command.addAll(jvmOptions);
+            command.add("com.hazelcast.core.server.HazelcastMemberStarter");
             final Path log = folder.resolve("hazelcast-" + port + ".log");
             starts.add(() -> {
                 final ServerProcess member = ServerProcess.start(port, command, log);
