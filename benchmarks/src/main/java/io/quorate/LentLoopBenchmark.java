@@ -40,9 +40,13 @@ public class LentLoopBenchmark extends ShortOperation {
     /** Connects. */
     @Setup
     public void start() {
-        client = connect(QuorateClient.builder(), loop);
+        client = connect(builder(), loop);
         // A client lives long, and G1 has other write barriers for old objects than for young ones.
         System.gc();
+    }
+
+    QuorateClientBuilder builder() {
+        return QuorateClient.builder();
     }
 
     static QuorateClient connect(final QuorateClientBuilder builder, final LoopTransport transport) {

@@ -1,6 +1,7 @@
 package io.quorate;
 
 import io.quorate.bench.FixedReply;
+import io.quorate.engine.internal.node.Correlation;
 import io.quorate.node.NodeConfig;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingStateCodec;
@@ -116,6 +117,7 @@ final class LoopTransport implements Transport, LentLoop {
 
     private final class FrameConnection extends InstantConnection {
         private final FixedReply ring;
+        private final FixedReply found = new FixedReply(ReplicaReply.VALUE, 1, 1, ByteBuffer.allocate(VALUE_BYTES));
         private final ByteBuffer frame;
         private final ReplyFrameReader reader = new ReplyFrameReader();
 
@@ -131,7 +133,7 @@ final class LoopTransport implements Transport, LentLoop {
                     node.name(), SERVERS.stream().map(NodeDescriptor::of).toList());
             ring = new FixedReply(ReplicaReply.VALUE, 0, 0, RingStateCodec.encode(config.ringState(0)));
             ring.setNode(store, store, 1);
-            final ReplicaReply found = new FixedReply(ReplicaReply.VALUE, 1, 1, ByteBuffer.allocate(VALUE_BYTES));
+            found.setNode(store, store, 1);
             int end = FrameFormat.REPLY_FRAME_HEADER_BYTES;
             frame = Packets.allocate(end + frameLength * (int) ReplyFrameWriter.entryLength(found));
             for (int i = 1; i <= frameLength; i++) {
@@ -144,6 +146,9 @@ final class LoopTransport implements Transport, LentLoop {
         public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
             if (request.kind() == ReplicaRequest.RING_STATE) {
                 listener.onReply(correlationId, ring);
+            } else if (Correlation.attempt(correlationId) != 0) {
+                // A hedge has no place in a frame of fixed length.
+                listener.onReply(correlationId, found);
             } else {
                 ids[count++] = correlationId;
             }

@@ -7,11 +7,15 @@ import org.junit.jupiter.api.Test;
 class LentLoopBenchmarkTest {
     @Test
     void shouldDecideEveryGetWhenItsFramesAreDelivered() {
-        final LentLoopBenchmark bench = new LentLoopBenchmark();
+        check(new LentLoopBenchmark());
+        check(new PlannedLoopBenchmark());
+    }
+
+    private static void check(final LentLoopBenchmark bench) {
         bench.start();
         try {
             assertEquals(LentLoopBenchmark.IN_FLIGHT, bench.throughInbox());
-            for (int i = 0; i < 3; i++) {
+            for (int i = 0; i < 200; i++) {
                 assertEquals(LentLoopBenchmark.IN_FLIGHT, bench.chained());
             }
         } finally {
