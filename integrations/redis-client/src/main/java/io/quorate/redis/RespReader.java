@@ -119,7 +119,8 @@ final class RespReader {
         final int first = at;
         final byte kind = bytes[at++];
         if (kind != '+' && kind != '-' && kind != ':' && kind != '$') {
-            throw new RespException("the server does not answer as a Redis server does: " + shown(first));
+            throw new RespException("the server does not answer as a Redis server does: " + shown(first)
+                    + " (check the port and the scheme)");
         }
         final int from = at;
         final int lineEnd = lineEnd();

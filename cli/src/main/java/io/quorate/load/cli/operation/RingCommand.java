@@ -121,7 +121,13 @@ public final class RingCommand implements Callable<Integer> {
                 commits(out, nodes);
             }
             out.flush();
-            return mustBeHealthy && !healthy ? ExitCode.FAILED : ExitCode.OK;
+            if (mustBeHealthy && !healthy) {
+                spec.commandLine()
+                        .getErr()
+                        .println("quorate: --wait-healthy timed out: not all members are up and have a vote");
+                return ExitCode.FAILED;
+            }
+            return ExitCode.OK;
         } catch (final ConnectionFailedException e) {
             if (isLast) {
                 throw e;

@@ -2,10 +2,12 @@ package io.quorate.load.cli.node;
 
 import io.quorate.load.cli.option.DataOptions;
 import io.quorate.load.cli.option.node.StoreText;
+import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.node.DiskEngines;
 import io.quorate.node.StoreLabel;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,6 +41,9 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (Files.exists(target)) {
+            throw new CommandFailure(ExitCode.USAGE, target + " exists: name a new folder for the backup");
+        }
         final StoreLabel label;
         try {
             final DiskEngines engines = DataOptions.engines();
