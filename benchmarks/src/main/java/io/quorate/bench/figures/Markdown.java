@@ -59,7 +59,10 @@ final class Markdown {
         if (!Double.isFinite(number)) {
             return "unknown";
         }
-        final double value = new BigDecimal(number).round(THREE_DIGITS).doubleValue();
+        // Smaller numbers are rounded by their format, and rounding twice would make 1.00 of 0.9946.
+        final double value = number < 100
+                ? number
+                : new BigDecimal(number).round(THREE_DIGITS).doubleValue();
         return String.format(Locale.ROOT, value < 10 ? "%.2f" : value < 100 ? "%.1f" : "%,.0f", value);
     }
 

@@ -19,7 +19,6 @@ final class Tables {
     private static final String DIRECT = "quorate-direct";
     private static final String REDIS_CLUSTER = "redis-cluster";
     private static final String THROUGHPUT = "throughput";
-    private static final double MS_PER_SECOND = 1e3;
 
     private static final Map<String, String> TITLES = Map.ofEntries(
             Map.entry(DIRECT, "Quorate"),
@@ -101,9 +100,8 @@ final class Tables {
                                 "time without service",
                                 cluster -> Markdown.range(
                                         Spread.of(ofKills(results, cluster, "withoutServiceMs")
-                                                .map(ms -> ms / MS_PER_SECOND)
                                                 .toArray()),
-                                        " s"))));
+                                        " ms"))));
     }
 
     private static DoubleStream ofKills(final Row results, final Row cluster, final String what) {

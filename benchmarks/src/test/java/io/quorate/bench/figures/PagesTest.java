@@ -56,6 +56,7 @@ class PagesTest {
     @Test
     void shouldShowTheRatioAsItIsWhenThePeerIsAhead() throws IOException {
         assertRow("| get | 16 | 4,000 | 0.50 × (0.25 to 0.50) |", 200, 16_000, 62_468);
+        assertRow("| get | 16 | 4,000 | 0.50 × (0.50 to 0.99) |", 200, 4_021.7, 62_468);
     }
 
     @Test
