@@ -29,6 +29,7 @@ final class Relays implements AutoCloseable {
     private final List<ServerSocket> listeners = new ArrayList<>();
 
     /** An empty one ends the stream. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Chunk(byte[] bytes, long dueNs) {}
 
     Relays(final Duration delay) {
