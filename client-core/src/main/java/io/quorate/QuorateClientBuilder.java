@@ -128,7 +128,8 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Sets the transport that connects to nodes.
+     * Sets the transport that connects to nodes. It replaces the transport of a URL, <b>whose TLS and login parameters then have no
+     * effect</b>: set them in this transport's options.
      *
      * @param newTransport used by this client only, which closes it unless {@link #closeTransport} says otherwise
      * @return this
