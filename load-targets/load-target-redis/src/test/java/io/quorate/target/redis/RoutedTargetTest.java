@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lettuce.core.cluster.SlotHash;
+import io.quorate.redis.TestProxy;
 import io.quorate.redis.TestRedis;
 import io.quorate.target.NodeListener;
 import io.quorate.target.NodeReporter;
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -239,7 +241,7 @@ class RoutedTargetTest {
             RedisCluster.await(replica, "INFO replication", info -> info.contains("master_link_status:up"));
             try (ServerProcess sentinel = TestSentinel.start(
                     temp, old, "sentinel down-after-milliseconds main 2000", "sentinel failover-timeout main 5000")) {
-                RedisCluster.await(sentinel, "INFO sentinel", info -> info.contains("slaves=1"));
+                TestSentinel.awaitReplica(sentinel);
                 final String[] sentinels = {
                     "127.0.0.1:" + ServerProcess.freePort(),
                     sentinel.addresses().get(0)
@@ -298,6 +300,16 @@ class RoutedTargetTest {
                         .assertOutcome(Outcome.ABSENT);
                 assertHeard("GET " + row.get(2));
             }
+        }
+    }
+
+    @Test
+    void shouldAskASentinelAgainWhenItsFirstHandshakeFailsWithoutACause() throws Exception {
+        final AtomicInteger handshakes = new AtomicInteger();
+        try (TestProxy sentinel = new TestProxy(command -> command.equals("HELLO") && handshakes.incrementAndGet() == 1
+                ? TestProxy.HANG_UP
+                : "-NOAUTH Authentication required.\r\n")) {
+            assertRefused("it refuses the login", SENTINEL, "main", Map.of(), sentinel.address());
         }
     }
 

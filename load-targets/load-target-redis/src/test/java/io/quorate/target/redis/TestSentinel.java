@@ -1,6 +1,9 @@
 package io.quorate.target.redis;
 
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.sentinel.api.sync.RedisSentinelCommands;
 import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,5 +26,16 @@ final class TestSentinel {
                 port,
                 List.of(System.getProperty("quorate.redis.server", "redis-server"), file.toString(), "--sentinel"),
                 folder.resolve("sentinel-" + port + ".log"));
+    }
+
+    /** A Sentinel counts a replica before it has connected to it, and flags it as disconnected until then. */
+    static void awaitReplica(final ServerProcess sentinel) {
+        try (RedisClient client =
+                RedisClient.create("redis://" + sentinel.addresses().get(0))) {
+            final RedisSentinelCommands<String, String> commands =
+                    client.connectSentinel().sync();
+            Poll.until("the Sentinel is connected to a replica", () -> commands.replicas(NAME).stream()
+                    .anyMatch(replica -> "slave".equals(replica.get("flags"))));
+        }
     }
 }
