@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class Shard {
     /**
      * A long batch is flushed after this many events, so that the nodes can work while the shard starts more
-     * operations. Starting half as many takes hardly longer than the extra writes.
+     * operations. Otherwise all operations of a closed loop travel together, and client and nodes wait for each other.
      */
-    private static final int EVENTS_PER_FLUSH = 128;
+    private static final int EVENTS_PER_FLUSH = 64;
 
     /** Decided operations share one tick every 17 ms, since a silent node keeps thousands of them waiting. */
     public static final long COARSE_TICK_MASK_NS = (1L << 24) - 1;
