@@ -153,6 +153,26 @@ public final class RequestFrameWriter {
     }
 
     /**
+     * {@return the length of an entry that this class has written}
+     *
+     * @param entries array with the entry
+     * @param at start of the entry
+     */
+    public static int lengthAt(final byte[] entries, final int at) {
+        return (int) FrameFormat.getLong(entries, at + FrameFormat.ENTRY_LENGTH);
+    }
+
+    /**
+     * {@return the call id of an entry that this class has written}
+     *
+     * @param entries array with the entry
+     * @param at start of the entry
+     */
+    public static long callIdAt(final byte[] entries, final int at) {
+        return FrameFormat.getLong(entries, at + FrameFormat.ENTRY_CALL_ID);
+    }
+
+    /**
      * Sets the timeout of an encoded request.
      *
      * @param to buffer with the entry

@@ -1,6 +1,6 @@
 package io.quorate.transport.direct.internal.calls;
 
-/** Calls that wait to be sent, oldest first, and the sum of their lengths. Not thread-safe; allocates nothing. */
+/** Large calls that wait to be sent, oldest first, and the sum of their lengths. Not thread-safe; allocates nothing. */
 final class CallQueue {
 
     private final CallTable table;
@@ -35,13 +35,6 @@ final class CallQueue {
         count--;
         bytes -= table.length(call);
         return call;
-    }
-
-    /** Removes the calls before this one. The caller has counted them and their lengths. */
-    void removeUpTo(final int call, final int removedCount, final int removedBytes) {
-        first = call;
-        count -= removedCount;
-        bytes -= removedBytes;
     }
 
     boolean isEmpty() {

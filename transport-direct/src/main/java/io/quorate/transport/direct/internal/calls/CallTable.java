@@ -34,6 +34,9 @@ final class CallTable {
     private static final int FINAL_DEADLINE_NS = 3;
     private static final int WORDS = 4;
 
+    /** A free call has no correlation id, so that word links the free list. */
+    private static final int NEXT_FREE = CORRELATION_ID;
+
     // The bits of its state.
     private static final long STAGE = 3;
     private static final long HAS_SILENCE_LIMIT = 4;
@@ -45,36 +48,53 @@ final class CallTable {
 
     private long[] words = {};
 
-    /** For each call the next one of its queue or of the free list, then the length of its entry or large frame. */
-    private int[] links = {};
-
-    // The engine's small requests touch neither of these.
+    // The engine's small requests touch none of these three.
     private long[] silencesNs = {};
+    /** For each large call the next one of its queue, then the length of its frame. */
+    private int[] links = {};
 
     /** The frame of a large request, or the failure of a refused one. */
     private @Nullable Object[] attachments = {};
 
+    private int capacity;
     private int openCount;
     private int firstFree = NONE;
 
-    /** Fills the call that {@link #open} would take. An exception before that leaves nothing open. */
-    int prepare(final long correlationId, final ReplicaRequest request, final long deadlineNs, final int length) {
+    /** The id that the next {@link #open} must get. An exception before that leaves nothing open. */
+    long nextId() {
         if (firstFree == NONE) {
             grow();
         }
-        final int call = firstFree;
-        final int at = call * WORDS;
+        return words[firstFree * WORDS + STATE] | firstFree;
+    }
+
+    /** Returns the call. If the request throws, nothing has changed. */
+    int open(
+            final long id,
+            final int stage,
+            final long correlationId,
+            final ReplicaRequest request,
+            final long deadlineNs) {
         final long silenceNs = request.silenceNs();
-        words[at + FINAL_DEADLINE_NS] = silenceNs == 0 ? deadlineNs : request.finalDeadlineNs();
-        words[at + DEADLINE_NS] = deadlineNs;
-        words[at + CORRELATION_ID] = correlationId;
-        words[at + STATE] = (words[at + STATE] & USES) | Byte.toUnsignedLong(request.kind()) << KIND_SHIFT;
+        final long finalDeadlineNs = silenceNs == 0 ? deadlineNs : request.finalDeadlineNs();
+        long state = (id & USES) | Byte.toUnsignedLong(request.kind()) << KIND_SHIFT | stage;
+        final int call = callOf(id);
         if (silenceNs != SoftDeadline.ANY_SILENCE_NS) {
-            words[at + STATE] |= HAS_SILENCE_LIMIT;
+            state |= HAS_SILENCE_LIMIT;
             silencesNs[call] = silenceNs;
         }
-        links[2 * call + 1] = length;
+        final int at = call * WORDS;
+        words[at + STATE] = state;
+        words[at + FINAL_DEADLINE_NS] = finalDeadlineNs;
+        words[at + DEADLINE_NS] = deadlineNs;
+        firstFree = (int) words[at + NEXT_FREE];
+        words[at + CORRELATION_ID] = correlationId;
+        openCount++;
         return call;
+    }
+
+    static int callOf(final long id) {
+        return (int) id;
     }
 
     /** If memory runs out, some arrays are only longer than they need be. */
@@ -86,15 +106,10 @@ final class CallTable {
         attachments = Arrays.copyOf(attachments, after);
         words = Arrays.copyOf(words, WORDS * after);
         for (int call = before; call < after; call++) {
-            link(call, call + 1 < after ? call + 1 : NONE);
+            words[call * WORDS + NEXT_FREE] = call + 1 < after ? call + 1 : NONE;
         }
+        capacity = after;
         firstFree = before;
-    }
-
-    void open(final int call, final int stage) {
-        firstFree = next(call);
-        words[call * WORDS + STATE] |= stage;
-        openCount++;
     }
 
     /** For a queued call. */
@@ -105,14 +120,14 @@ final class CallTable {
     /** Frees a call that is in no queue. */
     void free(final int call) {
         words[call * WORDS + STATE] = (words[call * WORDS + STATE] & USES) + ONE_USE;
-        link(call, firstFree);
+        words[call * WORDS + NEXT_FREE] = firstFree;
         firstFree = call;
         openCount--;
     }
 
     /** The call that waits for an answer with this untrusted id; {@link #NONE} if there is none. */
     int findSent(final long id) {
-        final int call = (int) id;
+        final int call = callOf(id);
         return call >= 0 && call < capacity() && (words[call * WORDS + STATE] & (USES | STAGE)) == ((id & USES) | SENT)
                 ? call
                 : NONE;
@@ -155,6 +170,10 @@ final class CallTable {
         return links[2 * call + 1];
     }
 
+    void length(final int call, final int length) {
+        links[2 * call + 1] = length;
+    }
+
     int next(final int call) {
         return links[2 * call];
     }
@@ -176,7 +195,7 @@ final class CallTable {
     }
 
     int capacity() {
-        return words.length / WORDS;
+        return capacity;
     }
 
     int openCount() {

@@ -84,44 +84,34 @@ public final class Calls {
     /** Queues a request. Returns a result of {@link ReplicaConnection#send}, or {@link #REFUSED}. */
     public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
         final long entryBytes = RequestFrameWriter.entryLength(request);
-        final boolean isSmall = entryBytes <= FrameFormat.MAX_ENTRY_BYTES;
-        final Failure refusal = isSmall ? null : refusalOf(request, entryBytes);
         if (!isAccepting) {
             return ReplicaConnection.NOT_CONNECTED;
         }
         if (table.openCount() >= limits.maxOpen()) {
             return ReplicaConnection.BACK_PRESSURED;
         }
-        final int length = (int) entryBytes + (isSmall ? 0 : FrameFormat.REQUEST_FRAME_HEADER_BYTES);
-        final int call = table.prepare(correlationId, request, deadlineNs, length);
-        if (refusal != null) {
-            table.attach(call, refusal);
-            table.open(call, CallTable.REFUSED);
-            return REFUSED;
+        if (entryBytes > FrameFormat.MAX_ENTRY_BYTES) {
+            return sendLarge(correlationId, request, deadlineNs, entryBytes);
         }
-        return (isSmall ? queueSmall(call, request, (int) entryBytes) : queueLarge(call, request, (int) entryBytes))
+        // Large requests do not count, so that they cannot keep small ones out.
+        return !isOverLimit(small.bytes(), entryBytes)
+                        && small.add(correlationId, request, deadlineNs, (int) entryBytes)
                 ? ReplicaConnection.ACCEPTED
                 : ReplicaConnection.BACK_PRESSURED;
     }
 
-    private boolean queueSmall(final int call, final ReplicaRequest request, final int entryBytes) {
-        // Large requests do not count, so that they cannot keep small ones out.
-        if (isOverLimit(small.queue().bytes(), entryBytes) || !small.encode(call, request, entryBytes)) {
-            return false;
+    private int sendLarge(
+            final long correlationId, final ReplicaRequest request, final long deadlineNs, final long entryBytes) {
+        final Failure refusal = refusalOf(request, entryBytes);
+        if (refusal != null) {
+            table.attach(table.open(table.nextId(), CallTable.REFUSED, correlationId, request, deadlineNs), refusal);
+            return REFUSED;
         }
-        table.open(call, CallTable.QUEUED);
-        small.add(call, entryBytes);
-        return true;
-    }
-
-    private boolean queueLarge(final int call, final ReplicaRequest request, final int entryBytes) {
-        if (isOverLimit(small.queue().bytes() + large.queue().bytes(), entryBytes)) {
-            return false;
+        if (isOverLimit(small.bytes() + large.queue().bytes(), entryBytes)) {
+            return ReplicaConnection.BACK_PRESSURED;
         }
-        large.encode(call, request);
-        table.open(call, CallTable.QUEUED);
-        large.queue().add(call, table.length(call));
-        return true;
+        large.add(correlationId, request, deadlineNs, (int) entryBytes);
+        return ReplicaConnection.ACCEPTED;
     }
 
     /**
@@ -133,12 +123,12 @@ public final class Calls {
         final long largeBytes =
                 entryBytes <= FrameFormat.MAX_ENTRY_BYTES ? 0 : large.queue().bytes() + otherLargeBytes;
         return table.openCount() + otherCount < limits.maxOpen()
-                && !isOverLimit(small.queue().bytes() + otherSmallBytes + largeBytes, entryBytes);
+                && !isOverLimit(small.bytes() + otherSmallBytes + largeBytes, entryBytes);
     }
 
     /** A single request is always within the limit, or it could never be sent. */
     private boolean isOverLimit(final long queuedBytes, final long moreBytes) {
-        return queuedBytes > 0 && queuedBytes + moreBytes > limits.maxQueuedBytes();
+        return queuedBytes + moreBytes > limits.maxQueuedBytes() && queuedBytes > 0;
     }
 
     private @Nullable Failure refusalOf(final ReplicaRequest request, final long entryBytes) {
@@ -164,12 +154,12 @@ public final class Calls {
 
     /** Whether so little is under way that a write would gain nothing by waiting for more. */
     public boolean isQuiet() {
-        return table.openCount() - small.queue().count() < MAX_OPEN_WHEN_QUIET;
+        return table.openCount() - small.count() < MAX_OPEN_WHEN_QUIET;
     }
 
     /** How many small requests wait. */
     public int queuedCount() {
-        return small.queue().count();
+        return small.count();
     }
 
     // ---- writes
@@ -193,7 +183,7 @@ public final class Calls {
             isLargeDue = false;
         } else {
             writeSmall(nowNs);
-            isLargeDue = large.canWrite() && !small.queue().isEmpty();
+            isLargeDue = large.canWrite() && !small.isEmpty();
             writeLarge(nowNs);
         }
         final ByteBuffer bytes = out.flip();
@@ -203,7 +193,7 @@ public final class Calls {
     }
 
     private void writeSmall(final long nowNs) {
-        while (!small.queue().isEmpty() && !out.isFull()) {
+        while (!small.isEmpty() && !out.isFull()) {
             final int count = small.writeFrame(out, limits.maxAtNode() - atNode, nowNs);
             if (count == 0) {
                 return;
@@ -246,7 +236,7 @@ public final class Calls {
     }
 
     public boolean hasOutput() {
-        return (atNode < limits.maxAtNode() && (!small.queue().isEmpty() || large.canWrite()))
+        return (atNode < limits.maxAtNode() && (!small.isEmpty() || large.canWrite()))
                 || owesPing
                 || owesPong
                 || owedCredit > 0

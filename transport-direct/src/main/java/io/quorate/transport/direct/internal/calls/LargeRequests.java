@@ -33,12 +33,17 @@ final class LargeRequests {
         this.queue = new CallQueue(table);
     }
 
-    /** Copies a request into a frame of its own. */
-    void encode(final int call, final ReplicaRequest request) {
-        final ByteBuffer frame = buffers.take(table.length(call));
+    /** Copies a request into a frame of its own, and queues it. */
+    void add(final long correlationId, final ReplicaRequest request, final long deadlineNs, final int entryBytes) {
+        final long id = table.nextId();
+        final int length = FrameFormat.REQUEST_FRAME_HEADER_BYTES + entryBytes;
+        final ByteBuffer frame = buffers.take(length);
         RequestFrameWriter.header(frame, 0, 1);
-        RequestFrameWriter.entry(request, table.id(call), frame, FrameFormat.REQUEST_FRAME_HEADER_BYTES);
+        RequestFrameWriter.entry(request, id, frame, FrameFormat.REQUEST_FRAME_HEADER_BYTES);
+        final int call = table.open(id, CallTable.QUEUED, correlationId, request, deadlineNs);
         table.attach(call, frame);
+        table.length(call, length);
+        queue.add(call, length);
     }
 
     boolean canWrite() {

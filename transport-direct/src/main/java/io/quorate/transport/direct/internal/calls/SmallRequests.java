@@ -9,6 +9,7 @@ import java.util.function.IntPredicate;
 
 /**
  * The waiting requests that share frames. Their entries lie one behind the other, so that one copy makes a frame.
+ * Each entry has its length and its call's id, so the entries are also the queue.
  *
  * <p><b>Threads.</b> Not thread-safe. <b>Allocation.</b> None once its buffer has grown.
  */
@@ -20,49 +21,45 @@ final class SmallRequests {
     private static final int MAX_ENTRIES_BYTES = FrameFormat.MAX_FRAME_BYTES - FrameFormat.REQUEST_FRAME_HEADER_BYTES;
 
     private final CallTable table;
-    private final CallQueue queue;
     private ByteBuffer entries = ByteBuffer.allocate(INITIAL_BYTES);
     private byte[] array = entries.array();
     private int head;
-    private int tail;
+    private int bytes;
+    private int count;
     /** The highest tail at a write since the last trim. */
     private int peak;
 
     SmallRequests(final CallTable table) {
         this.table = table;
-        this.queue = new CallQueue(table);
     }
 
-    /** Copies a request; false if there can be no space for it. {@link #add} must follow, or the copy is void. */
-    boolean encode(final int call, final ReplicaRequest request, final int length) {
-        if (length > array.length - tail && !makeSpace(length)) {
+    /** Copies and queues a request; false if there can be no space for it. */
+    boolean add(final long correlationId, final ReplicaRequest request, final long deadlineNs, final int length) {
+        if (length > array.length - tail() && !makeSpace(length)) {
             return false;
         }
+        final long id = table.nextId();
         if (request instanceof RequestFrameWriter.Encoded encoded) {
-            encoded.copyTo(table.id(call), array, tail);
+            encoded.copyTo(id, array, tail());
         } else {
-            RequestFrameWriter.entry(request, table.id(call), entries, tail);
+            RequestFrameWriter.entry(request, id, entries, tail());
         }
+        table.open(id, CallTable.QUEUED, correlationId, request, deadlineNs);
+        count++;
+        bytes += length;
         return true;
     }
 
-    void add(final int call, final int length) {
-        queue.add(call, length);
-        tail += length;
-    }
-
-    private boolean makeSpace(final int bytes) {
-        final int kept = tail - head;
-        if (kept + bytes > MAX_BYTES / 2) {
+    private boolean makeSpace(final int moreBytes) {
+        if (bytes + moreBytes > MAX_BYTES / 2) {
             return false;
         }
         // Half stays free, so that a long queue is not moved for each request.
-        final int wanted = 2 * (kept + bytes);
+        final int wanted = 2 * (bytes + moreBytes);
         final ByteBuffer target = wanted <= entries.capacity() ? entries : ByteBuffer.allocate(wanted);
-        System.arraycopy(entries.array(), head, target.array(), 0, kept);
+        System.arraycopy(entries.array(), head, target.array(), 0, bytes);
         use(target);
         head = 0;
-        tail = kept;
         return true;
     }
 
@@ -71,60 +68,60 @@ final class SmallRequests {
      * will end as not sent.
      */
     int writeFrame(final Outgoing out, final int maxCount, final long nowNs) {
-        peak = Math.max(peak, tail);
-        int count = 0;
+        peak = Math.max(peak, tail());
+        int taken = 0;
         int end = head;
-        final int most = Math.min(maxCount, queue.count());
-        int call = queue.first();
-        while (count < most) {
-            final int length = table.length(call);
+        final int most = Math.min(maxCount, count);
+        while (taken < most) {
+            final int call = callAt(end);
+            final int length = RequestFrameWriter.lengthAt(array, end);
             final long timeoutUs = table.timeoutUs(call, nowNs);
             if (timeoutUs <= 0 || end - head + length > MAX_ENTRIES_BYTES) {
                 break;
             }
             RequestFrameWriter.timeout(entries, end, timeoutUs);
             table.markSent(call);
-            call = table.next(call);
             end += length;
-            count++;
+            taken++;
         }
-        if (count > 0) {
-            queue.removeUpTo(call, count, end - head);
-            final ByteBuffer frame = out.begin(Packets.FRAME, FrameFormat.REQUEST_FRAME_HEADER_BYTES + end - head);
-            RequestFrameWriter.header(frame, frame.position(), count);
+        if (taken > 0) {
+            // They leave the queue first: if memory runs out below, they must not be both sent and queued.
+            final int start = head;
+            count -= taken;
+            bytes -= end - start;
+            head = isEmpty() ? 0 : end;
+            final ByteBuffer frame = out.begin(Packets.FRAME, FrameFormat.REQUEST_FRAME_HEADER_BYTES + end - start);
+            RequestFrameWriter.header(frame, frame.position(), taken);
             frame.position(frame.position() + FrameFormat.REQUEST_FRAME_HEADER_BYTES)
-                    .put(entries.array(), head, end - head);
-            head = queue.isEmpty() ? 0 : end;
-            tail = queue.isEmpty() ? 0 : tail;
+                    .put(array, start, end - start);
         }
-        return count;
+        return taken;
     }
 
     /** Removes the queued calls for which {@code ends} returns true. The others keep their order. */
     void removeIf(final IntPredicate ends) {
         int from = head;
         int to = head;
-        for (int left = queue.count(); left > 0; left--) {
-            final int call = queue.removeFirst();
-            final int length = table.length(call);
-            if (!ends.test(call)) {
+        for (int left = count; left > 0; left--) {
+            final int length = RequestFrameWriter.lengthAt(array, from);
+            if (ends.test(callAt(from))) {
+                count--;
+            } else {
                 if (to != from) {
-                    System.arraycopy(entries.array(), from, entries.array(), to, length);
+                    System.arraycopy(array, from, array, to, length);
                 }
-                queue.add(call, length);
                 to += length;
             }
             from += length;
         }
-        tail = to;
+        bytes = to - head;
     }
 
     /** Gives up the memory that only a past backlog has needed. */
     void trim() {
-        if (queue.isEmpty() && entries.capacity() > FrameFormat.MAX_FRAME_BYTES && peak < entries.capacity() / 16) {
+        if (isEmpty() && entries.capacity() > FrameFormat.MAX_FRAME_BYTES && peak < entries.capacity() / 16) {
             use(ByteBuffer.allocate(Math.max(INITIAL_BYTES, 2 * peak)));
             head = 0;
-            tail = 0;
         }
         peak = 0;
     }
@@ -134,7 +131,23 @@ final class SmallRequests {
         array = buffer.array();
     }
 
-    CallQueue queue() {
-        return queue;
+    private int tail() {
+        return head + bytes;
+    }
+
+    private int callAt(final int at) {
+        return CallTable.callOf(RequestFrameWriter.callIdAt(array, at));
+    }
+
+    boolean isEmpty() {
+        return count == 0;
+    }
+
+    int count() {
+        return count;
+    }
+
+    int bytes() {
+        return bytes;
     }
 }
