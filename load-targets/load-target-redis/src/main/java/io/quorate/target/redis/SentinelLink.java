@@ -20,6 +20,15 @@ final class SentinelLink {
     /** What a Sentinel says. Each failover raises the epoch. */
     record View(long epoch, Shard shard) {}
 
+    private static final int MAX_ATTEMPTS = 3;
+
+    /**
+     * What Lettuce says when it has no cause for a closed connection. If a handshake fails before the dialing thread listens for it, the
+     * first one hides the NOAUTH after which {@link #dial()} logs in.
+     */
+    private static final List<String> WITHOUT_CAUSE =
+            List.of("RedisHandshakeHandler not registered", "Connection closed prematurely", "Currently not connected");
+
     private final RedisClient client;
     private final RedisServer login;
     private final RedisServer like;
@@ -37,6 +46,10 @@ final class SentinelLink {
 
     /** Fails with a message that names the Sentinel and the fix. */
     View read() {
+        return read(MAX_ATTEMPTS);
+    }
+
+    private View read(final int attemptsLeft) {
         try {
             if (connection == null) {
                 connection = dial();
@@ -51,8 +64,11 @@ final class SentinelLink {
                 connection.close();
                 connection = null;
             }
-            throw new RedisException(
-                    "cannot use the Sentinel " + login.address() + ": " + explained(LettuceCall.text(e)));
+            final String cause = LettuceCall.text(e);
+            if (attemptsLeft > 1 && WITHOUT_CAUSE.stream().anyMatch(cause::startsWith)) {
+                return read(attemptsLeft - 1);
+            }
+            throw new RedisException("cannot use the Sentinel " + login.address() + ": " + explained(cause));
         }
     }
 

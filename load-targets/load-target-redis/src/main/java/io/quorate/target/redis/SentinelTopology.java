@@ -31,12 +31,6 @@ final class SentinelTopology implements Topology {
     /** Short, because after a planned failover the old primary keeps taking writes: no operation fails. */
     private static final Duration PERIOD = Duration.ofMillis(100);
 
-    /**
-     * How often {@link #connect} asks. If a handshake fails before the dialing thread listens for it, Lettuce loses the cause. That hides
-     * the NOAUTH after which a {@link SentinelLink} logs in.
-     */
-    private static final int CONNECT_ATTEMPTS = 3;
-
     /** It warns of a dead Sentinel at every dial. Held here, or its level would be lost. */
     private static final Logger LETTUCE_LOG = Logger.getLogger(RedisClient.class.getName());
 
@@ -67,14 +61,9 @@ final class SentinelTopology implements Topology {
 
     @Override
     public List<Shard> connect() throws TargetException, InterruptedException {
-        final long dialDeadlineNs = System.nanoTime() + connectTimeout.toNanos();
-        final long deadlineNs = dialDeadlineNs + QUERY_TIMEOUT.toNanos();
-        int attempts = 0;
-        do {
-            askAll();
-            attempts++;
-            follow(answers(QUERY_TIMEOUT));
-        } while (followed == null && attempts < CONNECT_ATTEMPTS && dialDeadlineNs - System.nanoTime() > 0);
+        final long deadlineNs =
+                System.nanoTime() + connectTimeout.plus(QUERY_TIMEOUT).toNanos();
+        askAll();
         while (followed == null && !questions.isEmpty() && deadlineNs - System.nanoTime() > 0) {
             follow(answers(QUERY_TIMEOUT));
         }

@@ -310,6 +310,7 @@ class RoutedTargetTest {
                 ? TestProxy.HANG_UP
                 : "-NOAUTH Authentication required.\r\n")) {
             assertRefused("it refuses the login", SENTINEL, "main", Map.of(), sentinel.address());
+            assertEquals(3, handshakes.get(), "the broken one, one without a login and one with; a refusal is final");
         }
     }
 
