@@ -26,6 +26,7 @@ public final class Ownership {
 
     private @Nullable Thread owner;
     private volatile @Nullable Thread waiter;
+    private volatile boolean isStuck;
 
     public boolean isMine() {
         // A plain read is enough: only this thread stores or removes itself.
@@ -34,6 +35,16 @@ public final class Ownership {
 
     public boolean isTaken() {
         return OWNER.getVolatile(this) != null;
+    }
+
+    /** Whether the owner has stopped making progress, so that other threads should avoid this state. */
+    public boolean isStuck() {
+        return isStuck;
+    }
+
+    /** The watchdog sets the mark, and the owner clears it when it returns. */
+    public void markStuck(final boolean isNowStuck) {
+        isStuck = isNowStuck;
     }
 
     /** Never waits, and never passes the thread that waits in {@link #take}. */
