@@ -104,7 +104,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
             final ResultReader<T> reader) {
         final BlockingCall<T> call = new BlockingCall<>(reader, calls.env());
         if (timeoutNs <= 0) {
-            call.admissionState(WaitingCaller.AdmissionState.GAVE_UP);
+            call.admissionState(WaitingCaller.AdmissionState.TOO_LATE);
         }
         long token = calls.begin(kind, key, value, wantPrevious, timeoutNs, BlockingCall.HANDLER, call);
         if (call.admissionState() == WaitingCaller.AdmissionState.DEFERRED) {

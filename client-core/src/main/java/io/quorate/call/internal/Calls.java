@@ -3,7 +3,7 @@ package io.quorate.call.internal;
 import io.quorate.engine.Replication;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.Engine;
-import io.quorate.engine.internal.operation.AdmissionGate;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;

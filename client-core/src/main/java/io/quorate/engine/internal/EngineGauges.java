@@ -1,7 +1,7 @@
 package io.quorate.engine.internal;
 
 import io.quorate.engine.internal.operation.RepairQueue;
-import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.metrics.Gauges;
 import java.util.function.IntSupplier;
 
@@ -12,7 +12,7 @@ import java.util.function.IntSupplier;
  * @param decided decided operations whose last send has not ended
  * @param repairs read repairs
  */
-record EngineGauges(InFlight operations, IntSupplier decided, RepairQueue repairs) implements Gauges {
+record EngineGauges(AdmissionGate operations, IntSupplier decided, RepairQueue repairs) implements Gauges {
 
     @Override
     public int inFlight() {

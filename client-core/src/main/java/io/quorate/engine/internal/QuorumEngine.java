@@ -11,7 +11,6 @@ import io.quorate.engine.internal.node.Node;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
-import io.quorate.engine.internal.operation.AdmissionGate;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.OperationCodes;
 import io.quorate.engine.internal.operation.OperationSetup;
@@ -25,7 +24,7 @@ import io.quorate.engine.internal.operation.Stamps;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.engine.internal.ring.RingManager;
-import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
@@ -83,7 +82,7 @@ public final class QuorumEngine implements Engine {
     private final Transport transport;
     private final ClientMetrics metrics;
     private final Shards shards;
-    private final InFlight inFlight;
+
     private final SlotPool<OperationSlot> slots;
 
     private final ReadRepairer repairer;
@@ -138,22 +137,24 @@ public final class QuorumEngine implements Engine {
 
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
 
-        this.inFlight = new InFlight(limits.maxInFlight(), limits.maxInFlightBytes());
+        this.gate = new AdmissionGate(limits.maxInFlight(), limits.maxInFlightBytes(), env);
+        if (config.start().inBackground()) {
+            gate.closeUntilStarted(() -> rings().startProblem());
+        }
         this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
         this.slots = new SlotPool<>(limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS);
 
-        this.metrics = new ClientMetrics(new EngineGauges(inFlight, () -> shards().lingeringCount(), repairQueue));
+        this.metrics = new ClientMetrics(new EngineGauges(gate, () -> shards().lingeringCount(), repairQueue));
         this.listener = new GuardedListener(clientListener, metrics);
 
-        this.shards = new Shards(
-                LentLoop.of(transport), slots, inFlight, window, limits.maxLingering(), env, metrics, listener);
+        this.shards =
+                new Shards(LentLoop.of(transport), slots, gate, window, limits.maxLingering(), env, metrics, listener);
 
         // Operations.
         final long attemptTimeoutNs = config.timing().attemptTimeoutNs();
         final RetryBudget retryBudget = new RetryBudget(metrics, env.nowNs());
         final ReadPlanner reads = new ReadPlanner(config, env, metrics);
         final Admission admission = new Admission(config.policy(), replication);
-        this.gate = new AdmissionGate(env, inFlight, !config.start().inBackground(), () -> rings().startProblem());
         this.stamps = new Stamps(env);
         final OperationAccounting accounting =
                 new OperationAccounting(env, stamps, attemptTimeoutNs, metrics, listener, topology);
@@ -170,7 +171,6 @@ public final class QuorumEngine implements Engine {
                 running,
                 topology,
                 admission,
-                inFlight,
                 slots,
                 setup,
                 reads,
@@ -185,7 +185,6 @@ public final class QuorumEngine implements Engine {
                 env,
                 running,
                 gate,
-                inFlight,
                 start::noteTimeout,
                 phases,
                 stamps,
@@ -269,11 +268,13 @@ public final class QuorumEngine implements Engine {
             final long timeoutNs,
             final DecisionHandler handler,
             final Object attachment) {
-        return start.begin(
+        if (kind == OperationKind.GET) {
+            return start.get(OperationStart.Intent.NEW, key, keyOffset, keyLength, timeoutNs, handler, attachment);
+        }
+        return start.write(
                 kind.code(),
                 OperationStart.Intent.NEW,
-                0,
-                0,
+                Version.NONE,
                 key,
                 keyOffset,
                 keyLength,
@@ -295,7 +296,7 @@ public final class QuorumEngine implements Engine {
             final long timeoutNs,
             final DecisionHandler handler,
             final Object attachment) {
-        return begin(kind, OperationStart.Intent.RESUME, version, key, value, timeoutNs, handler, attachment);
+        return writeVersion(kind, OperationStart.Intent.RESUME, version, key, value, timeoutNs, handler, attachment);
     }
 
     @Override
@@ -305,7 +306,7 @@ public final class QuorumEngine implements Engine {
             final long timeoutNs,
             final DecisionHandler handler,
             final Object attachment) {
-        return begin(
+        return writeVersion(
                 OperationKind.DELETE,
                 OperationStart.Intent.PURGE,
                 version,
@@ -319,18 +320,10 @@ public final class QuorumEngine implements Engine {
     @Override
     public long getConfirmed(
             final byte[] key, final long timeoutNs, final DecisionHandler handler, final Object attachment) {
-        return begin(
-                OperationKind.GET,
-                OperationStart.Intent.CONFIRM,
-                Version.NONE,
-                key,
-                NO_BYTES,
-                timeoutNs,
-                handler,
-                attachment);
+        return start.get(OperationStart.Intent.CONFIRM, key, 0, key.length, timeoutNs, handler, attachment);
     }
 
-    private long begin(
+    private long writeVersion(
             final OperationKind kind,
             final OperationStart.Intent intent,
             final Version version,
@@ -339,11 +332,10 @@ public final class QuorumEngine implements Engine {
             final long timeoutNs,
             final DecisionHandler handler,
             final Object attachment) {
-        return start.begin(
+        return start.write(
                 kind.code(),
                 intent,
-                version.timestamp(),
-                version.writerId(),
+                version,
                 key,
                 0,
                 key.length,
@@ -448,7 +440,7 @@ public final class QuorumEngine implements Engine {
     private void awaitDecisions() {
         boolean wasInterrupted = false;
         for (int i = 0;
-                i < MAX_CLOSE_POLLS && (inFlight.operations() > 0 || !shards.hasClosed()) && !onTransportThread();
+                i < MAX_CLOSE_POLLS && (gate.operations() > 0 || !shards.hasClosed()) && !onTransportThread();
                 i++) {
             wasInterrupted |= Thread.interrupted();
             LockSupport.parkNanos(this, DRAIN_POLL_NS);
@@ -461,7 +453,7 @@ public final class QuorumEngine implements Engine {
     /** Waits for a limited time until no operation is in progress. An interrupt ends the wait and stays set. */
     private void awaitIdle(final long maxNs) {
         final long deadlineNs = env.nowNs() + maxNs;
-        while (inFlight.operations() + shards.lingeringCount() > 0
+        while (gate.operations() + shards.lingeringCount() > 0
                 && deadlineNs - env.nowNs() > 0
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(this, DRAIN_POLL_NS);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.observe.GuardedListener;
-import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
@@ -32,7 +32,7 @@ class LeftOverWorkTest {
     private final Shards shards = new Shards(
             List.of(),
             new SlotPool<>(1),
-            new InFlight(1, 1),
+            new AdmissionGate(1, 1, env),
             new SendWindow(() -> 1),
             1,
             env,

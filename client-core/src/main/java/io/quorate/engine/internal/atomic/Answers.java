@@ -2,7 +2,7 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.OperationAccounting;
-import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Verdict;
@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 final class Answers {
 
     private final Env env;
-    private final InFlight inFlight;
+    private final AdmissionGate gate;
     private final BallotSource ballots;
     private final OperationAccounting accounting;
     private final GuardedListener listener;
 
     Answers(
             final Env env,
-            final InFlight inFlight,
+            final AdmissionGate gate,
             final BallotSource ballots,
             final OperationAccounting accounting,
             final GuardedListener listener) {
         this.env = env;
-        this.inFlight = inFlight;
+        this.gate = gate;
         this.ballots = ballots;
         this.accounting = accounting;
         this.listener = listener;
@@ -59,7 +59,7 @@ final class Answers {
 
     private void end(final AtomicCall call, final @Nullable QuorateException error) {
         call.lane = null;
-        inFlight.leave(call.bytes);
+        gate.leave(call.bytes);
         if (call.trace != null) {
             call.trace.onEnd(error);
         }

@@ -2,11 +2,10 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.operation.Admission;
-import io.quorate.engine.internal.operation.AdmissionGate;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.engine.internal.operation.Stamps;
-import io.quorate.engine.internal.slot.InFlight;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
@@ -49,7 +48,6 @@ public final class AtomicEngine {
             final Env env,
             final AtomicBoolean running,
             final AdmissionGate gate,
-            final InFlight inFlight,
             final LongConsumer onTimeout,
             final PhaseStart phases,
             final Stamps stamps,
@@ -67,7 +65,7 @@ public final class AtomicEngine {
         this.listener = listener;
         this.stamps = stamps;
         final BallotSource ballots = new BallotSource(env, stamps);
-        final Answers answers = new Answers(env, inFlight, ballots, accounting, listener);
+        final Answers answers = new Answers(env, gate, ballots, accounting, listener);
         this.lanes = new Lanes(
                 env, phases, ballots, answers, shards, metrics, fault -> listener.onFault("an atomic key", fault));
     }

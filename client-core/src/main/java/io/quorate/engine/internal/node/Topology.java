@@ -44,9 +44,9 @@ public final class Topology {
     }
 
     /** Whether all replicas of a slot of the ring are healthy Quorate nodes, as a state machine assumes unless it is told. */
-    public boolean areUsual(final int ringSlot) {
+    public boolean areHealthy(final int ringSlot) {
         for (int i = ring.replicaCount(ringSlot) - 1; i >= 0; i--) {
-            if (!isUsual(nodes[ring.replica(ringSlot, i)])) {
+            if (!isHealthyQuorateNode(nodes[ring.replica(ringSlot, i)])) {
                 return false;
             }
         }
@@ -54,16 +54,16 @@ public final class Topology {
     }
 
     /** The same for all nodes. */
-    public boolean areAllUsual() {
+    public boolean areAllHealthy() {
         for (final Node node : nodes) {
-            if (!isUsual(node)) {
+            if (!isHealthyQuorateNode(node)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean isUsual(final Node node) {
+    private boolean isHealthyQuorateNode(final Node node) {
         return node.capabilities(quorate) == Capabilities.QUORATE_NODE && !node.isUnhealthy();
     }
 

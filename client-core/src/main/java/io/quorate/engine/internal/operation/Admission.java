@@ -133,9 +133,12 @@ public final class Admission {
                 : null;
     }
 
-    public static OverloadedException overloaded(final String what) {
+    static OverloadedException noSlot(final int slots) {
         return new OverloadedException(
-                "the client is full: " + what + "; slow down, or raise the limit", ErrorDetails.TRANSIENT);
+                "the client is full: all " + slots
+                        + " slots hold operations, or wait for a blocked thread to free them;"
+                        + " see ringHealth(), and slow down",
+                ErrorDetails.TRANSIENT);
     }
 
     private static UnsupportedException unsupported(final String what, final String operation) {

@@ -97,7 +97,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
      * Whether the operation was queued, or anything has failed. Only then are {@link #ticket}, {@link #failures} and
      * the error of {@link #view} in use.
      */
-    private boolean isTroubled;
+    private boolean needsFullReset;
 
     private QuorumMachine machine = GetMachine.INSTANCE;
     private long beginNs;
@@ -161,18 +161,21 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
 
     /** Sets the operation's replicas. */
     void replicas(final Topology current, final int ringSlot) {
-        replicas(current, ringSlot, current.areUsual(ringSlot), null);
+        replicas(current, ringSlot, current.areHealthy(ringSlot), null);
     }
 
     void replicas(
-            final Topology current, final int ringSlot, final boolean areUsual, final int @Nullable [] rostersByNode) {
+            final Topology current,
+            final int ringSlot,
+            final boolean areHealthy,
+            final int @Nullable [] rostersByNode) {
         final RingSnapshot ring = current.ring();
         replicas.place(current, ringSlot, rostersByNode);
         final int former = ring.formerReplicas(ringSlot);
         if (former != 0) {
             state.changing((1 << ring.replicaCount()) - 1, former);
         }
-        if (!areUsual) {
+        if (!areHealthy) {
             describeReplicas(current);
         }
     }
@@ -195,12 +198,12 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     void planRead(
             final Topology current,
             final int ringSlot,
-            final boolean areUsual,
+            final boolean areHealthy,
             final long newKeyHash,
             final long nowNs,
             final @Nullable Shard loop) {
         keyHash = newKeyHash;
-        if (reads.isWorthAPlan(keyHash) && (areUsual || ReadPlanner.areAllCapable(current, ringSlot))) {
+        if (reads.isWorthAPlan(keyHash) && (areHealthy || ReadPlanner.areAllCapable(current, ringSlot))) {
             reads.plan(state, keyHash, current, ringSlot, nowNs, loop == null ? null : loop.readCosts());
         }
     }
@@ -262,7 +265,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                 begin();
             } else {
                 isQueued = true;
-                isTroubled = true;
+                needsFullReset = true;
                 wakeAt(Math.min(setup.attemptTimeoutNs(), request.finalDeadlineNs() - beginNs) + beginNs);
                 ticket.enqueue(state.nowNs(), latestBeginNs);
             }
@@ -275,7 +278,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private boolean mayBegin(final long latestBeginNs) {
         // Repairs have their own rate, and a phase of an atomic key belongs to an operation that has begun.
         return operation > OperationCodes.DELETE
-                || (state.nowNs() - latestBeginNs <= 0 && (takePermit() || isBesideAnOutage()));
+                || (state.nowNs() - latestBeginNs <= 0 && (takePermit() || mayBypassWindow()));
     }
 
     private boolean takePermit() {
@@ -287,7 +290,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         if (hasPermit) {
             hasPermit = false;
             shard.reserves().returnPermit(state.nowNs());
-        } else if (isTroubled) {
+        } else if (needsFullReset) {
             ticket.leave(state.nowNs());
         }
     }
@@ -303,7 +306,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private void tickInQueue() {
         if (ticket.isTooLate(state.nowNs())) {
             ticket.leave(state.nowNs());
-        } else if (ticket.isAdmitted() || isBesideAnOutage()) {
+        } else if (ticket.isAdmitted() || mayBypassWindow()) {
             isQueued = false;
             begin();
             return;
@@ -318,7 +321,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
      * Whether this operation has a quorum of healthy replicas while others may not. It then bypasses the send window,
      * which those others fill.
      */
-    private boolean isBesideAnOutage() {
+    private boolean mayBypassWindow() {
         return Objects.requireNonNull(topology.get()).mayLackQuorum(setup.largestQuorum())
                 && replicas.count() - replicas.countUnhealthy() >= state.needed();
     }
@@ -671,7 +674,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
 
     private void takeFailure(final int send, final int fate, final int code, final @Nullable String detail) {
         final int replica = Sends.replicaOf(send);
-        isTroubled = true;
+        needsFullReset = true;
         final int end = QuorumMachine.fateOf(fate, code);
         if (!sends.isFormer(send)) {
             failures.note(replica, end == QuorumMachine.NOT_YET ? ReplicaListener.NOT_SENT : end, code, detail);
@@ -785,7 +788,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
 
         // Before it leaves the count of undecided operations, so that a drain never misses it in both counts.
         shard.onDecided(this);
-        isTroubled |= decision != Decision.OK;
+        needsFullReset |= decision != Decision.OK;
         final DecisionHandler answered = handler;
         if (answered != null && !OperationCodes.isPhase(operation)) {
             shard.reserves().leave(accountedBytes);
@@ -875,8 +878,8 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private void clearOperation() {
         final int keptBytes = index < USUAL_SLOTS ? KEPT_BYTES_USUALLY : KEPT_BYTES_AFTER_BURST;
         attachment = null;
-        if (isTroubled) {
-            isTroubled = false;
+        if (needsFullReset) {
+            needsFullReset = false;
             view.clear();
             failures.clear();
         }

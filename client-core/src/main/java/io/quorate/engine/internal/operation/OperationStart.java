@@ -9,8 +9,7 @@ import io.quorate.engine.internal.node.CurrentTopology;
 import io.quorate.engine.internal.node.Topology;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.engine.internal.read.ReadPlanner;
-import io.quorate.engine.internal.slot.InFlight;
-import io.quorate.engine.internal.slot.Reserves;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
@@ -19,7 +18,6 @@ import io.quorate.error.ClientClosedException;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
 import io.quorate.error.QuorateException;
-import io.quorate.quorum.internal.OperationState;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
@@ -46,6 +44,8 @@ public final class OperationStart {
         CONFIRM
     }
 
+    private static final byte[] NO_BYTES = {};
+
     private final CurrentReplication replication;
     private final AdmissionGate gate;
     private final Protocol protocol;
@@ -53,7 +53,7 @@ public final class OperationStart {
     private final AtomicBoolean running;
     private final CurrentTopology topology;
     private final Admission admission;
-    private final InFlight inFlight;
+
     private final SlotPool<OperationSlot> slots;
     private final OperationSetup setup;
     private final ReadPlanner reads;
@@ -74,7 +74,6 @@ public final class OperationStart {
             final AtomicBoolean running,
             final CurrentTopology topology,
             final Admission admission,
-            final InFlight inFlight,
             final SlotPool<OperationSlot> slots,
             final OperationSetup setup,
             final ReadPlanner reads,
@@ -89,7 +88,7 @@ public final class OperationStart {
         this.running = running;
         this.topology = topology;
         this.admission = admission;
-        this.inFlight = inFlight;
+
         this.slots = slots;
         this.setup = setup;
         this.reads = reads;
@@ -110,12 +109,67 @@ public final class OperationStart {
         }
     }
 
-    /** Starts or refuses an operation; see the engine's methods that call this. */
-    public long begin(
+    /** Starts or refuses a get; see {@link Engine#begin}. */
+    public long get(
+            final Intent intent,
+            final byte[] key,
+            final int keyOffset,
+            final int keyLength,
+            final long timeoutNs,
+            final DecisionHandler handler,
+            final Object attachment) {
+        final byte operation = OperationCodes.GET;
+        QuorateException error = admission.invalid(operation, false, key, keyOffset, keyLength, NO_BYTES, 0, 0);
+        if (error == null && !gate.isOpen()) {
+            return deferOrRefuse(false, operation, null, handler, attachment);
+        }
+        error = error == null ? notReady() : error;
+        if (error != null) {
+            return refuse(operation, error, null, handler, attachment);
+        }
+
+        final Topology current = Objects.requireNonNull(topology.get());
+        final long keyHash = current.ring().hash(key, keyOffset, keyLength);
+        final int ringSlot = current.ring().slotOf(keyHash);
+        final Shard loop = shards.ownLoop();
+        final boolean areHealthy = areHealthy(loop, current, ringSlot);
+        error = unfitReplicas(
+                operation, intent, current, ringSlot, areHealthy, key, keyOffset, keyLength, NO_BYTES, 0, 0);
+        if (error != null) {
+            return refuse(operation, error, null, handler, attachment);
+        }
+        final OperationSlot slot = admit(loop, operation, keyLength, null, handler, attachment);
+        if (slot == null) {
+            return Engine.NO_OPERATION;
+        }
+
+        try {
+            final long nowNs = nowNs(loop);
+            prepare(slot, operation, current.ring(), ringSlot, false, nowNs, timeoutNs);
+            if (intent == Intent.CONFIRM) {
+                slot.state().confirmAlways();
+            }
+            slot.request().key(key, keyOffset, keyLength);
+            slot.replicas(current, ringSlot, areHealthy, rosters(loop, current));
+            slot.planRead(current, ringSlot, areHealthy, keyHash, nowNs, loop);
+            slot.describe(operation, keyLength);
+            if (loop == null) {
+                accounting.begun(operation);
+            } else {
+                loop.traffic().beganGet();
+            }
+            return slot.start(protocol.get(), keyHash, nowNs);
+        } catch (final Throwable fault) {
+            giveUp(slot, keyLength);
+            throw fault;
+        }
+    }
+
+    /** Starts or refuses a put or delete; see {@link Engine#begin}. A {@link Intent#NEW} one ignores {@code given}. */
+    public long write(
             final byte operation,
             final Intent intent,
-            final long givenTimestamp,
-            final long givenWriterId,
+            final Version given,
             final byte[] key,
             final int keyOffset,
             final int keyLength,
@@ -126,177 +180,201 @@ public final class OperationStart {
             final long timeoutNs,
             final DecisionHandler handler,
             final Object attachment) {
-        final boolean resumed = intent == Intent.RESUME;
-        final boolean hasVersion = resumed || intent == Intent.PURGE;
+        final Version resumed = intent == Intent.RESUME ? given : null;
         QuorateException error = admission.invalid(
                 operation, intent == Intent.PURGE, key, keyOffset, keyLength, value, valueOffset, valueLength);
         if (error == null && !gate.isOpen()) {
-            return keepOut(false, operation, resumed, givenTimestamp, givenWriterId, handler, attachment);
+            return deferOrRefuse(false, operation, resumed, handler, attachment);
         }
-        final Topology current = topology.get();
-        error = error == null ? notReady(current) : error;
-        if (error != null || current == null) {
-            final QuorateException told = Objects.requireNonNull(error);
-            return refuse(operation, refusal(told, resumed, givenTimestamp, givenWriterId), handler, attachment);
+        error = error == null ? notReady() : error;
+        if (error != null) {
+            return refuse(operation, error, resumed, handler, attachment);
         }
-        final RingSnapshot ring = current.ring();
-        final long keyHash = ring.hash(key, keyOffset, keyLength);
-        final int ringSlot = ring.slotOf(keyHash);
-        error = admission.tooFewMembers(operation, ring, key, keyOffset, keyLength);
+
+        final Topology current = Objects.requireNonNull(topology.get());
+        final long keyHash = current.ring().hash(key, keyOffset, keyLength);
+        final int ringSlot = current.ring().slotOf(keyHash);
         final Shard loop = shards.ownLoop();
-        final boolean areUsual = (loop != null && loop.traffic().areAllUsual(current)) || current.areUsual(ringSlot);
-        if (error == null && !areUsual) {
+        final boolean areHealthy = areHealthy(loop, current, ringSlot);
+        error = unfitReplicas(
+                operation,
+                intent,
+                current,
+                ringSlot,
+                areHealthy,
+                key,
+                keyOffset,
+                keyLength,
+                value,
+                valueOffset,
+                valueLength);
+        if (error != null) {
+            return refuse(operation, error, resumed, handler, attachment);
+        }
+
+        // Before anything is acquired, because a clock out of range throws.
+        final boolean isNew = intent == Intent.NEW;
+        final boolean hasVersion = !isNew || !replication.isLinearizable();
+        final HybridLogicalClock clock = stamps.clock();
+        final long timestamp = isNew && hasVersion ? stamps.next(clock) : given.timestamp();
+        final long bytes = (long) keyLength + valueLength;
+        final OperationSlot slot = admit(loop, operation, bytes, resumed, handler, attachment);
+        if (slot == null) {
+            return Engine.NO_OPERATION;
+        }
+
+        try {
+            final long nowNs = nowNs(loop);
+            final boolean isPut = operation == OperationCodes.PUT;
+            prepare(slot, operation, current.ring(), ringSlot, hasVersion, nowNs, timeoutNs);
+            slot.request().key(key, keyOffset, keyLength);
+            slot.request().value(value, valueOffset, isPut ? valueLength : 0, !isPut);
+            slot.request().wantPrevious(wantPrevious);
+            if (intent == Intent.RESUME) {
+                slot.state().sentBefore();
+            } else if (intent == Intent.PURGE) {
+                slot.request().purge();
+                slot.state().needAll();
+            }
+            if (hasVersion) {
+                slot.state().write().version(timestamp, isNew ? clock.writerId() : given.writerId());
+            }
+            slot.replicas(current, ringSlot, areHealthy, rosters(loop, current));
+            if (isPut) {
+                reads.wrote(keyHash, valueLength);
+            }
+            slot.describe(operation, bytes);
+            accounting.begun(operation);
+            return slot.start(hasVersion ? protocol.put() : protocol.linearizablePut(), keyHash, nowNs);
+        } catch (final Throwable fault) {
+            giveUp(slot, bytes);
+            throw fault;
+        }
+    }
+
+    // ---- what a caller on an event loop takes from its frame, and any other looks up
+
+    private long nowNs(final @Nullable Shard loop) {
+        return loop == null ? env.nowNs() : loop.nowNs();
+    }
+
+    private static boolean areHealthy(final @Nullable Shard loop, final Topology current, final int ringSlot) {
+        return (loop != null && loop.traffic().areAllHealthy(current)) || current.areHealthy(ringSlot);
+    }
+
+    private static int @Nullable [] rosters(final @Nullable Shard loop, final Topology current) {
+        return loop == null ? null : loop.traffic().rosters(current);
+    }
+
+    // ---- the steps that gets and writes share
+
+    private @Nullable QuorateException notReady() {
+        if (!running.get()) {
+            return new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
+        }
+        return topology.get() == null
+                ? new NoNodesException("the client is not connected yet", ErrorDetails.TRANSIENT)
+                : null;
+    }
+
+    private @Nullable QuorateException unfitReplicas(
+            final byte operation,
+            final Intent intent,
+            final Topology current,
+            final int ringSlot,
+            final boolean areHealthy,
+            final byte[] key,
+            final int keyOffset,
+            final int keyLength,
+            final byte[] value,
+            final int valueOffset,
+            final int valueLength) {
+        QuorateException error = admission.tooFewMembers(operation, current.ring(), key, keyOffset, keyLength);
+        if (error == null && !areHealthy) {
             error = admission.incapable(
                     operation, current, ringSlot, key, keyOffset, keyLength, value, valueOffset, valueLength);
         }
         if (error == null && intent != Intent.NEW) {
             error = admission.withoutWriterIds(operation, current, ringSlot, key, keyOffset, keyLength);
         }
-        if (error != null) {
-            return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
-        }
-        final boolean isGet = operation == OperationCodes.GET;
-        // Before anything is acquired, because a clock out of range throws.
-        final boolean stampedLater = replication.isLinearizable() && !hasVersion;
-        final HybridLogicalClock clock = stamps.clock();
-        final long timestamp = hasVersion ? givenTimestamp : isGet || stampedLater ? 0 : stamps.next(clock);
-        final long bytes = (long) keyLength + valueLength;
-
-        final Reserves reserves = loop == null ? null : loop.reserves();
-        if (!enter(reserves, bytes, attachment)) {
-            return keepOut(true, operation, resumed, givenTimestamp, givenWriterId, handler, attachment);
-        }
-        final OperationSlot slot = acquireSlot(reserves, bytes);
-        if (slot == null) {
-            error = Admission.overloaded("every slot is in use");
-            return refuse(operation, refusal(error, resumed, givenTimestamp, givenWriterId), handler, attachment);
-        }
-        slot.answerTo(handler, attachment);
-        try {
-            final long nowNs = loop == null ? env.nowNs() : loop.nowNs();
-            final OperationState state = slot.state();
-            setup.prepare(
-                    state,
-                    slot.request(),
-                    ring.replicaCount(ringSlot),
-                    setup.required(operation, !stampedLater),
-                    setup.confirmCount(operation, ring),
-                    nowNs + timeoutNs);
-            if (intent == Intent.CONFIRM) {
-                state.confirmAlways();
-            } else if (resumed) {
-                state.sentBefore();
-            }
-            slot.request().key(key, keyOffset, keyLength);
-            setup.identify(slot.request(), ring.epoch());
-            if (!isGet) {
-                describeWrite(slot, operation, intent, value, valueOffset, valueLength);
-                slot.request().wantPrevious(wantPrevious);
-                if (!stampedLater) {
-                    state.write().version(timestamp, hasVersion ? givenWriterId : clock.writerId());
-                }
-            }
-            slot.replicas(
-                    current,
-                    ringSlot,
-                    areUsual,
-                    loop == null ? null : loop.traffic().rosters(current));
-            if (isGet) {
-                slot.planRead(current, ringSlot, areUsual, keyHash, nowNs, loop);
-            } else if (operation == OperationCodes.PUT) {
-                reads.wrote(keyHash, valueLength);
-            }
-            noteTimeout(timeoutNs);
-            slot.describe(operation, bytes);
-            if (isGet && loop != null) {
-                loop.traffic().beganGet();
-            } else {
-                accounting.begun(operation);
-            }
-            return slot.start(
-                    isGet ? protocol.get() : stampedLater ? protocol.linearizablePut() : protocol.put(),
-                    keyHash,
-                    nowNs);
-        } catch (final Throwable fault) {
-            // Most likely there is no memory for the value. Nothing was sent, so release everything.
-            slot.giveUp();
-            inFlight.leave(bytes);
-            throw fault;
-        }
+        return error;
     }
 
-    private static void describeWrite(
+    /** Counts an operation as in flight, and gives it a slot. Returns null if it was deferred or refused instead. */
+    private @Nullable OperationSlot admit(
+            final @Nullable Shard loop,
+            final byte operation,
+            final long bytes,
+            final @Nullable Version resumed,
+            final DecisionHandler handler,
+            final Object attachment) {
+        final boolean hasCredit = loop != null
+                && !(attachment instanceof WaitingCaller)
+                && loop.reserves().tryEnter(bytes);
+        if (!hasCredit && !gate.enter(bytes, attachment)) {
+            deferOrRefuse(true, operation, resumed, handler, attachment);
+            return null;
+        }
+        OperationSlot slot = null;
+        try {
+            slot = loop == null ? slots.acquire() : loop.reserves().acquire(slots);
+        } finally {
+            if (slot == null) {
+                gate.leave(bytes);
+            }
+        }
+        if (slot == null) {
+            refuse(operation, Admission.noSlot(slots.capacity()), resumed, handler, attachment);
+        } else {
+            slot.answerTo(handler, attachment);
+        }
+        return slot;
+    }
+
+    private void prepare(
             final OperationSlot slot,
             final byte operation,
-            final Intent intent,
-            final byte[] value,
-            final int valueOffset,
-            final int valueLength) {
-        slot.request()
-                .value(
-                        value,
-                        valueOffset,
-                        operation == OperationCodes.PUT ? valueLength : 0,
-                        operation == OperationCodes.DELETE);
-        if (intent == Intent.PURGE) {
-            slot.request().purge();
-            slot.state().needAll();
-        }
+            final RingSnapshot ring,
+            final int ringSlot,
+            final boolean hasVersion,
+            final long nowNs,
+            final long timeoutNs) {
+        setup.prepare(
+                slot.state(),
+                slot.request(),
+                ring.replicaCount(ringSlot),
+                setup.required(operation, hasVersion),
+                setup.confirmCount(operation, ring),
+                nowNs + timeoutNs);
+        setup.identify(slot.request(), ring.epoch());
+        noteTimeout(timeoutNs);
     }
 
-    private boolean enter(final @Nullable Reserves reserves, final long bytes, final Object attachment) {
-        return (reserves != null && !(attachment instanceof WaitingCaller) && reserves.tryEnter(bytes))
-                || gate.enter(bytes, attachment);
+    /** After a fault, most likely for lack of memory. Nothing was sent, so everything is released. */
+    private void giveUp(final OperationSlot slot, final long bytes) {
+        slot.giveUp();
+        gate.leave(bytes);
     }
 
-    private long keepOut(
+    private long deferOrRefuse(
             final boolean wasOpen,
             final byte operation,
-            final boolean resumed,
-            final long timestamp,
-            final long writerId,
+            final @Nullable Version resumed,
             final DecisionHandler handler,
             final Object attachment) {
         return WaitingCaller.tryDefer(attachment)
                 ? Engine.NO_OPERATION
-                : refuse(
-                        operation,
-                        refusal(gate.refusal(attachment, wasOpen), resumed, timestamp, writerId),
-                        handler,
-                        attachment);
+                : refuse(operation, gate.refusal(attachment, wasOpen), resumed, handler, attachment);
     }
 
-    private @Nullable QuorateException notReady(final @Nullable Topology current) {
-        if (!running.get()) {
-            return new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
-        }
-        return current == null ? new NoNodesException("the client is not connected yet", ErrorDetails.TRANSIENT) : null;
-    }
-
-    /** Acquires a slot for an operation that is already counted as in flight. Undoes the count if there is no slot. */
-    private @Nullable OperationSlot acquireSlot(final @Nullable Reserves reserves, final long bytes) {
-        OperationSlot slot = null;
-        try {
-            slot = reserves == null ? slots.acquire() : reserves.acquire(slots);
-            return slot;
-        } finally {
-            if (slot == null) {
-                inFlight.leave(bytes);
-            }
-        }
-    }
-
-    /** The error of a refused operation. A resumed write stays in doubt. */
-    private static QuorateException refusal(
-            final QuorateException error, final boolean resumed, final long timestamp, final long writerId) {
-        return resumed ? Failures.stillOpen(error, new Version(timestamp, writerId)) : error;
-    }
-
+    /** A write that is {@code resumed} stays in doubt. */
     private long refuse(
             final byte operation,
-            final QuorateException error,
+            final QuorateException cause,
+            final @Nullable Version resumed,
             final DecisionHandler handler,
             final Object attachment) {
+        final QuorateException error = resumed == null ? cause : Failures.stillOpen(cause, resumed);
         accounting.refused(operation, error);
         final RefusedView view = new RefusedView(error);
         shards.run(() -> {

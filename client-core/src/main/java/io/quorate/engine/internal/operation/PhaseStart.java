@@ -10,6 +10,7 @@ import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.SlotPool;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.NoNodesException;
+import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.PhaseMachine;
 import io.quorate.quorum.internal.atomic.Phase;
@@ -83,7 +84,7 @@ public final class PhaseStart {
         }
         final OperationSlot slot = slots.acquire();
         if (slot == null) {
-            return refuse(Admission.overloaded("every slot is in use"), listener);
+            return refuse(Admission.noSlot(slots.capacity()), listener);
         }
         final long nowNs = env.nowNs();
 
@@ -123,7 +124,11 @@ public final class PhaseStart {
             return ((DecisionView) view).phaseResult();
         } catch (final OutOfMemoryError e) {
             // The phase must still end with a result: its operations wait for that, and have no timer.
-            return new PhaseResult.Failed(Admission.overloaded("there is no memory for a reply"), true);
+            return new PhaseResult.Failed(
+                    new OverloadedException(
+                            "there is no memory for a reply: raise the heap, or start fewer operations",
+                            ErrorDetails.TRANSIENT),
+                    true);
         }
     }
 

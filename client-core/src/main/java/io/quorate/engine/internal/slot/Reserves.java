@@ -3,7 +3,7 @@ package io.quorate.engine.internal.slot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's way to what all shards share: slots, the limits in flight, and the send window. A loop keeps what its
+ * A shard's cache of shared resources: slots, capacity in flight, and permits of the send window. A loop keeps what its
  * operations give back for those that start next, so a chain of callbacks needs no atomic step per operation.
  *
  * <p><b>Threads.</b> The shard's owner. <b>Allocation.</b> None.
@@ -13,11 +13,11 @@ public final class Reserves {
     static final int MAX_KEPT_SLOTS = 512;
 
     private final SlotPool<?> slots;
-    private final InFlight inFlight;
+    private final AdmissionGate gate;
     private final SendWindow window;
 
     /** Null for a shard without an event loop: it has no frames, so it reserves no capacity. */
-    private final InFlight.@Nullable Credit credit;
+    private final AdmissionGate.@Nullable Credit credit;
 
     private final int[] freeSlots;
     private int freeCount;
@@ -28,12 +28,12 @@ public final class Reserves {
 
     private Reserves(
             final SlotPool<?> slots,
-            final InFlight inFlight,
+            final AdmissionGate gate,
             final SendWindow window,
-            final InFlight.@Nullable Credit credit,
+            final AdmissionGate.@Nullable Credit credit,
             final int lingeringPlaces) {
         this.slots = slots;
-        this.inFlight = inFlight;
+        this.gate = gate;
         this.window = window;
         this.credit = credit;
         this.freeSlots = new int[credit == null ? 0 : MAX_KEPT_SLOTS];
@@ -41,12 +41,12 @@ public final class Reserves {
     }
 
     static Reserves ofLoop(
-            final SlotPool<?> slots, final InFlight inFlight, final SendWindow window, final int lingeringPlaces) {
-        return new Reserves(slots, inFlight, window, inFlight.newCredit(), lingeringPlaces);
+            final SlotPool<?> slots, final AdmissionGate gate, final SendWindow window, final int lingeringPlaces) {
+        return new Reserves(slots, gate, window, gate.newCredit(), lingeringPlaces);
     }
 
-    static Reserves none(final SlotPool<?> slots, final InFlight inFlight, final SendWindow window) {
-        return new Reserves(slots, inFlight, window, null, 0);
+    static Reserves none(final SlotPool<?> slots, final AdmissionGate gate, final SendWindow window) {
+        return new Reserves(slots, gate, window, null, 0);
     }
 
     /** Counts an operation as in flight in the place of one that has just ended; false if there is none. */
@@ -56,7 +56,7 @@ public final class Reserves {
 
     public void leave(final long bytes) {
         if (credit == null || !credit.tryLeave(bytes)) {
-            inFlight.leave(bytes);
+            gate.leave(bytes);
         }
     }
 

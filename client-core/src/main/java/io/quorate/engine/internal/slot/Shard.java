@@ -37,7 +37,7 @@ public final class Shard {
      * From 100,000 starts a second on, an event loop rarely sleeps. It is then cheaper for the loop to schedule ticks
      * than for the timer thread.
      */
-    private static final long BUSY_START_GAP_NS = 10_000;
+    private static final long HIGH_RATE_GAP_NS = 10_000;
 
     private final int index;
     private final SlotPool<?> slots;
@@ -66,7 +66,7 @@ public final class Shard {
 
     private long sweptNs;
     private long startsSinceSweep;
-    private boolean isBusy;
+    private boolean hasHighRate;
     private int filling;
     private long nowNs;
     private boolean isClockStale = true;
@@ -169,7 +169,7 @@ public final class Shard {
      * frame.
      */
     public @Nullable FrameCosts readCosts() {
-        return isBusy ? readCosts : null;
+        return hasHighRate ? readCosts : null;
     }
 
     public Traffic traffic() {
@@ -369,7 +369,7 @@ public final class Shard {
         final boolean wasClosed = isClosed;
         expireClock();
         wantsTick = false;
-        isBusy = startsSinceSweep * BUSY_START_GAP_NS > nowNs() - sweptNs;
+        hasHighRate = startsSinceSweep * HIGH_RATE_GAP_NS > nowNs() - sweptNs;
         startsSinceSweep = 0;
         sweptNs = nowNs();
         final long nextCoarseNs = (nowNs() + 1) | COARSE_TICK_MASK_NS;
@@ -424,7 +424,7 @@ public final class Shard {
     }
 
     private void requestTick(final long atNs) {
-        final long delayNs = isBusy ? atNs - env.nowNs() : Long.MAX_VALUE;
+        final long delayNs = hasHighRate ? atNs - env.nowNs() : Long.MAX_VALUE;
         isTickOnLoop = delayNs <= COARSE_TICK_MASK_NS && loopTimer.test(delayNs);
         tickNs = atNs;
         wantsTick = true;

@@ -53,7 +53,7 @@ final class ShardAccess implements FrameListener.Replies {
 
     // Only for the owner.
     /** Whether an event is being delivered, or a burst collected, so that further events must wait in the queue. */
-    private boolean isBusy;
+    private boolean isDelivering;
 
     /** Whether the loop will call {@link #afterFrame}. */
     private boolean isInFrame;
@@ -99,7 +99,7 @@ final class ShardAccess implements FrameListener.Replies {
         if (!ownership.tryTake()) {
             return false;
         }
-        isBusy = true;
+        isDelivering = true;
         shard.expireClock();
         return true;
     }
@@ -136,7 +136,7 @@ final class ShardAccess implements FrameListener.Replies {
     }
 
     private void release() {
-        isBusy = false;
+        isDelivering = false;
         if (loop == null) {
             ownership.release();
         } else {
@@ -188,11 +188,11 @@ final class ShardAccess implements FrameListener.Replies {
     }
 
     private void workOnLoop() {
-        isBusy = true;
+        isDelivering = true;
         try {
             work(true);
         } finally {
-            isBusy = false;
+            isDelivering = false;
             if (hasWork()) {
                 callOwner();
             }
@@ -209,7 +209,7 @@ final class ShardAccess implements FrameListener.Replies {
      * Invalidates the cached time, and schedules the delivery of the queue. Does nothing during a frame or an event.
      */
     void beginFrame() {
-        if (!isInFrame && !isBusy && loop != null) {
+        if (!isInFrame && !isDelivering && loop != null) {
             loop.defer(afterFrame);
             isInFrame = true;
             shard.expireClock();
@@ -224,7 +224,7 @@ final class ShardAccess implements FrameListener.Replies {
         }
         shard.expireClock();
         frameNode = node;
-        return isBusy ? null : this;
+        return isDelivering ? null : this;
     }
 
     @Override
@@ -234,11 +234,11 @@ final class ShardAccess implements FrameListener.Replies {
         if (slot == null || node == null) {
             return false;
         }
-        isBusy = true;
+        isDelivering = true;
         try {
             return slot.onCheckedReply(correlationId, node, reply);
         } finally {
-            isBusy = false;
+            isDelivering = false;
         }
     }
 
@@ -247,14 +247,14 @@ final class ShardAccess implements FrameListener.Replies {
     Slot onReply(final Node node, final long correlationId, final ReplicaReply reply) {
         beginFrame();
         final Slot slot = shard.claimReply(node, correlationId);
-        if (slot == null || isBusy) {
+        if (slot == null || isDelivering) {
             return slot;
         }
-        isBusy = true;
+        isDelivering = true;
         try {
             slot.onReply(correlationId, reply);
         } finally {
-            isBusy = false;
+            isDelivering = false;
         }
         return null;
     }

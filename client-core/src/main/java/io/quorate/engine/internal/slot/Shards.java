@@ -36,7 +36,7 @@ public final class Shards implements ReplyReceiver {
      */
     public static final int SPARE_SLOTS = 2 * MAX_LOOPS * Reserves.MAX_KEPT_SLOTS;
 
-    /** Why a send has failed whose reply has arrived. */
+    /** The detail of a send that counts as failed because the client could not copy its reply. */
     public static final String NOT_TAKEN = "this client could not take its answer, for example for lack of memory";
 
     /** This share of the lingering operations is divided among the loops, so that healthy ones need no shared table. */
@@ -63,7 +63,7 @@ public final class Shards implements ReplyReceiver {
     public Shards(
             final List<? extends LentLoop> loops,
             final SlotPool<?> slots,
-            final InFlight inFlight,
+            final AdmissionGate gate,
             final SendWindow window,
             final int maxLingering,
             final Env env,
@@ -80,8 +80,8 @@ public final class Shards implements ReplyReceiver {
         this.lingering = new LingeringTable(maxLingering - loopCount * allowance);
         for (int i = 0; i < all.length; i++) {
             final Reserves reserves = i < loopCount
-                    ? Reserves.ofLoop(slots, inFlight, window, allowance)
-                    : Reserves.none(slots, inFlight, window);
+                    ? Reserves.ofLoop(slots, gate, window, allowance)
+                    : Reserves.none(slots, gate, window);
             final Shard shard = new Shard(i, reserves, slots, env, metrics, listener);
             all[i] = new ShardAccess(shard, i < loopCount ? loops.get(i) : null, this::wakeTimer);
         }
@@ -182,7 +182,10 @@ public final class Shards implements ReplyReceiver {
         return loopCount > 0;
     }
 
-    /** Holds this thread's operations back until {@link #endBurst}. False if they will leave together anyway, or cannot. */
+    /**
+     * Holds this thread's operations back until {@link #endBurst}, so that they share frames. Returns false if no
+     * {@code endBurst} must follow: inside a callback, whose operations are held back anyway, or if no shard is free.
+     */
     public boolean beginBurst() {
         final ShardAccess own = own();
         if (own != null) {

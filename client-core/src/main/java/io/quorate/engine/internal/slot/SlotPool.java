@@ -95,7 +95,7 @@ public final class SlotPool<S extends Slot> {
         return index < slots.length ? get(index) : null;
     }
 
-    int capacity() {
+    public int capacity() {
         return slots.length;
     }
 

@@ -22,7 +22,7 @@ public final class Traffic {
     private final int shard;
     private final ClientMetrics metrics;
     private final List<Node> unflushed = new ArrayList<>();
-    private @Nullable Topology usual;
+    private @Nullable Topology healthy;
     private int[] rosters = {};
 
     private int gets;
@@ -49,18 +49,18 @@ public final class Traffic {
         this.metrics = metrics;
     }
 
-    /** {@link Topology#areAllUsual}, once per frame. False for a ring so large that this would cost more than it saves. */
-    public boolean areAllUsual(final Topology topology) {
-        if (usual != topology && topology.ring().nodeCount() <= MAX_SCANNED_NODES && topology.areAllUsual()) {
+    /** {@link Topology#areAllHealthy}, once per frame. False for a ring so large that this would cost more than it saves. */
+    public boolean areAllHealthy(final Topology topology) {
+        if (healthy != topology && topology.ring().nodeCount() <= MAX_SCANNED_NODES && topology.areAllHealthy()) {
             rosters = topology.rosters(rosters);
-            usual = topology;
+            healthy = topology;
         }
-        return usual == topology;
+        return healthy == topology;
     }
 
-    /** By node, as {@link #areAllUsual} has found them. A send checks that its roster is still the present one. */
+    /** By node, as {@link #areAllHealthy} has found them. A send checks that its roster is still the present one. */
     public int @Nullable [] rosters(final Topology topology) {
-        return usual == topology ? rosters : null;
+        return healthy == topology ? rosters : null;
     }
 
     public void sent(final Node node) {
@@ -104,7 +104,7 @@ public final class Traffic {
 
     /** Never throws. */
     void flush() {
-        usual = null;
+        healthy = null;
         if (gets != 0) {
             metrics.add(Counter.GETS, gets);
             gets = 0;

@@ -19,7 +19,9 @@ public class WaitingCaller {
         /** It has waited, and holds capacity for the operation. */
         HOLDS_CAPACITY,
         /** Its wait has timed out, or was interrupted. */
-        GAVE_UP
+        GAVE_UP,
+        /** Its wait has ended, but its thread ran only after the deadline. */
+        TOO_LATE
     }
 
     private AdmissionState admissionState = AdmissionState.FIRST;

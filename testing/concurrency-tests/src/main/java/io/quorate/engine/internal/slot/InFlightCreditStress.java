@@ -24,11 +24,11 @@ import org.openjdk.jcstress.infra.results.ZZI_Result;
         desc = "The caller counted a credit that was being settled.")
 @State
 public class InFlightCreditStress {
-    private final InFlight inFlight = new InFlight(4, 4);
-    private final InFlight.Credit credit = inFlight.newCredit();
+    private final AdmissionGate gate = new AdmissionGate(4, 4, ShardParts.ENV);
+    private final AdmissionGate.Credit credit = gate.newCredit();
 
     public InFlightCreditStress() {
-        if (!inFlight.enter(2) || !credit.tryLeave(2)) {
+        if (!gate.enter(2) || !credit.tryLeave(2)) {
             throw new IllegalStateException("the loop has no credit");
         }
     }
@@ -41,12 +41,12 @@ public class InFlightCreditStress {
 
     @Actor
     public void caller(final ZZI_Result r) {
-        r.r2 = inFlight.enter(4);
+        r.r2 = gate.enter(4);
     }
 
     /** Operations in the tens, bytes in the ones. */
     @Arbiter
     public void end(final ZZI_Result r) {
-        r.r3 = 10 * inFlight.operations() + (int) inFlight.bytes();
+        r.r3 = 10 * gate.operations() + (int) gate.bytes();
     }
 }

@@ -20,11 +20,11 @@ import org.openjdk.jcstress.infra.results.ZZI_Result;
 @State
 public class InFlightLeaveStress {
 
-    private final InFlight inFlight = new InFlight(1, 1);
+    private final AdmissionGate gate = new AdmissionGate(1, 1, ShardParts.ENV);
 
     /** Creates a count that is full. */
     public InFlightLeaveStress() {
-        inFlight.enter(1);
+        gate.enter(1);
     }
 
     /**
@@ -34,10 +34,10 @@ public class InFlightLeaveStress {
      */
     @Actor
     public void comeAndGo(final ZZI_Result r) {
-        inFlight.leave(1);
-        r.r1 = inFlight.enter(1);
+        gate.leave(1);
+        r.r1 = gate.enter(1);
         if (r.r1) {
-            inFlight.leave(1);
+            gate.leave(1);
         }
     }
 
@@ -48,12 +48,12 @@ public class InFlightLeaveStress {
      */
     @Actor
     public void look(final ZZI_Result r) {
-        boolean sane = inFlight.operations() >= 0 && inFlight.bytes() >= 0;
-        if (inFlight.enter(1)) {
-            sane &= inFlight.operations() >= 1 && inFlight.bytes() >= 1;
-            inFlight.leave(1);
+        boolean sane = gate.operations() >= 0 && gate.bytes() >= 0;
+        if (gate.enter(1)) {
+            sane &= gate.operations() >= 1 && gate.bytes() >= 1;
+            gate.leave(1);
         }
-        r.r2 = sane && inFlight.operations() >= 0 && inFlight.bytes() >= 0;
+        r.r2 = sane && gate.operations() >= 0 && gate.bytes() >= 0;
     }
 
     /**
@@ -63,6 +63,6 @@ public class InFlightLeaveStress {
      */
     @Arbiter
     public void end(final ZZI_Result r) {
-        r.r3 = inFlight.operations() + (int) inFlight.bytes();
+        r.r3 = gate.operations() + (int) gate.bytes();
     }
 }

@@ -21,7 +21,7 @@ import org.openjdk.jcstress.infra.results.ZZI_Result;
 @State
 public class InFlightStress {
 
-    private final InFlight inFlight = new InFlight(1, 2);
+    private final AdmissionGate gate = new AdmissionGate(1, 2, ShardParts.ENV);
 
     /**
      * An operation of one byte.
@@ -30,7 +30,7 @@ public class InFlightStress {
      */
     @Actor
     public void first(final ZZI_Result r) {
-        r.r1 = inFlight.enter(1);
+        r.r1 = gate.enter(1);
     }
 
     /**
@@ -40,7 +40,7 @@ public class InFlightStress {
      */
     @Actor
     public void second(final ZZI_Result r) {
-        r.r2 = inFlight.enter(2);
+        r.r2 = gate.enter(2);
     }
 
     /**
@@ -50,6 +50,6 @@ public class InFlightStress {
      */
     @Arbiter
     public void end(final ZZI_Result r) {
-        r.r3 = 10 * inFlight.operations() + (int) inFlight.bytes();
+        r.r3 = 10 * gate.operations() + (int) gate.bytes();
     }
 }

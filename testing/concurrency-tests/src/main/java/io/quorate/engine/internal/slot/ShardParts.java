@@ -11,7 +11,7 @@ import java.util.List;
 /** What shards need and the races do not use. All states share it, since metrics are large. */
 final class ShardParts {
     static final Env ENV = new StillEnv(() -> {});
-    static final InFlight IN_FLIGHT = new InFlight(1, 1);
+    static final AdmissionGate IN_FLIGHT = new AdmissionGate(1, 1, ENV);
     static final SendWindow WINDOW = new SendWindow(() -> 1);
     static final ClientMetrics METRICS = new ClientMetrics(new NoGauges());
     static final GuardedListener LISTENER = new GuardedListener(ClientListener.NONE, METRICS);
@@ -24,7 +24,7 @@ final class ShardParts {
     }
 
     static Shards shards(final LentLoop loop, final SlotPool<?> slots) {
-        return new Shards(List.of(loop), slots, new InFlight(1, 1), WINDOW, 1, ENV, METRICS, LISTENER);
+        return new Shards(List.of(loop), slots, new AdmissionGate(1, 1, ENV), WINDOW, 1, ENV, METRICS, LISTENER);
     }
 
     private record NoGauges(int inFlight, long inFlightBytes, int lingering, int pendingRepairs) implements Gauges {
