@@ -122,7 +122,7 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
 
     CallFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
         Objects.requireNonNull(function, "function");
-        return change(key, null, updateBy(function));
+        return change(key, null, engine().guarded(updateBy(function)));
     }
 
     Change updateBy(final UnaryOperator<byte @Nullable []> function) {

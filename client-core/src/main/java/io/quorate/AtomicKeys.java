@@ -4,6 +4,7 @@ import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.CallFuture;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
+import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.version.Version;
 import java.time.Duration;
@@ -229,7 +230,7 @@ public final class AtomicKeys {
     /**
      * Replaces a value by a function of it. Without a {@linkplain #withTtl TTL}, the key keeps its expiry.
      *
-     * <p>The function may run several times, on a thread that the client needs or that starts another atomic call. It
+     * <p>The function may run several times, on the caller's thread or on one that the client needs. It
      * must be quick, take no locks, and have no side effects.
      * If it throws, nothing is changed, and the operation fails with that exception.
      *
@@ -352,11 +353,9 @@ public final class AtomicKeys {
     /** An update whose function also depends on the version of the present value. */
     AtomicResult updateVersioned(
             final byte[] key, final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
-        return await(
-                "update",
-                () -> calls.change(
-                        key, null, present -> calls.updateBy(function.apply(present == null ? null : present.version()))
-                                .editOf(present)));
+        final Change change = present -> calls.updateBy(function.apply(present == null ? null : present.version()))
+                .editOf(present);
+        return await("update", () -> calls.change(key, null, calls.engine().guarded(change)));
     }
 
     private <T> T await(final String what, final Supplier<CallFuture<T>> start) {

@@ -18,6 +18,7 @@ import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.OverloadedException;
 import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -237,8 +238,8 @@ class BlockingCallTest {
         final Calls calls =
                 new Calls(engine, new SystemEnv("never started"), fixture.faults, 2_000_000, 1, new Pacing(0));
         final BlockingCalls impatient = new BlockingCalls(calls, 1_000_000);
-        final IllegalStateException broken = assertThrows(
-                IllegalStateException.class,
+        final QuorumNotMetException broken = assertThrows(
+                QuorumNotMetException.class,
                 () -> impatient.call(
                         "get", OperationKind.GET, new byte[] {'k'}, Values.EMPTY, false, 2_000_000, Results.GET));
         assertTrue(
@@ -253,7 +254,7 @@ class BlockingCallTest {
         final BlockingCalls impatient = new BlockingCalls(fixture.calls, 1_000_000);
         final CallFuture<GetResult> future =
                 new FutureCalls(fixture.calls, false).get(new byte[] {'k'}, CallOptions.DEFAULT);
-        assertThrows(IllegalStateException.class, () -> impatient.await(future, 2_000_000, "getAll"));
+        assertThrows(QuorumNotMetException.class, () -> impatient.await(future, 2_000_000, "getAll"));
         assertTrue(engine.wasCancelled(engine.next()));
     }
 

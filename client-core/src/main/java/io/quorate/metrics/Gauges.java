@@ -36,4 +36,13 @@ public interface Gauges {
      * @return count
      */
     int pendingRepairs();
+
+    /**
+     * Threads that the client needs, and that have made no progress for a second, usually because user code blocks them.
+     *
+     * @return count
+     */
+    default int stuckThreads() {
+        return 0;
+    }
 }

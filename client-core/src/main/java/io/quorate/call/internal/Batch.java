@@ -184,7 +184,7 @@ public final class Batch<T, E, R> extends CallFuture<R> {
         aborted = true;
         for (int i = 0; i < begun; i++) {
             if (results.get(i) == null) {
-                calls.engine().cancel(tokens.get(i));
+                calls.engine().cancelNow(tokens.get(i));
             }
         }
         pump();

@@ -65,7 +65,7 @@ public final class BlockingCall<T> extends WaitingCaller implements ForkJoinPool
         giveUpNs = env.nowNs() + atMostNs;
         waiter = Thread.currentThread();
         try {
-            ForkJoinPool.managedBlock(this);
+            PoolWaits.block(this);
         } finally {
             waiter = null;
         }

@@ -6,6 +6,7 @@ import io.quorate.error.ErrorDetails;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
+import io.quorate.error.QuorumNotMetException;
 import io.quorate.metrics.OperationKind;
 import io.quorate.version.Version;
 import java.util.List;
@@ -193,7 +194,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
         try {
             if (!call.await(timeoutNs) && !Margin.await(marginNs, call::await)) {
                 calls.engine().cancel(token);
-                throw broken(what, timeoutNs);
+                throw broken(what, timeoutNs, true);
             }
         } catch (final InterruptedException e) {
             awaitCancelled(call, token, what, e);
@@ -237,7 +238,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
             throw rethrow(e.getCause());
         } catch (final TimeoutException e) {
             future.abort();
-            throw broken(what, timeoutNs);
+            throw broken(what, timeoutNs, future.isSafeToRepeat());
         } catch (final InterruptedException e) {
             return afterInterrupt(future, what);
         }
@@ -276,11 +277,16 @@ public record BlockingCalls(Calls calls, long marginNs) {
                 new ErrorDetails(Outcome.INDETERMINATE, null, isRetryable, List.of(), cause));
     }
 
-    private IllegalStateException broken(final String what, final long timeoutNs) {
-        return new IllegalStateException(
+    /** The last resort, if even the watchdog has not ended a call. */
+    private QuorateException broken(final String what, final long timeoutNs, final boolean isRetryable) {
+        return new QuorumNotMetException(
                 what + " was not decided " + TimeUnit.NANOSECONDS.toMillis(marginNs) + " ms after its deadline of "
                         + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
                         + " ms, so the client is stuck: the usual cause is a callback or listener that blocks one of"
-                        + " its threads; a write may have been applied");
+                        + " its threads; a write may have been applied",
+                QuorumNotMetException.Reason.DEADLINE,
+                0,
+                0,
+                new ErrorDetails(Outcome.INDETERMINATE, null, isRetryable, List.of(), null));
     }
 }

@@ -1,7 +1,8 @@
 package io.quorate.call.internal;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -29,11 +30,15 @@ final class Margin {
         return false;
     }
 
-    static <T> T get(final Future<T> future, final long timeoutNs, final long marginNs)
+    static <T> T get(final CompletableFuture<T> future, final long timeoutNs, final long marginNs)
             throws InterruptedException, ExecutionException, TimeoutException {
         for (int part = 1; ; part++) {
             try {
-                return future.get((part == 1 ? timeoutNs : 0) + marginNs / PARTS, TimeUnit.NANOSECONDS);
+                final long waitNs = (part == 1 ? timeoutNs : 0) + marginNs / PARTS;
+                if (ForkJoinTask.inForkJoinPool() && !PoolWaits.await(future, waitNs)) {
+                    throw new TimeoutException();
+                }
+                return future.get(waitNs, TimeUnit.NANOSECONDS);
             } catch (final TimeoutException e) {
                 if (part == PARTS) {
                     throw e;

@@ -34,7 +34,7 @@ final class OperationFuture<T> extends CallFuture<T> {
 
     @Override
     void abort() {
-        engine.cancel(token);
+        engine.cancelNow(token);
     }
 
     private void decided(final OperationView view) {

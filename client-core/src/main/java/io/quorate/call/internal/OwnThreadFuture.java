@@ -3,11 +3,13 @@ package io.quorate.call.internal;
 import io.quorate.engine.internal.Engine;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
  * A future that throws if you block on it on a thread that its completion needs, where the wait could only time out.
+ * A wait does not fail because a pool has no more threads: see {@link PoolWaits}.
  *
  * @param <T> the result
  */
@@ -22,13 +24,23 @@ public class OwnThreadFuture<T> extends CompletableFuture<T> {
     @Override
     public final T join() {
         refuseToBlock("join");
-        return super.join();
+        try {
+            return super.join();
+        } catch (final RejectedExecutionException noThread) {
+            PoolWaits.awaitUninterruptibly(this);
+            return super.join();
+        }
     }
 
     @Override
     public final T get() throws InterruptedException, ExecutionException {
         refuseToBlock("get");
-        return super.get();
+        try {
+            return super.get();
+        } catch (final RejectedExecutionException noThread) {
+            PoolWaits.await(this, Long.MAX_VALUE);
+            return super.get();
+        }
     }
 
     @Override
@@ -37,7 +49,12 @@ public class OwnThreadFuture<T> extends CompletableFuture<T> {
         if (timeout > 0) {
             refuseToBlock("get");
         }
-        return super.get(timeout, unit);
+        try {
+            return super.get(timeout, unit);
+        } catch (final RejectedExecutionException noThread) {
+            PoolWaits.await(this, unit.toNanos(timeout));
+            return super.get(0, unit);
+        }
     }
 
     /** Gives derived futures, for example from {@code thenApply}, the same check. */

@@ -1,8 +1,8 @@
 package io.quorate.call.internal;
 
-import io.quorate.engine.internal.Engine;
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.engine.internal.QuorumEngine;
+import io.quorate.engine.internal.StartHandler;
 import io.quorate.engine.internal.ring.QuorumRules;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.error.ErrorDetails;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Startup<C> {
 
     private final ClientConfig config;
-    private final Engine engine;
+    private final QuorumEngine engine;
     private final Env env;
     private final Function<Calls, C> newClient;
 
@@ -66,7 +66,7 @@ public final class Startup<C> {
         final Started started = new Started();
         boolean ok = false;
         try {
-            engine.start(started::set);
+            start(started::set);
             final QuorateException error =
                     started.await(config.engine().timing().dialTimeoutNs());
             if (error != null) {
@@ -91,7 +91,7 @@ public final class Startup<C> {
         final C client = client();
         boolean ok = false;
         try {
-            engine.start(error -> {
+            start(error -> {
                 if (error != null) {
                     closeAside(() -> future.completeExceptionally(error));
                 } else if (!future.complete(client)) {
@@ -110,12 +110,17 @@ public final class Startup<C> {
     private C connectInBackground() {
         final C client = client();
         try {
-            engine.start(ended -> {});
+            start(ended -> {});
         } catch (final RuntimeException | Error e) {
             closeAside(() -> {});
             throw e;
         }
         return client;
+    }
+
+    private void start(final StartHandler handler) {
+        engine.watchdog().start();
+        engine.start(handler);
     }
 
     private C client() {

@@ -125,6 +125,16 @@ public interface Engine {
      */
     void cancel(long operation);
 
+    /**
+     * Like {@link #cancel}, but calls the handler before it returns, even inside another, unless the operation is just
+     * being decided. Never waits.
+     *
+     * @param operation the id that the starting method returned
+     */
+    default void cancelNow(final long operation) {
+        cancel(operation);
+    }
+
     /** {@return whether the calling thread must not block because operations need it: an engine thread, or one inside a handler} */
     boolean onTransportThread();
 

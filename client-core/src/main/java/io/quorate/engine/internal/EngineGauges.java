@@ -11,8 +11,10 @@ import java.util.function.IntSupplier;
  * @param operations operations in flight
  * @param decided decided operations whose last send has not ended
  * @param repairs read repairs
+ * @param stuck threads that make no progress
  */
-record EngineGauges(AdmissionGate operations, IntSupplier decided, RepairQueue repairs) implements Gauges {
+record EngineGauges(AdmissionGate operations, IntSupplier decided, RepairQueue repairs, StuckThreads stuck)
+        implements Gauges {
 
     @Override
     public int inFlight() {
@@ -32,5 +34,10 @@ record EngineGauges(AdmissionGate operations, IntSupplier decided, RepairQueue r
     @Override
     public int pendingRepairs() {
         return repairs.size();
+    }
+
+    @Override
+    public int stuckThreads() {
+        return stuck.count();
     }
 }

@@ -6,19 +6,19 @@ import io.quorate.engine.internal.operation.ReadRepairer;
 import io.quorate.engine.internal.read.ReadPlanner;
 import io.quorate.engine.internal.ring.RingManager;
 import io.quorate.engine.internal.slot.Shards;
+import io.quorate.thread.internal.Ownership;
 import io.quorate.time.Env;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The periodic work of the timer thread: deadlines, retries and hedges of operations, dials and probes of nodes, read repairs, and callbacks handed over
  * by other threads.
  *
- * <p><b>Threads.</b> {@link #beat} runs on the timer thread, {@link #isCurrent} on any. <b>Allocation.</b> None for operations.
+ * <p><b>Threads.</b> {@link #beat} runs on the timer thread, the rest on any. <b>Allocation.</b> None for operations.
  */
 final class Heartbeat {
 
     private static final String TIMER = "the timer";
-    private static final long AFTER_FAULT_NS = 10_000_000;
+    private static final long RETRY_NS = 10_000_000;
 
     private final Shards shards;
     private final RingManager rings;
@@ -28,7 +28,10 @@ final class Heartbeat {
 
     private final GuardedListener listener;
     private final Env env;
-    private volatile @Nullable Thread thread;
+    private final Ownership timer = new Ownership();
+
+    /** Of the work on nodes, repairs and read plans, which only one thread may do at a time. */
+    private final Ownership upkeep = new Ownership();
 
     Heartbeat(
             final Shards shards,
@@ -48,29 +51,56 @@ final class Heartbeat {
         this.env = env;
     }
 
-    /** Whether the current thread is the timer thread inside {@link #beat}. */
-    boolean isCurrent() {
-        return Thread.currentThread() == thread;
+    /** Taken during a {@link #beat}. */
+    Ownership timer() {
+        return timer;
     }
 
-    /** Does all due work and requests the next wake-up. */
-    void beat() {
-        thread = Thread.currentThread();
-        final long nowNs = env.nowNs();
+    Ownership upkeep() {
+        return upkeep;
+    }
 
+    /** Whether the current thread is doing the timer's work. */
+    boolean isCurrent() {
+        return timer.isMine() || upkeep.isMine();
+    }
+
+    void beat() {
+        final boolean isTaken = timer.tryTake();
+        try {
+            doDueWork();
+        } finally {
+            if (isTaken) {
+                timer.release();
+            }
+        }
+    }
+
+    /** Also requests the next wake-up. It skips what another thread is doing, so it can stand in for a stuck timer. */
+    void doDueWork() {
+        final long nowNs = env.nowNs();
         try {
             shards.onTimer(nowNs);
+            keepUp(nowNs);
+            atomic.tick();
+        } catch (final Throwable fault) {
+            listener.onFault(TIMER, fault);
+            // Wake up again soon, for anything that could not request its next wake-up.
+            env.wakeAt(nowNs + RETRY_NS);
+        }
+    }
+
+    private void keepUp(final long nowNs) {
+        if (!upkeep.tryTake()) {
+            env.wakeAt(nowNs + RETRY_NS);
+            return;
+        }
+        try {
             rings.tick(nowNs);
             repairer.run(nowNs);
             reads.tick(nowNs);
-            atomic.tick();
-        } catch (final Throwable fault) {
-
-            listener.onFault(TIMER, fault);
-
-            // Wake up again soon, for anything that could not request its next wake-up.
-            env.wakeAt(nowNs + AFTER_FAULT_NS);
+        } finally {
+            upkeep.release();
         }
-        thread = null;
     }
 }

@@ -56,7 +56,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Allocation.</b> None per operation in steady state; failures allocate an exception.
  *
- * <p><b>Guarantee.</b> Every operation is decided exactly once, by its deadline plus the delay of a timer wake-up and of its shard's callbacks.
+ * <p><b>Guarantee.</b> Every operation is decided exactly once, by its deadline plus the delay of a timer wake-up. If user code
+ * blocks a thread, the {@link Watchdog} sees to that.
  */
 public final class QuorumEngine implements Engine {
 
@@ -90,6 +91,8 @@ public final class QuorumEngine implements Engine {
     private final AtomicEngine atomic;
     private final RingManager rings;
     private final Heartbeat heartbeat;
+    private final Watchdog watchdog;
+    private final StuckThreads stuckThreads = new StuckThreads();
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final CurrentTopology topology = new CurrentTopology();
     private final CurrentReplication replication;
@@ -137,14 +140,12 @@ public final class QuorumEngine implements Engine {
 
         final RepairQueue repairQueue = new RepairQueue(env, limits.maxPendingRepairs(), limits.repairsPerSecond());
 
-        this.gate = new AdmissionGate(limits.maxInFlight(), limits.maxInFlightBytes(), env);
-        if (config.start().inBackground()) {
-            gate.closeUntilStarted(() -> rings().startProblem());
-        }
+        this.gate = newGate(config, env);
         this.window = new SendWindow(() -> windowCapacity(limits.maxInFlight()));
         this.slots = new SlotPool<>(limits.maxInFlight() + limits.maxLingering() + Shards.SPARE_SLOTS);
 
-        this.metrics = new ClientMetrics(new EngineGauges(gate, () -> shards().lingeringCount(), repairQueue));
+        this.metrics =
+                new ClientMetrics(new EngineGauges(gate, () -> shards().lingeringCount(), repairQueue, stuckThreads));
         this.listener = new GuardedListener(clientListener, metrics);
 
         this.shards =
@@ -207,11 +208,13 @@ public final class QuorumEngine implements Engine {
                 start::longestTimeoutNs,
                 shards::onRingChanged);
         this.heartbeat = new Heartbeat(shards, rings, repairer, reads, atomic, listener, env);
+        this.watchdog = new Watchdog(shards.stuck(), atomic, heartbeat, gate, stuckThreads, env);
 
         slots.makeSlotsWith(index -> new OperationSlot(
                 index,
                 slots,
                 window,
+                gate,
                 shards,
                 topology,
                 setup,
@@ -222,6 +225,15 @@ public final class QuorumEngine implements Engine {
                 env,
                 metrics,
                 listener));
+    }
+
+    private AdmissionGate newGate(final EngineConfig config, final Env clock) {
+        final AdmissionGate created =
+                new AdmissionGate(config.limits().maxInFlight(), config.limits().maxInFlightBytes(), clock);
+        if (config.start().inBackground()) {
+            created.closeUntilStarted(() -> rings().startProblem());
+        }
+        return created;
     }
 
     @Override
@@ -364,6 +376,16 @@ public final class QuorumEngine implements Engine {
     }
 
     @Override
+    public void cancelNow(final long operationId) {
+        shards.cancelNow(operationId);
+    }
+
+    /** {@return the watchdog, which does nothing until it is started} */
+    public Watchdog watchdog() {
+        return watchdog;
+    }
+
+    @Override
     public boolean onTransportThread() {
         return shards.isOwner() || atomic.isCurrentThread() || heartbeat.isCurrent() || transport.onTransportThread();
     }
@@ -392,7 +414,7 @@ public final class QuorumEngine implements Engine {
 
     @Override
     public RingHealth ringHealth() {
-        return rings.health();
+        return stuckThreads.addTo(rings.health());
     }
 
     @Override
@@ -431,11 +453,11 @@ public final class QuorumEngine implements Engine {
         transport.close();
         env.close();
         shards.onTimerStopped();
+        watchdog.close();
     }
 
     /**
-     * Gives the owners of shards a moment to fail their operations. A shard that is blocked by a callback fails them
-     * later.
+     * Gives the owners of shards a moment to fail their operations. The watchdog does so for one that is stuck.
      */
     private void awaitDecisions() {
         boolean wasInterrupted = false;

@@ -24,6 +24,10 @@ public final class Ownership {
     private static final VarHandle OWNER = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "owner", VarHandle.class, Ownership.class, Thread.class);
 
+    private static final VarHandle PROGRESS = ConstantBootstraps.fieldVarHandle(
+            MethodHandles.lookup(), "progress", VarHandle.class, Ownership.class, int.class);
+
+    private int progress;
     private @Nullable Thread owner;
     private volatile @Nullable Thread waiter;
     private volatile boolean isStuck;
@@ -37,12 +41,26 @@ public final class Ownership {
         return OWNER.getVolatile(this) != null;
     }
 
+    @Nullable
+    Thread owner() {
+        return (Thread) OWNER.getVolatile(this);
+    }
+
+    /** An owner that stays for long calls this whenever it has looked at all its work. */
+    public void noteProgress() {
+        PROGRESS.setOpaque(this, progress + 1);
+    }
+
+    int progress() {
+        return (int) PROGRESS.getOpaque(this);
+    }
+
     /** Whether the owner has stopped making progress, so that other threads should avoid this state. */
     public boolean isStuck() {
         return isStuck;
     }
 
-    /** The watchdog sets the mark, and the owner clears it when it returns. */
+    /** For a {@link StallWatch}. */
     public void markStuck(final boolean isNowStuck) {
         isStuck = isNowStuck;
     }
@@ -75,6 +93,7 @@ public final class Ownership {
      * take it.
      */
     public void release() {
+        noteProgress();
         OWNER.setVolatile(this, (Thread) null);
         final Thread waiting = waiter;
         if (waiting != null) {

@@ -50,6 +50,24 @@ class LingeringTest {
     }
 
     @Test
+    void shouldKeepOnlyAQuarterOfTheBytesWhenLargeGetsAwaitASilentReplica() {
+        rig.limits(10, 1 << 20, 100).start();
+        final List<FakePeer> replicas = rig.replicas(KEY);
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < 10; i++) {
+                rig.get(KEY);
+                replicas.get(0).next().reply(value(5, 1, "v".repeat(100_000)));
+                replicas.get(1).next().reply(value(5, 1, "v".repeat(100_000)));
+            }
+            assertEquals(2, rig.gauges().lingering());
+            for (int i = 0; i < 10; i++) {
+                replicas.get(2).next().reply(value(5, 1, "v".repeat(100_000)));
+            }
+            rig.assertIdle();
+        }
+    }
+
+    @Test
     void shouldNotPushOutWhatHasEndedAlready() {
         rig.start();
         final List<FakePeer> replicas = rig.replicas(KEY);

@@ -53,12 +53,18 @@ final class ClientMeters {
         gauge(client, "in.flight", null, "Operations in flight.", read -> read.metrics()
                 .gauges()
                 .inFlight());
+        gauge(
+                client,
+                "threads.stuck",
+                null,
+                "Threads of the client without progress for a second.",
+                read -> read.metrics().gauges().stuckThreads());
         final Reading<RingHealth> ring = new Reading<>(QuorateClient::ringHealth);
         gauge(
                 client,
                 "ring.healthy",
                 null,
-                "1 if a node confirmed the ring recently and nothing contradicts it, else 0.",
+                "1 if a node confirmed the ring recently, nothing contradicts it, and no thread is stuck, else 0.",
                 ring.meter(health -> health.healthy() ? 1 : 0));
         gauge(client, "ring.epoch", null, "Epoch of the ring in use.", ring.meter(RingHealth::epoch));
         // Whoever reads this finds out which nodes there are now.

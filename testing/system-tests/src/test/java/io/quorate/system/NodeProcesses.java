@@ -106,6 +106,12 @@ public final class NodeProcesses implements AutoCloseable {
         return Program.start(folder, variables, args.toArray(String[]::new));
     }
 
+    public void signalAll(final String name) throws Exception {
+        for (int i = 0; i < COUNT; i++) {
+            program(i).signal(name);
+        }
+    }
+
     @Override
     public void close() {
         programs.forEach(Program::close);

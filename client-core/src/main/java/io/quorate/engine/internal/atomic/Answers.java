@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.observe.GuardedListener;
+import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.operation.OperationAccounting;
 import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.error.Outcome;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Answers {
 
     private final Env env;
+    private final Mailbox mailbox;
     private final AdmissionGate gate;
     private final BallotSource ballots;
     private final OperationAccounting accounting;
@@ -24,11 +26,13 @@ final class Answers {
 
     Answers(
             final Env env,
+            final Mailbox mailbox,
             final AdmissionGate gate,
             final BallotSource ballots,
             final OperationAccounting accounting,
             final GuardedListener listener) {
         this.env = env;
+        this.mailbox = mailbox;
         this.gate = gate;
         this.ballots = ballots;
         this.accounting = accounting;
@@ -37,11 +41,7 @@ final class Answers {
 
     void succeed(final AtomicCall call, final Verdict verdict) {
         end(call, verdict.fault() instanceof QuorateException error ? error : null);
-        try {
-            call.handler.onVerdict(verdict);
-        } catch (final Throwable fault) {
-            listener.onHandlerFault(fault);
-        }
+        answer(call, () -> call.handler.onVerdict(verdict));
     }
 
     void fail(final AtomicCall call, final QuorateException cause) {
@@ -50,8 +50,21 @@ final class Answers {
             ballots.becomeAnotherWriter();
         }
         end(call, error);
+        answer(call, () -> call.handler.onError(error));
+    }
+
+    private void answer(final AtomicCall call, final Runnable handler) {
+        // A blocking call has no continuations, but must not return before the listener has heard of it.
+        if (call.handler.isOfLease() || (call.handler.caller() != null && listener.isSilent())) {
+            runGuarded(handler);
+        } else {
+            mailbox.tell(call.origin, () -> runGuarded(handler));
+        }
+    }
+
+    private void runGuarded(final Runnable handler) {
         try {
-            call.handler.onError(error);
+            handler.run();
         } catch (final Throwable fault) {
             listener.onHandlerFault(fault);
         }
@@ -60,9 +73,16 @@ final class Answers {
     private void end(final AtomicCall call, final @Nullable QuorateException error) {
         call.lane = null;
         gate.leave(call.bytes);
-        if (call.trace != null) {
-            call.trace.onEnd(error);
+        final long tookNs = env.nowNs() - call.beginNs;
+        accounting.countEnd(call.kind.code(), error, tookNs);
+        if (!listener.isSilent()) {
+            mailbox.tell(call.origin, () -> {
+                final GuardedTrace trace = call.trace;
+                if (trace != null) {
+                    trace.onEnd(error);
+                }
+                accounting.tellEnd(call.kind.code(), error, tookNs);
+            });
         }
-        accounting.ended(call.kind.code(), error, env.nowNs() - call.beginNs);
     }
 }

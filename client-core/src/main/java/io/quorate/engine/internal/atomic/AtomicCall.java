@@ -25,6 +25,11 @@ public final class AtomicCall extends Proposal {
             return false;
         }
 
+        /** Whether a lease makes the call. Its start and its handler then run within the {@link Mailbox}. */
+        default boolean isOfLease() {
+            return false;
+        }
+
         /** Null unless the caller waits for capacity. */
         default @Nullable WaitingCaller caller() {
             return null;
@@ -38,8 +43,10 @@ public final class AtomicCall extends Proposal {
     final long latestBeginNs;
     final Handler handler;
 
-    @Nullable
-    GuardedTrace trace;
+    volatile @Nullable GuardedTrace trace;
+
+    /** See {@link Mailbox#originOf}. Set before the call is posted. */
+    Object origin = this;
 
     /** Where it waits; null before it has begun, and after its end. Confined to the {@link Mailbox}. */
     @Nullable

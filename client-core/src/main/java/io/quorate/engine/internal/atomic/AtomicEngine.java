@@ -16,9 +16,11 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.thread.internal.Ownership;
 import io.quorate.time.Env;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -65,9 +67,19 @@ public final class AtomicEngine {
         this.listener = listener;
         this.stamps = stamps;
         final BallotSource ballots = new BallotSource(env, stamps);
-        final Answers answers = new Answers(env, gate, ballots, accounting, listener);
         this.lanes = new Lanes(
-                env, phases, ballots, answers, shards, metrics, fault -> listener.onFault("an atomic key", fault));
+                env,
+                phases,
+                ballots,
+                mailbox -> new Answers(env, mailbox, gate, ballots, accounting, listener),
+                shards,
+                metrics,
+                fault -> listener.onFault("an atomic key", fault));
+    }
+
+    /** Wraps a change that runs user code, for one operation. */
+    public Change guarded(final Change change) {
+        return new UserChange(change, lanes);
     }
 
     /** Starts a get. The key must never change. */
@@ -141,8 +153,16 @@ public final class AtomicEngine {
         }
         onTimeout.accept(timeoutNs);
         metrics.increment(kind == OperationKind.ATOMIC_GET ? Counter.ATOMIC_GETS : Counter.ATOMIC_WRITES);
-        call.trace = listener.onStart(kind);
-        lanes.mailbox.post(() -> lanes.begin(call));
+        call.origin = lanes.mailbox.originOf(call);
+        if (change instanceof UserChange function) {
+            function.belongTo(call);
+        }
+        if (!handler.isOfLease()) {
+            call.trace = listener.onStart(kind);
+        } else if (listener.hearsReplies()) {
+            lanes.mailbox.tell(call.origin, () -> call.trace = listener.onStart(kind));
+        }
+        lanes.mailbox.postAsCaller(call.origin, () -> lanes.begin(call));
         return call;
     }
 
@@ -166,7 +186,7 @@ public final class AtomicEngine {
 
     /** Fails an operation as cancelled, unless it has ended. */
     public void cancel(final AtomicCall call) {
-        lanes.mailbox.post(() -> {
+        lanes.mailbox.postAsCaller(call.origin, () -> {
             if (call.lane != null) {
                 call.lane.abandon(call, AtomicErrors.cancelled(call));
             } else {
@@ -187,11 +207,39 @@ public final class AtomicEngine {
 
     /** Whether this thread is at work for atomic keys, and so must not wait for one. */
     public boolean isCurrentThread() {
-        return lanes.mailbox.isCurrent();
+        return worker().isMine();
     }
 
     /** Fails all operations that have not ended. */
     public void close() {
         lanes.mailbox.postLast(lanes::close);
+    }
+
+    // ---- for the watchdog
+
+    /** Taken by the thread that is at work for atomic keys. */
+    public Ownership worker() {
+        return lanes.mailbox.worker();
+    }
+
+    /**
+     * Frees the atomic keys from a worker that is in user code; false if it is not. {@link #resumeAfterEviction} must
+     * follow. Until {@link #endOffloading}, user code runs on the executor.
+     */
+    public boolean evictWorker(final Executor spare) {
+        return lanes.mailbox.evict(spare);
+    }
+
+    public void resumeAfterEviction() {
+        lanes.mailbox.post(lanes::resumeAfterEviction);
+    }
+
+    public void endOffloading() {
+        lanes.mailbox.endOffloading();
+    }
+
+    /** Repeats the phases that wait on stuck shards. */
+    public void leaveStuckShards() {
+        lanes.mailbox.post(lanes::leaveStuckShards);
     }
 }

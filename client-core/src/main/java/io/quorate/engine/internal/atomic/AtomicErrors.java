@@ -99,6 +99,16 @@ final class AtomicErrors {
                 ErrorDetails.TRANSIENT);
     }
 
+    static QuorateException behindFunction(final AtomicCall call) {
+        return new QuorumNotMetException(
+                describe(call)
+                        + " timed out, because an update function or codec on this key has not returned: keep them quick",
+                QuorumNotMetException.Reason.DEADLINE,
+                0,
+                0,
+                ErrorDetails.TRANSIENT);
+    }
+
     static QuorateException closed() {
         return new ClientClosedException("the client is closed", ErrorDetails.PERMANENT);
     }

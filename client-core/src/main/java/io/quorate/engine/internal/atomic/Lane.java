@@ -9,8 +9,10 @@ import io.quorate.quorum.internal.atomic.Phase;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Reader;
+import io.quorate.quorum.internal.atomic.StepAborted;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.version.Version;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,21 @@ final class Lane implements KeyEffects {
 
     private long phaseId = Engine.NO_OPERATION;
 
+    /** The phase whose result has not come. */
+    private @Nullable Phase openPhase;
+
+    private long phaseDeadlineNs;
+
+    /** Stays set if the worker is evicted while it starts the phase. */
+    private boolean isStarting;
+
+    /** A result that the machine has yet to take, because its step was aborted. */
+    private @Nullable PhaseResult untaken;
+
+    /** The update function that the machine has asked last. */
+    @Nullable
+    UserChange lastFunction;
+
     /** Whether this lane is queued in {@link Lanes} to proceed. */
     boolean isDue;
 
@@ -48,11 +65,45 @@ final class Lane implements KeyEffects {
     }
 
     void proceed() {
-        guard(() -> machine.proceed(this));
+        if (awaitsFunction()) {
+            failOverdue();
+        }
+        if (!awaitsFunction()) {
+            guard(this::step);
+        }
         if (machine.isIdle()) {
             endPhase();
             endTimer();
         }
+    }
+
+    private void step() {
+        passResult();
+        if (needsRepeat() && !machine.isIdle()) {
+            start(Objects.requireNonNull(openPhase), phaseDeadlineNs, true);
+        }
+        machine.proceed(this);
+    }
+
+    private boolean awaitsFunction() {
+        return lastFunction != null && lastFunction.isAwaited();
+    }
+
+    /** Keeps the deadlines while the machine cannot. */
+    private void failOverdue() {
+        for (final Proposal proposal : machine.waiting()) {
+            if (nowNs() - proposal.deadlineNs() >= 0) {
+                abandon((AtomicCall) proposal, AtomicErrors.behindFunction((AtomicCall) proposal));
+            } else {
+                wakeAt(proposal.deadlineNs());
+            }
+        }
+    }
+
+    /** Whether its phase is with a stuck thread. To start it once more is as safe as any retry of its requests. */
+    boolean needsRepeat() {
+        return openPhase != null
+                && (isStarting || (lanes.phases.isWorthRepeating(phaseId) && nowNs() - phaseDeadlineNs < 0));
     }
 
     /** Ends an operation from outside. */
@@ -66,7 +117,12 @@ final class Lane implements KeyEffects {
     private void guard(final Runnable event) {
         try {
             event.run();
+        } catch (final Mailbox.Evicted evicted) {
+            throw evicted;
+        } catch (final StepAborted aborted) {
+            lanes.due(this);
         } catch (final Throwable fault) {
+            untaken = null;
             for (final Proposal proposal : machine.waiting()) {
                 abandon((AtomicCall) proposal, AtomicErrors.broken((AtomicCall) proposal, fault));
             }
@@ -75,24 +131,59 @@ final class Lane implements KeyEffects {
 
     @Override
     public void begin(final Phase phase, final long deadlineNs) {
+        start(phase, deadlineNs, false);
+    }
+
+    private void start(final Phase phase, final long deadlineNs, final boolean isRepeat) {
         endPhase();
         final int number = phaseCount;
         lanes.metrics.increment(Counter.ATOMIC_PHASES);
-        phaseId = lanes.phases.begin(
-                key, phase, deadlineNs, result -> lanes.mailbox.post(() -> onResult(number, phase, result)));
+        openPhase = phase;
+        phaseDeadlineNs = deadlineNs;
+        isStarting = true;
+        // A transport that answers at once makes this call the listener.
+        final long userCode = lanes.mailbox.beginUserCode();
+        final long id;
+        try {
+            id = lanes.phases.begin(
+                    key,
+                    phase,
+                    deadlineNs,
+                    result -> lanes.mailbox.post(() -> onResult(number, phase, isRepeat ? ofRepeat(result) : result)));
+        } finally {
+            lanes.mailbox.endUserCode(userCode);
+        }
+        phaseId = id;
+        isStarting = false;
+    }
+
+    /** Even if the repeat has stored nothing, the first start may have. */
+    private static PhaseResult ofRepeat(final PhaseResult result) {
+        return result instanceof PhaseResult.Failed failed ? new PhaseResult.Failed(failed.error(), true) : result;
     }
 
     private void onResult(final int number, final Phase phase, final PhaseResult result) {
         if (number == phaseCount) {
             phaseId = Engine.NO_OPERATION;
+            openPhase = null;
             lanes.learn(phase, result);
             lanes.due(this);
-            guard(() -> machine.onResult(result, this));
+            untaken = result;
+            guard(this::passResult);
+        }
+    }
+
+    private void passResult() {
+        if (untaken != null) {
+            machine.onResult(untaken, this);
+            untaken = null;
         }
     }
 
     private void endPhase() {
         phaseCount++;
+        openPhase = null;
+        untaken = null;
         lanes.phases.cancel(phaseId);
         phaseId = Engine.NO_OPERATION;
     }

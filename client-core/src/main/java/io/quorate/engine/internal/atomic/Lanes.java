@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,17 +65,18 @@ final class Lanes {
             final Env env,
             final PhaseStart phases,
             final BallotSource ballots,
-            final Answers answers,
+            final Function<Mailbox, Answers> newAnswers,
             final Shards shards,
             final ClientMetrics metrics,
             final Consumer<Throwable> onFault) {
         this.env = env;
         this.phases = phases;
         this.ballots = ballots;
-        this.answers = answers;
+
         this.shards = shards;
         this.metrics = metrics;
         this.mailbox = new Mailbox(env, this::proceed, onFault);
+        this.answers = newAnswers.apply(mailbox);
         this.backlog = new Backlog(mailbox, answers);
     }
 
@@ -148,11 +150,40 @@ final class Lanes {
                     retire(lane);
                 }
             }
-        } finally {
+        } catch (final Throwable fault) {
             if (hasBurst) {
-                shards.endBurst();
+                endBurstAfter(fault);
             }
+            throw fault;
         }
+        if (hasBurst) {
+            // A transport that answers at once makes this call the listener.
+            mailbox.runUserCode(shards::endBurst);
+        }
+    }
+
+    /** The fault may be an eviction, which no other may replace. */
+    private void endBurstAfter(final Throwable fault) {
+        try {
+            shards.endBurst();
+        } catch (final Throwable another) {
+            fault.addSuppressed(another);
+        }
+    }
+
+    /** Lets every lane proceed, since the evicted worker may have left one amid a step. */
+    void resumeAfterEviction() {
+        all().forEach(this::due);
+    }
+
+    void leaveStuckShards() {
+        all().stream().filter(Lane::needsRepeat).forEach(this::due);
+    }
+
+    private List<Lane> all() {
+        final List<Lane> all = new ArrayList<>(reading);
+        all.addAll(writing.values());
+        return all;
     }
 
     private void retire(final Lane lane) {
@@ -207,9 +238,7 @@ final class Lanes {
             answers.fail(backlog.take(), AtomicErrors.closed());
         }
         mailbox.close();
-        final List<Lane> all = new ArrayList<>(reading);
-        all.addAll(writing.values());
-        for (final Lane lane : all) {
+        for (final Lane lane : all()) {
             for (final Proposal proposal : lane.machine().waiting()) {
                 lane.abandon((AtomicCall) proposal, AtomicErrors.closed());
             }

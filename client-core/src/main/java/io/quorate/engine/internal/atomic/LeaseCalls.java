@@ -39,7 +39,12 @@ final class LeaseCalls {
     }
 
     void post(final Runnable task) {
-        lanes.mailbox.post(task);
+        lanes.mailbox.postAsCaller(task, task);
+    }
+
+    /** Runs user code, which may block. */
+    void tell(final Runnable code) {
+        lanes.mailbox.tell(lanes.mailbox.originOf(code), code);
     }
 
     /** Runs a task after a time, or when the client is closed. The result cancels that. */
@@ -84,6 +89,11 @@ final class LeaseCalls {
             @Override
             public boolean isUrgent() {
                 return isUrgent;
+            }
+
+            @Override
+            public boolean isOfLease() {
+                return true;
             }
 
             @Override

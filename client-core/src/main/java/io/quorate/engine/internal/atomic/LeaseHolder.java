@@ -199,7 +199,7 @@ public final class LeaseHolder {
     private void lose(final String reason) {
         if (!isOver) {
             isOver = true;
-            loss.complete(reason);
+            calls.tell(() -> loss.complete(reason));
         }
     }
 }

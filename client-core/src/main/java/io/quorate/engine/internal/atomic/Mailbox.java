@@ -1,20 +1,32 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.quorum.internal.atomic.StepAborted;
+import io.quorate.thread.internal.Ownership;
 import io.quorate.time.Env;
+import java.util.ArrayDeque;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks and timers one at a time, without a thread or a lock. The thread that posts a task runs it, unless another
  * one is at work already; that one runs it then. So all state of atomic keys is confined to the thread that is running
  * tasks.
  *
- * <p><b>Threads.</b> {@link #post}, {@link #postLast}, {@link #onTick} and {@link #isCurrent} on any; the rest only within a task.
+ * <p><b>User code</b> may block, and leases must be renewed all the same. So it runs only between {@link #beginUserCode}
+ * and {@link #endUserCode}, where all state is consistent. The watchdog can {@link #evict} a worker that stays there.
+ * Another thread then continues, and the evicted one leaves by {@link Evicted} without touching anything.
+ *
+ * <p>A thread of the application may hold locks, and has a deadline of its own. So it runs only the user code of the
+ * call that it is making, its <i>origin</i>, and leaves the rest to the timer.
+ *
+ * <p><b>Threads.</b> Only within a task, but for the methods that are marked for any thread.
  */
 final class Mailbox {
 
@@ -32,16 +44,39 @@ final class Mailbox {
      */
     record Timer(long atNs, long number, Runnable task) {}
 
+    /** Whoever catches it is no longer the worker, and must throw it on. */
+    static final class Evicted extends StepAborted {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private record UserTask(@Nullable Object origin, Runnable code) {}
+
+    /** Made ahead, since an evicted thread must leave even without memory. */
+    private final Evicted evicted = new Evicted();
+
     private final Env env;
     private final Consumer<Throwable> onFault;
     private final Runnable afterPass;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final AtomicReference<Thread> worker = new AtomicReference<>();
+    private final Queue<UserTask> userTasks = new ArrayDeque<>();
+    private final Ownership worker = new Ownership();
+
+    /** The number of the user code that the worker is in, or 0. Whoever resets it owns the mailbox. */
+    private final AtomicLong userCode = new AtomicLong();
+
     private final NavigableSet<Timer> timers = new TreeSet<>((first, second) -> first.atNs() == second.atNs()
             ? Long.compare(first.number(), second.number())
             : Long.signum(first.atNs() - second.atNs()));
     private long timerCount;
-    private volatile boolean hasTimers;
+    private long userCodeCount;
+
+    /** What the worker is here for; null if it is a thread of the client. */
+    private @Nullable Object workerOrigin;
+
+    /** Runs all user code for a while after an eviction. */
+    private volatile @Nullable Executor offload;
+
+    private volatile boolean needsTick;
     private volatile boolean isClosing;
     private boolean isClosed;
 
@@ -52,23 +87,58 @@ final class Mailbox {
         this.onFault = onFault;
     }
 
+    // ---- for any thread
+
+    /** For a thread of the client. */
     void post(final Runnable task) {
         tasks.add(task);
-        work();
+        work(null);
+    }
+
+    void postAsCaller(final Object origin, final Runnable task) {
+        tasks.add(task);
+        work(origin);
+    }
+
+    /** Posts the task that closes. The timer thread is about to stop, so no thread may leave work to it. */
+    void postLast(final Runnable task) {
+        isClosing = true;
+        post(task);
+    }
+
+    /** The origin of a new call: itself, unless it follows from what a caller is doing here. */
+    Object originOf(final Object call) {
+        return Objects.requireNonNullElse(worker.isMine() ? workerOrigin : null, call);
     }
 
     /** The timer thread has woken up, and has cleared all wake-up requests. */
     void onTick() {
-        if (hasTimers) {
+        if (needsTick) {
             post(() -> {});
         } else {
-            work();
+            work(null);
         }
     }
 
-    boolean isCurrent() {
-        return worker.get() == Thread.currentThread();
+    Ownership worker() {
+        return worker;
     }
+
+    /** Takes the mailbox from its worker, if that is in user code. A task must follow that resumes its work. */
+    boolean evict(final Executor spare) {
+        if (userCode.getAndSet(0) == 0) {
+            return false;
+        }
+        offload = spare;
+        worker.release();
+        return true;
+    }
+
+    void endOffloading() {
+        offload = null;
+    }
+
+    // ---- within a task
 
     Timer schedule(final long atNs, final Runnable task) {
         final Timer timer = new Timer(atNs, timerCount++, task);
@@ -80,26 +150,61 @@ final class Mailbox {
         timers.remove(timer);
     }
 
-    /** Posts the task that closes. The timer thread is about to stop, so no thread may leave work to it. */
-    void postLast(final Runnable task) {
-        isClosing = true;
-        post(task);
-    }
-
     /** There is no timer thread from now on, so every timer is due at once. */
     void close() {
         isClosed = true;
     }
 
-    private void work() {
+    /** Runs user code after the present task, possibly on another thread. In order, unless some has blocked. */
+    void tell(final @Nullable Object origin, final Runnable code) {
+        userTasks.add(new UserTask(origin, code));
+    }
+
+    boolean mayRunUserCode(final @Nullable Object origin) {
+        return offload == null && isOwnOrigin(origin);
+    }
+
+    private boolean isOwnOrigin(final @Nullable Object origin) {
+        return workerOrigin == null || workerOrigin == origin || isClosing;
+    }
+
+    /** Until {@link #endUserCode}, this thread must use nothing that is confined to the mailbox. */
+    long beginUserCode() {
+        final long number = ++userCodeCount;
+        userCode.setRelease(number);
+        return number;
+    }
+
+    /** Throws {@link Evicted} if this thread is no longer the worker. */
+    void endUserCode(final long number) {
+        if (!userCode.compareAndSet(number, 0)) {
+            throw evicted;
+        }
+    }
+
+    void runUserCode(final Runnable code) {
+        final long number = beginUserCode();
+        try {
+            run(code);
+        } finally {
+            endUserCode(number);
+        }
+    }
+
+    private void work(final @Nullable Object origin) {
         int passes = 0;
         // Check again after leaving: a thread that posted just before has left its task to this one.
-        while (!tasks.isEmpty() && worker.compareAndSet(null, Thread.currentThread())) {
+        while (!tasks.isEmpty() && worker.tryTake()) {
             try {
+                workerOrigin = origin;
                 pass();
-            } finally {
-                worker.set(null);
+            } catch (final Evicted e) {
+                return;
+            } catch (final Throwable fault) {
+                worker.release();
+                throw fault;
             }
+            worker.release();
             if (++passes >= MAX_PASSES && !isClosing && !tasks.isEmpty()) {
                 env.wakeAt(env.nowNs());
                 return;
@@ -109,21 +214,39 @@ final class Mailbox {
 
     private void pass() {
         for (int i = 0; i < MAX_TASKS_PER_PASS && !tasks.isEmpty(); i++) {
-            run(tasks.remove());
+            runAndTell(tasks.remove());
         }
         while (!timers.isEmpty() && (isClosed || timers.first().atNs() - env.nowNs() <= 0)) {
-            run(Objects.requireNonNull(timers.pollFirst()).task());
+            runAndTell(Objects.requireNonNull(timers.pollFirst()).task());
         }
-        run(afterPass);
-        hasTimers = !timers.isEmpty();
-        if (hasTimers) {
-            env.wakeAt(timers.first().atNs());
+        runAndTell(afterPass);
+        needsTick = !timers.isEmpty() || !userTasks.isEmpty();
+        if (needsTick) {
+            env.wakeAt(userTasks.isEmpty() ? timers.first().atNs() : env.nowNs());
+        }
+    }
+
+    private void runAndTell(final Runnable task) {
+        run(task);
+        while (!userTasks.isEmpty()) {
+            final Executor spare = offload;
+            if (spare == null && !isOwnOrigin(userTasks.element().origin())) {
+                return;
+            }
+            final Runnable code = userTasks.remove().code();
+            if (spare == null) {
+                runUserCode(code);
+            } else {
+                spare.execute(() -> run(code));
+            }
         }
     }
 
     private void run(final Runnable task) {
         try {
             task.run();
+        } catch (final Evicted e) {
+            throw e;
         } catch (final Throwable fault) {
             onFault.accept(fault);
         }

@@ -42,6 +42,16 @@ public final class Correlation {
         return Math.max((generation | (MAX_SHARDS - 1)) + 1, MAX_SHARDS) | shard;
     }
 
+    /** The generation of an operation that moves to another shard before its start. */
+    public static int onShard(final int generation, final int shard) {
+        return (generation & -MAX_SHARDS) | shard;
+    }
+
+    /** Whether two ids name one operation, even if it has moved to another shard in between. */
+    public static boolean isSameOperation(final long id, final long otherId) {
+        return ((id ^ otherId) & ~((MAX_SHARDS - 1L) << GENERATION_SHIFT)) == 0;
+    }
+
     public static int shard(final long correlationId) {
         return (int) (correlationId >>> GENERATION_SHIFT) & (MAX_SHARDS - 1);
     }

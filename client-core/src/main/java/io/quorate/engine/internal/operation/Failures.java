@@ -61,6 +61,32 @@ final class Failures {
                 : new ValidationException(message, details);
     }
 
+    /** The error of a call that ends without its owner. {@code sent} is the version of a write that may have left. */
+    static QuorateException fromOutside(
+            final byte operation,
+            final int decision,
+            final @Nullable Version sent,
+            final long elapsedNs,
+            final String cause) {
+        final boolean isWrite = operation == OperationCodes.PUT || operation == OperationCodes.DELETE;
+        final Outcome outcome = isWrite && sent != null ? Outcome.INDETERMINATE : Outcome.NOT_APPLIED;
+        final ErrorDetails details = details(outcome, isWrite ? sent : null, decision != Decision.CLOSED, List.of());
+        final String what = OperationCodes.nameOf(operation) + (isWrite ? " (" + outcome + ')' : "");
+        final String after = " after " + TimeUnit.NANOSECONDS.toMillis(elapsedNs) + " ms";
+        return switch (decision) {
+            case Decision.CANCELLED -> new OperationCancelledException(what + " was cancelled" + after, details);
+            case Decision.CLOSED ->
+                new ClientClosedException(what + " was not decided when the client was closed: " + cause, details);
+            default ->
+                new QuorumNotMetException(
+                        what + " timed out" + after + ": " + cause,
+                        QuorumNotMetException.Reason.DEADLINE,
+                        0,
+                        0,
+                        details);
+        };
+    }
+
     static QuorateException of(final OperationFacts facts, final OperationState state) {
         // Whether an operation on an atomic key is in doubt is not for one of its phases to say.
         final boolean isWrite = facts.operation() != OperationCodes.GET && !OperationCodes.isPhase(facts.operation());

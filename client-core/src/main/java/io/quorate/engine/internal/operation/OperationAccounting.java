@@ -219,16 +219,21 @@ public final class OperationAccounting {
                 && state.write().superseded()) {
             metrics.increment(Counter.SUPERSEDED_WRITES);
         }
-        ended(operation, error, latencyNs);
+        countEnd(operation, error, latencyNs);
+        tellEnd(operation, error, latencyNs);
     }
 
-    /** Records the end of a caller's operation. */
-    public void ended(final byte operation, final @Nullable QuorateException error, final long latencyNs) {
+    /** Records the end of a caller's operation. Runs no user code. */
+    public void countEnd(final byte operation, final @Nullable QuorateException error, final long latencyNs) {
         metrics.recordDecision(operation, error == null, latencyNs);
         FlightEvents.operation(operation, latencyNs, error);
         if (error != null) {
             metrics.increment(failureCounter(error));
         }
+    }
+
+    /** Tells the listener of the end of a caller's operation. */
+    public void tellEnd(final byte operation, final @Nullable QuorateException error, final long latencyNs) {
         if (!listener.isSilent()) {
             if (error == null) {
                 listener.onSuccess(OperationKind.of(operation), latencyNs);

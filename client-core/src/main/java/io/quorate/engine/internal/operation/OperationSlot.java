@@ -1,5 +1,6 @@
 package io.quorate.engine.internal.operation;
 
+import io.quorate.engine.OperationView;
 import io.quorate.engine.internal.DecisionHandler;
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.engine.internal.node.CurrentTopology;
@@ -10,11 +11,13 @@ import io.quorate.engine.internal.observe.GuardedTrace;
 import io.quorate.engine.internal.observe.ReplyTrace;
 import io.quorate.engine.internal.operation.Repairs.Repair;
 import io.quorate.engine.internal.read.ReadPlanner;
+import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.SendWindow;
 import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.Slot;
 import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
@@ -31,16 +34,20 @@ import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.Version;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives one operation at a time: passes its events to the state machine, and performs the machine's effects.
+ * Drives one operation at a time: passes its events to the state machine, and performs the machine's effects. The
+ * {@linkplain io.quorate.engine.internal.slot package of the shards} explains an operation's states and threads.
  *
- * <p><b>Threads.</b> The caller until {@link #start}, then its {@link Shard}. <b>Allocation.</b> None in steady state.
+ * <p><b>Threads.</b> The caller until {@link #start}, then its {@link Shard}. Only {@link #answerFromOutside} runs on others.
+ * <b>Allocation.</b> None in steady state.
  */
 public final class OperationSlot extends Slot implements Effects, OperationFacts {
     /** The first slots, used at normal load, may keep larger buffers than the many that only a burst needs. */
@@ -61,6 +68,8 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private final SlotPool<OperationSlot> slots;
 
     private final SendWindow.Ticket ticket;
+    private final SendWindow window;
+    private final AdmissionGate gate;
     private final Shards shards;
     private final CurrentTopology topology;
     private final OperationSetup setup;
@@ -73,6 +82,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private final ClientMetrics metrics;
     private final GuardedListener listener;
 
+    private final AnswerRight right = new AnswerRight();
     private final OperationState state = new OperationState();
     private final OutgoingRequest request = new OutgoingRequest(state);
     private final LastFailures failures = new LastFailures();
@@ -103,6 +113,9 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     private long beginNs;
     private long queuedNs;
     private long accountedBytes;
+
+    /** What a lingering get has taken with {@link AdmissionGate#tryKeepForRepair}. */
+    private int keptForRepairBytes;
     /** The hash of a get's key. */
     private long keyHash;
 
@@ -118,6 +131,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             final int index,
             final SlotPool<OperationSlot> slots,
             final SendWindow window,
+            final AdmissionGate gate,
             final Shards shards,
             final CurrentTopology topology,
             final OperationSetup setup,
@@ -130,6 +144,8 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             final GuardedListener listener) {
         super(index);
         this.slots = slots;
+        this.window = window;
+        this.gate = gate;
 
         this.ticket = window.newTicket(() -> shards.tick(id()));
         this.shards = shards;
@@ -240,6 +256,9 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         }
         beginNs = nowNs;
         state.nowNs(nowNs);
+        if (handler != null) {
+            right.open(request.finalDeadlineNs(), state.mayHaveApplied());
+        }
         return shards.start(this, routingHash, nowNs);
     }
 
@@ -255,6 +274,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                 // Restart the timeout: the operation has waited for callbacks to return, and that time must not count.
                 state.deadlineNs(state.nowNs() + timeoutNs);
                 request.limits(setup.attemptTimeoutNs(), state.nowNs() + timeoutNs);
+                right.deadlineNs(state.nowNs() + timeoutNs);
             }
             final long latestBeginNs =
                     OperationLimits.latestBeginNs(request.finalDeadlineNs() - timeoutNs, request.finalDeadlineNs());
@@ -295,7 +315,18 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         }
     }
 
+    /** False if the caller was answered from outside. A put that has no version yet asks once more in {@link #stamp}. */
+    private boolean maySend() {
+        final boolean writesAtOnce = (operation == OperationCodes.PUT || operation == OperationCodes.DELETE)
+                && state.write().timestamp() != 0;
+        return writesAtOnce ? right.tryAllowWrite() : handler == null || AnswerRight.isOpen(right.read());
+    }
+
     private void begin() {
+        if (!maySend()) {
+            state.abandon(Decision.CANCELLED, this);
+            return;
+        }
         queuedNs = elapsedNs();
         if (state.isPlanned()) {
             state.postponeHedge(queuedNs);
@@ -318,16 +349,20 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     }
 
     /**
-     * Whether this operation has a quorum of healthy replicas while others may not. It then bypasses the send window,
-     * which those others fill.
+     * Whether the send window may be full of operations that cannot end, while this one can: those of a stuck shard, or
+     * those that lack a quorum of healthy replicas.
      */
     private boolean mayBypassWindow() {
+        if (shards.stuck().isOnlyAnotherStuck(shard) && shard.undecidedCount() <= window.capacity()) {
+            return true;
+        }
         return Objects.requireNonNull(topology.get()).mayLackQuorum(setup.largestQuorum())
                 && replicas.count() - replicas.countUnhealthy() >= state.needed();
     }
 
     /** Releases the slot without an operation, if preparing or starting it has failed. */
     void giveUp() {
+        right.tryTake(right.read());
         clearOperation();
         slots.release(this);
     }
@@ -480,7 +515,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
 
     @Override
     public boolean stamp(final long aboveTimestamp, final long nodeWallMs) {
-        return setup.stamp(state, aboveTimestamp, nodeWallMs);
+        return setup.stamp(state, aboveTimestamp, nodeWallMs) && right.tryAllowWrite();
     }
 
     @Override
@@ -642,7 +677,9 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             final int send, final int attempt, final Node node, final long replyNs, final ReplicaReply reply) {
         final int replica = Sends.replicaOf(send);
         try {
-            state.reserve(replica, reply.valueLength());
+            if (!isLingering || operation == OperationCodes.GET) {
+                state.reserve(replica, reply.valueLength());
+            }
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
             takeFailure(send, ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_UNKNOWN, Shards.NOT_TAKEN);
@@ -762,16 +799,35 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                 moveToNewerRing();
             }
             if (!isLingering && state.decision() != Decision.NONE && !state.isRetired()) {
-                isLingering = true;
-                if (!shard.reserves().tryLinger(this)) {
-                    shards.linger(id());
-                }
+                linger();
             }
         } catch (final Throwable fault) {
             lookAgainAfter(fault);
         }
         if (state.isRetired()) {
             finish();
+        }
+    }
+
+    /**
+     * Waits for late replies, with little memory, since a silent replica makes thousands of operations do so. Nothing is
+     * sent any more. Only a get still needs its value, for a read repair, and gives that up if there is no capacity.
+     */
+    private void linger() {
+        isLingering = true;
+        request.releaseValue(keptBytes());
+        final int valueBytes = state.candidateValue().length();
+        if (operation != OperationCodes.GET) {
+            state.release(keptBytes());
+        } else if (valueBytes > keptBytes()) {
+            if (gate.tryKeepForRepair(valueBytes)) {
+                keptForRepairBytes = valueBytes;
+            } else {
+                disownAll();
+            }
+        }
+        if (!state.isRetired() && !shard.reserves().tryLinger(this)) {
+            shards.linger(id());
         }
     }
 
@@ -790,7 +846,12 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         shard.onDecided(this);
         needsFullReset |= decision != Decision.OK;
         final DecisionHandler answered = handler;
-        if (answered != null && !OperationCodes.isPhase(operation)) {
+        // A listener may block, so the watchdog keeps the right to answer until that has returned.
+        final boolean isCountedHere =
+                answered != null && (listener.isSilent() ? right.tryTake(right.read()) : right.tryCount());
+        if (!isCountedHere && accountedBytes != 0) {
+            gate.freeBytes(accountedBytes);
+        } else if (isCountedHere && !OperationCodes.isPhase(operation)) {
             shard.reserves().leave(accountedBytes);
         }
         try {
@@ -802,7 +863,7 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             if (trace != null) {
                 trace.decided(decision, view);
             }
-            if (answered != null) {
+            if (isCountedHere) {
                 accounting.decided(operation, state, view, elapsedNs());
             }
             if (state.isPlanned() && decision == Decision.OK) {
@@ -811,12 +872,57 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         } catch (final Throwable fault) {
             listener.onFault(EVENT, fault);
         }
-        if (answered != null) {
-            try {
-                answered.onDecided(view, Objects.requireNonNull(attachment));
-            } catch (final Throwable fault) {
-                listener.onHandlerFault(fault);
+        if (answered != null && isCountedHere && (listener.isSilent() || right.tryTake(right.read()))) {
+            answer(answered, view, attachment);
+        }
+    }
+
+    private void answer(final @Nullable DecisionHandler to, final OperationView result, final @Nullable Object call) {
+        try {
+            Objects.requireNonNull(to).onDecided(result, Objects.requireNonNull(call));
+        } catch (final Throwable fault) {
+            listener.onHandlerFault(fault);
+        }
+    }
+
+    @Override
+    protected void answerFromOutside(
+            final long operationId, final int decision, final String cause, final Executor executor) {
+        for (long seen = right.read(); AnswerRight.isOpen(seen) && id() == operationId; seen = right.read()) {
+            final long nowNs = env.nowNs();
+            if (decision == Decision.DEADLINE && !right.isOverdue(nowNs)) {
+                return;
             }
+            // These reads race with the slot's next operation. They are valid if the right is taken.
+            final byte kind = operation;
+            final DecisionHandler to = handler;
+            final Object call = attachment;
+            final long tookNs = nowNs - beginNs;
+            final Version sent = AnswerRight.mayApply(seen)
+                    ? new Version(state.write().timestamp(), state.write().writerId())
+                    : null;
+            final RefusedView failed = new RefusedView(Failures.fromOutside(kind, decision, sent, tookNs, cause));
+            final Runnable answer = () -> answer(to, failed, call);
+            if (right.tryTake(seen)) {
+                try {
+                    if (!AnswerRight.isCounted(seen) && !OperationCodes.isPhase(kind)) {
+                        countFromOutside(kind, failed.error(), tookNs, executor);
+                    }
+                } finally {
+                    executor.execute(answer);
+                }
+                return;
+            }
+        }
+    }
+
+    private void countFromOutside(
+            final byte kind, final QuorateException error, final long tookNs, final Executor executor) {
+        // Its bytes stay counted for as long as the slot holds them.
+        gate.leave(0);
+        accounting.countEnd(kind, error, tookNs);
+        if (!listener.isSilent()) {
+            executor.execute(() -> accounting.tellEnd(kind, error, tookNs));
         }
     }
 
@@ -874,9 +980,17 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
         return chosen;
     }
 
+    private int keptBytes() {
+        return index < USUAL_SLOTS ? KEPT_BYTES_USUALLY : KEPT_BYTES_AFTER_BURST;
+    }
+
     /** Clears everything, but keeps buffers of normal size. */
     private void clearOperation() {
-        final int keptBytes = index < USUAL_SLOTS ? KEPT_BYTES_USUALLY : KEPT_BYTES_AFTER_BURST;
+        final int keptBytes = keptBytes();
+        if (keptForRepairBytes != 0) {
+            gate.endKeepForRepair(keptForRepairBytes);
+            keptForRepairBytes = 0;
+        }
         attachment = null;
         if (needsFullReset) {
             needsFullReset = false;

@@ -152,6 +152,16 @@ final class OutgoingRequest extends RequestFrameWriter.Encoded {
         isEncoded = true;
     }
 
+    /** After the last send: frees a large value, and keeps the key. */
+    void releaseValue(final int largestKeptBytes) {
+        if (valueLength > largestKeptBytes) {
+            final byte[] key = copyOfKey();
+            release(largestKeptBytes);
+            valueLength = 0;
+            System.arraycopy(key, 0, buffer.resize(valueOffset()), KEY_OFFSET, keyLength);
+        }
+    }
+
     void release(final int largestKeptBytes) {
         if (buffer.capacity() > largestKeptBytes) {
             buffer.release(largestKeptBytes);

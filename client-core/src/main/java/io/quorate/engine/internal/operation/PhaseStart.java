@@ -114,6 +114,11 @@ public final class PhaseStart {
                 || current.mayLackQuorum(setup.confirmCount(OperationCodes.ATOMIC_WRITE, current.ring()));
     }
 
+    /** Whether a phase waits on a stuck shard while another is free. */
+    public boolean isWorthRepeating(final long operationId) {
+        return shards.stuck().isBetterOffElsewhere(operationId);
+    }
+
     /** Ends a phase whose result nobody needs. */
     public void cancel(final long operationId) {
         shards.cancel(operationId);
@@ -121,7 +126,10 @@ public final class PhaseStart {
 
     private static PhaseResult resultOf(final OperationView view) {
         try {
-            return ((DecisionView) view).phaseResult();
+            // Only the owner knows whether a request has left.
+            return view instanceof DecisionView decided
+                    ? decided.phaseResult()
+                    : new PhaseResult.Failed(Objects.requireNonNull(view.error()), true);
         } catch (final OutOfMemoryError e) {
             // The phase must still end with a result: its operations wait for that, and have no timer.
             return new PhaseResult.Failed(

@@ -4,7 +4,7 @@ import io.quorate.engine.OperationView;
 import io.quorate.error.QuorateException;
 import java.nio.ByteBuffer;
 
-/** The view of an operation that failed before it got a slot. */
+/** The view of an operation that failed before it got a slot, or that is answered without its owner. */
 final class RefusedView implements OperationView {
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);

@@ -38,11 +38,14 @@ public final class AdmissionGate {
 
     private static final long OPERATION_MASK = (1L << OPERATION_BITS) - 1;
 
+    private static final int REPAIR_SHARE = 4;
+
     private final int maxOperations;
     private final long maxBytes;
     /** Operations in the low bits and their bytes above, so that one atomic step counts both. */
     private final AtomicLong counts = new AtomicLong();
 
+    private final AtomicLong keptForRepair = new AtomicLong();
     private final Env env;
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiterCount = new AtomicInteger();
@@ -122,6 +125,28 @@ public final class AdmissionGate {
 
     public void leave(final long bytes) {
         giveBack(1 + (bytes << OPERATION_BITS));
+    }
+
+    /** Frees the bytes of an operation that has left without them, because its slot still held its value. */
+    public void freeBytes(final long bytes) {
+        giveBack(bytes << OPERATION_BITS);
+    }
+
+    /**
+     * Lets a decided get keep its value for a read repair. Such values get only what operations in flight leave of the
+     * limit, and at most a quarter of it. They never keep an operation out.
+     */
+    public boolean tryKeepForRepair(final long bytes) {
+        final long kept = keptForRepair.addAndGet(bytes);
+        if (kept > maxBytes / REPAIR_SHARE || kept + bytes() > maxBytes) {
+            endKeepForRepair(bytes);
+            return false;
+        }
+        return true;
+    }
+
+    public void endKeepForRepair(final long bytes) {
+        keptForRepair.addAndGet(-bytes);
     }
 
     private void giveBack(final long counted) {

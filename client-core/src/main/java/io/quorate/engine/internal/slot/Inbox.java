@@ -2,6 +2,7 @@ package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.node.Node;
 import io.quorate.transport.ReplicaReply;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,17 @@ final class Inbox {
     synchronized void addTask(final Runnable task) {
         filling.addTask(task);
         markFilled();
+    }
+
+    /** Only for the watchdog, which is so the only thread that holds the locks of two inboxes. */
+    synchronized void takeStarts(final LongConsumer taker) {
+        filling.takeStarts(taker);
+    }
+
+    /** Queues a start that was taken from another inbox. If this throws, the slot has not moved. */
+    synchronized void addMoved(final Slot slot, final int shard) {
+        filling.reserve();
+        add(Messages.START, slot.moveTo(shard));
     }
 
     /** For the owner, which must clear the result before it calls this again. */

@@ -3,7 +3,10 @@ package io.quorate.engine.internal.slot;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.transport.ReplicaReply;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,9 @@ final class Messages {
     static final int TICK = 1;
     static final int CANCEL = 2;
     static final int DISOWN = 3;
+
+    /** The place of a start that has moved to another shard. */
+    static final int MOVED = -1;
 
     // These have a Message.
     static final int REPLY = 4;
@@ -103,6 +109,31 @@ final class Messages {
         add(TASK, Slot.FREE);
     }
 
+    /** Passes on the starts that are not cancelled here. One for which the taker throws stays. */
+    void takeStarts(final LongConsumer taker) {
+        final Set<Long> cancelled = new HashSet<>();
+        for (int i = 0; hasCancels && i < size; i++) {
+            if (kind(i) == CANCEL) {
+                cancelled.add(id(i));
+            }
+        }
+        for (int i = 0; i < size; i++) {
+            if (kind(i) == START && !cancelled.contains(id(i))) {
+                taker.accept(id(i));
+                entries[2 * i] = MOVED;
+                entries[2 * i + 1] = Slot.FREE;
+            }
+        }
+    }
+
+    /** Makes sure that the next {@link #add} does not throw. */
+    void reserve() {
+        if (size == contents.length) {
+            entries = Arrays.copyOf(entries, 4 * size);
+            contents = Arrays.copyOf(contents, 2 * size);
+        }
+    }
+
     void clear() {
         for (int i = 0; i < size; i++) {
             if (i >= KEPT_CONTENTS) {
@@ -122,12 +153,5 @@ final class Messages {
             contents[size] = new Message();
         }
         return content(size);
-    }
-
-    private void reserve() {
-        if (size == contents.length) {
-            entries = Arrays.copyOf(entries, 4 * size);
-            contents = Arrays.copyOf(contents, 2 * size);
-        }
     }
 }

@@ -117,7 +117,7 @@ public final class Shard {
         return index;
     }
 
-    int undecidedCount() {
+    public int undecidedCount() {
         return undecided.get();
     }
 

@@ -6,6 +6,9 @@ import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.internal.FrameListener;
 import io.quorate.transport.internal.LentLoop;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
@@ -42,14 +45,18 @@ final class ShardAccess implements FrameListener.Replies {
 
     final Shard shard;
     final Inbox inbox = new Inbox();
+    final Ownership ownership;
 
     private final @Nullable LentLoop loop;
-    private final Ownership ownership;
+
     private final LongConsumer wakeTimer;
     private final AtomicInteger signals = new AtomicInteger();
     private final AtomicBoolean isLoopCalled = new AtomicBoolean();
     private final Runnable onCalled = this::onCalled;
     private final Runnable afterFrame = this::afterFrame;
+
+    /** The callbacks of refused operations. They have no slot, so this is where the watchdog finds them. */
+    private final Queue<Runnable> refusals = new ConcurrentLinkedQueue<>();
 
     // Only for the owner.
     /** Whether an event is being delivered, or a burst collected, so that further events must wait in the queue. */
@@ -90,6 +97,23 @@ final class ShardAccess implements FrameListener.Replies {
 
     void signal(final int bits) {
         signals.accumulateAndGet(bits, (before, more) -> before | more);
+    }
+
+    /** Returns the task that runs the callback of a refusal, unless the watchdog has taken it by then. */
+    Runnable taskOfRefusal(final Runnable callback) {
+        final Runnable task = () -> {
+            if (refusals.remove(callback)) {
+                callback.run();
+            }
+        };
+        refusals.add(callback);
+        return task;
+    }
+
+    void passRefusalsTo(final Executor executor) {
+        for (Runnable callback = refusals.poll(); callback != null; callback = refusals.poll()) {
+            executor.execute(callback);
+        }
     }
 
     // ---- threads that take the shard for the moment

@@ -6,6 +6,7 @@ import io.quorate.engine.internal.node.ReplyReceiver;
 import io.quorate.engine.internal.observe.GuardedListener;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
+import io.quorate.quorum.internal.Decision;
 import io.quorate.thread.internal.Pauses;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
@@ -50,6 +51,7 @@ public final class Shards implements ReplyReceiver {
     private final int loopCount;
     private final SlotPool<?> slots;
     private final LingeringTable lingering;
+    private final StuckShards stuck;
     private final Env env;
     private final ClientMetrics metrics;
     private final GuardedListener listener;
@@ -85,6 +87,11 @@ public final class Shards implements ReplyReceiver {
             final Shard shard = new Shard(i, reserves, slots, env, metrics, listener);
             all[i] = new ShardAccess(shard, i < loopCount ? loops.get(i) : null, this::wakeTimer);
         }
+        this.stuck = new StuckShards(all, loopCount > 0 ? loopCount : all.length, slots, this::use);
+    }
+
+    public StuckShards stuck() {
+        return stuck;
     }
 
     // ---- starts
@@ -99,6 +106,10 @@ public final class Shards implements ReplyReceiver {
             return null;
         }
         own.beginFrame();
+        if (stuck.isStuck(own.shard.index())) {
+            // With the time of its frame, a new operation might be overdue at once.
+            own.shard.expireClock();
+        }
         return own.shard;
     }
 
@@ -117,7 +128,7 @@ public final class Shards implements ReplyReceiver {
     }
 
     private ShardAccess loopOf(final long keyHash) {
-        return all[Math.floorMod((int) keyHash, loopCount)];
+        return all[stuck.orNextFree(Math.floorMod((int) keyHash, loopCount))];
     }
 
     private static long startInBurst(final Slot slot, final ShardAccess home) {
@@ -127,7 +138,7 @@ public final class Shards implements ReplyReceiver {
     }
 
     private long startFromOutside(final Slot slot, final long keyHash, final long nowNs, final boolean mayEnter) {
-        final ShardAccess home = loopCount > 0 ? loopOf(keyHash) : all[slot.index % all.length];
+        final ShardAccess home = loopCount > 0 ? loopOf(keyHash) : all[stuck.orNextFree(slot.index % all.length)];
         final ShardAccess entered;
         if (loopCount == 0) {
             entered = enterAnyWithoutLoop();
@@ -161,13 +172,13 @@ public final class Shards implements ReplyReceiver {
         final ShardAccess own = own();
         // Callbacks that ignore the close must not keep a loop busy, which other clients may share.
         if (own != null && !(own.hasLoop() && own.shard.isClosed())) {
-            own.queue().addTask(callback);
+            own.queue().addTask(own.taskOfRefusal(callback));
             return;
         }
         final ShardAccess entered = own == null ? enterIdleWithoutLoop() : null;
         if (entered == null) {
             final ShardAccess first = use(loopCount);
-            first.inbox.addTask(callback);
+            first.inbox.addTask(first.taskOfRefusal(callback));
             first.callOwner();
             return;
         }
@@ -372,7 +383,16 @@ public final class Shards implements ReplyReceiver {
     // ---- other events of one operation; they do nothing if it has ended
 
     public void cancel(final long operationId) {
-        post(Messages.CANCEL, operationId);
+        post(Messages.CANCEL, slots.presentId(operationId));
+    }
+
+    /** Cancels an operation, and answers its caller on this thread, unless the owner is just doing so. */
+    public void cancelNow(final long operationId) {
+        final long id = slots.presentId(operationId);
+        if (id != Slot.FREE && !tryDeliver(Messages.CANCEL, id)) {
+            slots.get(Correlation.slot(id)).answerFromOutside(id, Decision.CANCELLED, "", Runnable::run);
+            cancel(id);
+        }
     }
 
     public void tick(final long operationId) {
@@ -391,16 +411,24 @@ public final class Shards implements ReplyReceiver {
         final ShardAccess target = all[Correlation.shard(operationId)];
         if (target.isMine()) {
             target.queue().add(kind, operationId);
-        } else if (own() == null && target.tryEnterAsCaller()) {
-            try {
-                target.queue().add(kind, operationId);
-            } finally {
-                target.leaveAsCaller();
-            }
-        } else {
+        } else if (!tryDeliver(kind, operationId)) {
             target.inbox.add(kind, operationId);
             target.callOwner();
         }
+    }
+
+    /** Delivers an event on this thread, if that owns no shard and the operation's is free. */
+    private boolean tryDeliver(final int kind, final long operationId) {
+        final ShardAccess target = all[Correlation.shard(operationId)];
+        if (own() != null || !target.tryEnterAsCaller()) {
+            return false;
+        }
+        try {
+            target.queue().add(kind, operationId);
+        } finally {
+            target.leaveAsCaller();
+        }
+        return true;
     }
 
     // ---- events of all operations

@@ -6,13 +6,14 @@ import io.quorate.transport.ReplicaReply;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The reusable memory of one operation, as its {@link Shard} sees it. A base class, so that the two parts are adjacent.
  *
  * <p><b>Threads.</b> The caller takes a slot from the pool and fills it. From its start until it returns to the pool,
- * only its shard uses it. Other threads read nothing but the id, which names that shard.
+ * only its shard uses it. Other threads read the id, which names that shard, and may {@link #answerFromOutside}.
  */
 public abstract class Slot {
     /** The id of a slot without an operation. */
@@ -69,6 +70,14 @@ public abstract class Slot {
         return next;
     }
 
+    /** Gives an operation that has not started to another shard, and returns its new id. */
+    final long moveTo(final int shard) {
+        generation = Correlation.onShard(generation, shard);
+        final long next = Correlation.operation(generation, index);
+        ID.setRelease(this, next);
+        return next;
+    }
+
     final void free() {
         isRunning = false;
         wantsTick = false;
@@ -111,4 +120,10 @@ public abstract class Slot {
 
     /** There was no memory to queue the end of a claimed send. The next tick fails it. */
     protected abstract void noteLost(long correlationId);
+
+    /**
+     * For any thread: fails the call of an operation without its owner, unless it has its answer. A deadline does so only
+     * once it has passed. User code runs on the executor.
+     */
+    protected abstract void answerFromOutside(long operationId, int decision, String cause, Executor executor);
 }

@@ -84,6 +84,13 @@ public final class SlotPool<S extends Slot> {
         return slot != null && slot.id() == operationId && operationId != Slot.FREE ? slot : null;
     }
 
+    /** The id that an operation has now, or {@link Slot#FREE} if it has ended. Leaving a stuck shard changes the id. */
+    long presentId(final long operationId) {
+        final S slot = find(Correlation.slot(operationId));
+        final long id = slot == null ? Slot.FREE : slot.id();
+        return Correlation.isSameOperation(id, operationId) ? id : Slot.FREE;
+    }
+
     /** The slot of an id that was handed out earlier. */
     @SuppressWarnings("unchecked") // the factory makes them all
     S get(final int index) {

@@ -67,6 +67,8 @@ record Attempt(Version version, Envelope state, Map<Proposal, Verdict> verdicts,
         final Change.Edit edit;
         try {
             edit = change.editOf(present);
+        } catch (final StepAborted aborted) {
+            throw aborted;
         } catch (final Throwable fault) {
             // The user's function must not take the other operations of the round with it.
             return new Verdict(false, present, present, found, fault);

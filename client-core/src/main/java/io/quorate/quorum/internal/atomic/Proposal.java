@@ -22,6 +22,10 @@ public class Proposal {
         this.deadlineNs = beginNs + timeoutNs;
     }
 
+    public final long deadlineNs() {
+        return deadlineNs;
+    }
+
     /** If it fails, it is in doubt unless this is empty. */
     public final List<Version> attempts() {
         return List.copyOf(attempts);

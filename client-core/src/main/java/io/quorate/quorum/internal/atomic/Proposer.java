@@ -112,12 +112,12 @@ public final class Proposer implements KeyMachine {
             out.wakeAt(pausedUntilNs);
         } else if (active == null && !isIdle()) {
             isPaused = false;
-            final Base known = base;
-            // A base is used once, so that no version ever has two values.
-            base = null;
-            if (known != null && known.isUsable(MAX_PER_ROUND, out)) {
-                failOvertaken(known.state().lineage(), out);
-                accept(known, out);
+            if (base != null && !base.isUsable(MAX_PER_ROUND, out)) {
+                base = null;
+            }
+            if (base != null) {
+                failOvertaken(base.state().lineage(), out);
+                accept(base, out);
             } else if (!mayPrepare && needsRead(out)) {
                 final List<Proposal> proposals = nextRound();
                 begin(new ActivePhase(Phase.READ, proposals, lastDeadlineNs(proposals), null, null, false), out);
@@ -151,12 +151,15 @@ public final class Proposer implements KeyMachine {
 
     private void accept(final Base known, final KeyEffects out) {
         if (isIdle()) {
+            base = null;
             return;
         }
         final Attempt listed = listedIn(known.state().lineage());
         final List<Proposal> proposals = nextRound();
         final Attempt attempt =
                 Attempt.of(known, proposals, listed == null ? Collections.emptyMap() : listed.verdicts(), out);
+        // A base is used once, so that no version ever has two values. A step that is aborted has sent nothing.
+        base = null;
         if (attempt.isListed()) {
             open.add(attempt);
             attempt.verdicts().forEach((proposal, verdict) -> {
@@ -201,16 +204,20 @@ public final class Proposer implements KeyMachine {
     @Override
     public void onResult(final PhaseResult result, final KeyEffects out) {
         final ActivePhase ended = active;
-        active = null;
         if (ended == null) {
             return;
         }
+        if (ended.phase().kind() == ReplicaRequest.READ_PAIR && result instanceof PhaseResult.Answered read) {
+            // While the phase is still active, so that the result can come once more if this step is aborted.
+            answerFromRead(ended, read, out);
+        }
+        active = null;
         if (result instanceof PhaseResult.Failed failed) {
             onFailed(ended, failed, out);
         } else if (result instanceof PhaseResult.Answered answered) {
             lastError = null;
             if (ended.phase().kind() == ReplicaRequest.READ_PAIR) {
-                onRead(ended, answered, out);
+                onRead(answered, out);
             } else if (!answered.isWon()) {
                 onLost(ended, answered, out);
             } else if (ended.attempt() == null) {
@@ -221,13 +228,17 @@ public final class Proposer implements KeyMachine {
         }
     }
 
-    private void onRead(final ActivePhase ended, final PhaseResult.Answered read, final KeyEffects out) {
+    private void answerFromRead(final ActivePhase ended, final PhaseResult.Answered read, final KeyEffects out) {
+        lastError = null;
         outbid(read.outbidTimestamp());
         final Found chosen = read.isWon() ? Found.of(read, out) : null;
         if (chosen != null) {
             settle(read, chosen, out);
             answerUnchanged(ended.proposals(), read, chosen, out);
         }
+    }
+
+    private void onRead(final PhaseResult.Answered read, final KeyEffects out) {
         final boolean isOwn = read.promise().equals(ownBallot);
         final boolean isSameRival = !isOwn && contention.isSameRival(read.promise());
         if (isSameRival) {

@@ -13,6 +13,7 @@ import io.quorate.transport.ReplicaReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -149,6 +150,10 @@ class SlotPoolTest {
 
         @Override
         protected void onDisown() {}
+
+        @Override
+        protected void answerFromOutside(
+                final long operationId, final int decision, final String cause, final Executor executor) {}
 
         @Override
         protected boolean claim(final long correlationId) {

@@ -58,7 +58,7 @@ class PauseAndBurstIT {
     @ParameterizedTest
     @ValueSource(strings = {"quorate://", "quorate+grpc://"})
     void shouldFailNoCallWhenAllNodesPauseForHalfTheTimeout(final String scheme) throws Throwable {
-        callDuringPause(scheme + nodes.target(), () -> signal("STOP"), () -> signal("CONT"));
+        callDuringPause(scheme + nodes.target(), () -> nodes.signalAll("STOP"), () -> nodes.signalAll("CONT"));
     }
 
     @Test
@@ -125,12 +125,6 @@ class PauseAndBurstIT {
             assertEquals(0, client.metrics().value(Counter.RETRIES));
         } finally {
             threads.shutdownNow();
-        }
-    }
-
-    private static void signal(final String name) throws Exception {
-        for (int i = 0; i < NodeProcesses.COUNT; i++) {
-            nodes.program(i).signal(name);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.node.Node;
 import io.quorate.transport.ReplicaReply;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** A slot that ignores all events. */
@@ -35,6 +36,10 @@ class IdleSlot extends Slot {
 
     @Override
     protected void onDisown() {}
+
+    @Override
+    protected void answerFromOutside(
+            final long operationId, final int decision, final String cause, final Executor executor) {}
 
     @Override
     protected boolean claim(final long correlationId) {

@@ -283,6 +283,7 @@ public final class EventLoop implements LentLoop {
     }
 
     private void pass() throws IOException {
+        ownership.noteProgress();
         // Read the clock before the sockets, so that no answer that has arrived by this time counts as late.
         final long nowNs = System.nanoTime();
         final boolean isSweepDue = nowNs - nextSweepNs() >= 0;

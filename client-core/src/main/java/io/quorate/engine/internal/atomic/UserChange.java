@@ -1,0 +1,117 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.quorum.internal.atomic.Change;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.StepAborted;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change of an update, whose function or codec may block. Usually it runs at once, amid its lane's step. If it
+ * may not run on this thread, or its thread is evicted, the step is aborted, and the lane waits. The repeated step then
+ * finds the result here. So a slow function delays only the writes of its own key.
+ *
+ * <p><b>Threads.</b> Confined to the {@link Mailbox}, but for the function itself.
+ */
+final class UserChange implements Change {
+    /** What the function has made of a value. */
+    private record Result(
+            @Nullable Entry input,
+            @Nullable Edit edit,
+            @Nullable Throwable fault) {
+        boolean isFor(final @Nullable Entry present) {
+            return input == null || present == null
+                    ? input == null && present == null
+                    : Arrays.equals(input.value(), present.value());
+        }
+    }
+
+    private final Change function;
+    private final Lanes lanes;
+
+    @SuppressWarnings("NullAway.Init") // set before the call is posted
+    private AtomicCall call;
+
+    private volatile @Nullable Result last;
+    private volatile boolean isRunning;
+
+    UserChange(final Change function, final Lanes lanes) {
+        this.function = function;
+        this.lanes = lanes;
+    }
+
+    void belongTo(final AtomicCall newCall) {
+        call = newCall;
+    }
+
+    /** Whether its lane has to wait for it. */
+    boolean isAwaited() {
+        return isRunning && call.lane != null;
+    }
+
+    @Override
+    public @Nullable Edit editOf(final @Nullable Entry present) {
+        if (last == null || !last.isFor(present)) {
+            evaluate(present);
+        }
+        final Result result = Objects.requireNonNull(last);
+        return result.fault() == null ? result.edit() : UserChange.<RuntimeException>rethrow(result.fault());
+    }
+
+    private void evaluate(final @Nullable Entry present) {
+        final Mailbox mailbox = lanes.mailbox;
+        Objects.requireNonNull(call.lane).lastFunction = this;
+        isRunning = true;
+        if (!mailbox.mayRunUserCode(call.origin)) {
+            mailbox.tell(call.origin, () -> {
+                apply(present);
+                resumeLane();
+            });
+            throw new StepAborted();
+        }
+        final long userCode = mailbox.beginUserCode();
+        try {
+            apply(present);
+        } finally {
+            endOrResume(userCode);
+        }
+    }
+
+    private void endOrResume(final long userCode) {
+        try {
+            lanes.mailbox.endUserCode(userCode);
+        } catch (final Mailbox.Evicted evicted) {
+            try {
+                resumeLane();
+            } catch (final Throwable fault) {
+                // Only the eviction may leave this thread. The lane's timer still ends the call.
+                evicted.addSuppressed(fault);
+            }
+            throw evicted;
+        }
+    }
+
+    private void apply(final @Nullable Entry present) {
+        try {
+            last = new Result(present, function.editOf(present), null);
+        } catch (final Throwable fault) {
+            last = new Result(present, null, fault);
+        } finally {
+            isRunning = false;
+        }
+    }
+
+    private void resumeLane() {
+        lanes.mailbox.postAsCaller(call.origin, () -> {
+            if (call.lane != null) {
+                lanes.due(call.lane);
+            }
+        });
+    }
+
+    @SuppressWarnings("unchecked") // the caller gets the very exception, also a checked one from another language
+    private static <T extends Throwable> Edit rethrow(final Throwable fault) throws T {
+        throw (T) fault;
+    }
+}
