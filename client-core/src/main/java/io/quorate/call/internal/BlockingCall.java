@@ -83,6 +83,11 @@ public final class BlockingCall<T> extends WaitingCaller implements ForkJoinPool
         return end instanceof Throwable ? null : (T) end;
     }
 
+    @Override
+    public boolean isOnlyWoken() {
+        return true;
+    }
+
     /** Parks once; may wake up spuriously. */
     @Override
     public boolean block() throws InterruptedException {

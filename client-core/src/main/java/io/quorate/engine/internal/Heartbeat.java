@@ -18,7 +18,7 @@ import io.quorate.time.Env;
 final class Heartbeat {
 
     private static final String TIMER = "the timer";
-    private static final long RETRY_NS = 10_000_000;
+    private static final long AFTER_FAULT_NS = 10_000_000;
 
     private final Shards shards;
     private final RingManager rings;
@@ -29,9 +29,6 @@ final class Heartbeat {
     private final GuardedListener listener;
     private final Env env;
     private final Ownership timer = new Ownership();
-
-    /** Of the work on nodes, repairs and read plans, which only one thread may do at a time. */
-    private final Ownership upkeep = new Ownership();
 
     Heartbeat(
             final Shards shards,
@@ -56,13 +53,9 @@ final class Heartbeat {
         return timer;
     }
 
-    Ownership upkeep() {
-        return upkeep;
-    }
-
     /** Whether the current thread is doing the timer's work. */
     boolean isCurrent() {
-        return timer.isMine() || upkeep.isMine();
+        return timer.isMine();
     }
 
     void beat() {
@@ -81,26 +74,14 @@ final class Heartbeat {
         final long nowNs = env.nowNs();
         try {
             shards.onTimer(nowNs);
-            keepUp(nowNs);
+            rings.tick(nowNs);
+            repairer.run(nowNs);
+            reads.tick(nowNs);
             atomic.tick();
         } catch (final Throwable fault) {
             listener.onFault(TIMER, fault);
             // Wake up again soon, for anything that could not request its next wake-up.
-            env.wakeAt(nowNs + RETRY_NS);
-        }
-    }
-
-    private void keepUp(final long nowNs) {
-        if (!upkeep.tryTake()) {
-            env.wakeAt(nowNs + RETRY_NS);
-            return;
-        }
-        try {
-            rings.tick(nowNs);
-            repairer.run(nowNs);
-            reads.tick(nowNs);
-        } finally {
-            upkeep.release();
+            env.wakeAt(nowNs + AFTER_FAULT_NS);
         }
     }
 }

@@ -254,7 +254,9 @@ public final class QuorumEngine implements Engine {
      */
     private int windowCapacity(final int maxInFlight) {
         final int usual = Objects.requireNonNull(topology.get()).capacity();
-        return Math.max(usual, Math.min(maxInFlight / IN_FLIGHT_PER_PERMIT, usual * MAX_WINDOW_FACTOR));
+        final long size = Math.max(usual, Math.min(maxInFlight / IN_FLIGHT_PER_PERMIT, usual * MAX_WINDOW_FACTOR));
+        // Each stuck shard may hold all permits that there were.
+        return (int) Math.min(Integer.MAX_VALUE, size << shards.stuck().countBesideFree());
     }
 
     private void warnOfQuorums() {

@@ -47,6 +47,10 @@ public final class Watchdog {
     private final StallWatch atomicWorker;
     private final List<StallWatch> watches = new ArrayList<>();
     private final SpareThreads spare = new SpareThreads();
+
+    /** Apart from those for answers, so that continuations cannot take all threads. */
+    private final SpareThreads standIns = new SpareThreads();
+
     private final LoopFaults faults = new LoopFaults(Watchdog.class);
 
     private volatile @Nullable Thread thread;
@@ -69,7 +73,7 @@ public final class Watchdog {
         this.timer = new StallWatch(heartbeat.timer());
         this.atomicWorker = new StallWatch(atomic.worker());
         watches.addAll(shards.watches());
-        watches.addAll(List.of(timer, atomicWorker, new StallWatch(heartbeat.upkeep())));
+        watches.addAll(List.of(timer, atomicWorker));
     }
 
     /** Starts its thread. A simulation, which has only one thread, leaves that out. */
@@ -102,16 +106,17 @@ public final class Watchdog {
             watches.get(i).check(pauseNs);
         }
         spare.retry();
+        standIns.retry();
         final boolean hasStuckShards = shards.rescue(spare);
         if (evictAtomicWorker(pauseNs)) {
-            spare.execute(atomic::resumeAfterEviction);
+            standIns.execute(atomic::resumeAfterEviction);
         } else if (hasStuckShards) {
-            spare.tryExecute(atomic::leaveStuckShards);
+            standIns.tryExecute(atomic::leaveStuckShards);
         }
         if (timer.isStuck()) {
-            spare.tryExecute(heartbeat::doDueWork);
+            standIns.tryExecute(heartbeat::doDueWork);
         }
-        report.update(watches, spare);
+        report.update(watches, standIns);
     }
 
     private boolean evictAtomicWorker(final long pauseNs) {
@@ -134,6 +139,7 @@ public final class Watchdog {
     void close() {
         isClosed = true;
         spare.keepNoIdleThreads();
+        standIns.keepNoIdleThreads();
         final Thread running = thread;
         if (running != null) {
             LockSupport.unpark(running);

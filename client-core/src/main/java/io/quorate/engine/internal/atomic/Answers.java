@@ -54,8 +54,8 @@ final class Answers {
     }
 
     private void answer(final AtomicCall call, final Runnable handler) {
-        // A blocking call has no continuations, but must not return before the listener has heard of it.
-        if (call.handler.isOfLease() || (call.handler.caller() != null && listener.isSilent())) {
+        // A blocking call has no continuations, but should not return before the listener has heard of it.
+        if (call.handler.lease() != null || (call.handler.caller() != null && listener.isSilent())) {
             runGuarded(handler);
         } else {
             mailbox.tell(call.origin, () -> runGuarded(handler));

@@ -25,9 +25,9 @@ public final class AtomicCall extends Proposal {
             return false;
         }
 
-        /** Whether a lease makes the call. Its start and its handler then run within the {@link Mailbox}. */
-        default boolean isOfLease() {
-            return false;
+        /** The origin of a lease's calls, or null. Their starts and handlers run within the {@link Mailbox}. */
+        default @Nullable Object lease() {
+            return null;
         }
 
         /** Null unless the caller waits for capacity. */

@@ -146,18 +146,24 @@ public final class AtomicEngine {
             }
             error = gate.refusal(handler.caller(), isOpen);
         }
+        final Object lease = handler.lease();
         if (error != null) {
-            accounting.refused(kind.code(), error);
+            final QuorateException refused = error;
+            if (lease == null) {
+                accounting.refused(kind.code(), refused);
+            } else {
+                lanes.mailbox.tell(lease, () -> accounting.refused(kind.code(), refused));
+            }
             handler.onError(error);
             return call;
         }
         onTimeout.accept(timeoutNs);
         metrics.increment(kind == OperationKind.ATOMIC_GET ? Counter.ATOMIC_GETS : Counter.ATOMIC_WRITES);
-        call.origin = lanes.mailbox.originOf(call);
+        call.origin = lease == null ? lanes.mailbox.originOf(call) : lease;
         if (change instanceof UserChange function) {
             function.belongTo(call);
         }
-        if (!handler.isOfLease()) {
+        if (lease == null) {
             call.trace = listener.onStart(kind);
         } else if (listener.hearsReplies()) {
             lanes.mailbox.tell(call.origin, () -> call.trace = listener.onStart(kind));

@@ -39,12 +39,12 @@ final class LeaseCalls {
     }
 
     void post(final Runnable task) {
-        lanes.mailbox.postAsCaller(task, task);
+        lanes.mailbox.postAsCaller(this, task);
     }
 
     /** Runs user code, which may block. */
     void tell(final Runnable code) {
-        lanes.mailbox.tell(lanes.mailbox.originOf(code), code);
+        lanes.mailbox.tell(this, code);
     }
 
     /** Runs a task after a time, or when the client is closed. The result cancels that. */
@@ -92,8 +92,8 @@ final class LeaseCalls {
             }
 
             @Override
-            public boolean isOfLease() {
-                return true;
+            public Object lease() {
+                return LeaseCalls.this;
             }
 
             @Override

@@ -84,7 +84,7 @@ final class ProbeSchedule {
     }
 
     /** Takes the plan if it is due. Otherwise requests the next wake-up from the environment. */
-    boolean takeDue(final long nowNs, final boolean connected) {
+    synchronized boolean takeDue(final long nowNs, final boolean connected) {
         if (!planned) {
             return false;
         }

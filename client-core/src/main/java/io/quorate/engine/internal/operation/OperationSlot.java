@@ -17,6 +17,7 @@ import io.quorate.engine.internal.slot.Shard;
 import io.quorate.engine.internal.slot.Shards;
 import io.quorate.engine.internal.slot.Slot;
 import io.quorate.engine.internal.slot.SlotPool;
+import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
@@ -65,10 +66,12 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
     /** Delay before an operation is checked again after an exception in the middle of its events. */
     private static final long LOOK_AGAIN_NS = 10_000_000;
 
+    private static final long LONGEST_EXTENSION_NS = 500_000_000;
+
     private final SlotPool<OperationSlot> slots;
 
     private final SendWindow.Ticket ticket;
-    private final SendWindow window;
+
     private final AdmissionGate gate;
     private final Shards shards;
     private final CurrentTopology topology;
@@ -144,10 +147,11 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             final GuardedListener listener) {
         super(index);
         this.slots = slots;
-        this.window = window;
+
         this.gate = gate;
 
-        this.ticket = window.newTicket(() -> shards.tick(id()));
+        this.ticket =
+                window.newTicket(() -> shards.tick(id()), () -> shards.stuck().isBetterOffElsewhere(id()));
         this.shards = shards;
         this.topology = topology;
         this.setup = setup;
@@ -271,10 +275,11 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             readClock();
             final long timeoutNs = request.finalDeadlineNs() - beginNs;
             if (isStartedByOwner() && operation <= OperationCodes.DELETE) {
-                // Restart the timeout: the operation has waited for callbacks to return, and that time must not count.
-                state.deadlineNs(state.nowNs() + timeoutNs);
-                request.limits(setup.attemptTimeoutNs(), state.nowNs() + timeoutNs);
-                right.deadlineNs(state.nowNs() + timeoutNs);
+                // It has waited for callbacks to return, and a short such wait must not use up a short timeout.
+                final long deadlineNs = request.finalDeadlineNs() + Math.min(elapsedNs(), LONGEST_EXTENSION_NS);
+                state.deadlineNs(deadlineNs);
+                request.limits(setup.attemptTimeoutNs(), deadlineNs);
+                right.deadlineNs(deadlineNs);
             }
             final long latestBeginNs =
                     OperationLimits.latestBeginNs(request.finalDeadlineNs() - timeoutNs, request.finalDeadlineNs());
@@ -342,20 +347,15 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
             begin();
             return;
         } else {
+            ticket.rejoin(state.nowNs());
             // The interval between checks doubles, since a burst may queue very many operations.
             wakeAt((state.nowNs() + elapsedNs()) | Shard.COARSE_TICK_MASK_NS);
         }
         state.awaitBegin(this);
     }
 
-    /**
-     * Whether the send window may be full of operations that cannot end, while this one can: those of a stuck shard, or
-     * those that lack a quorum of healthy replicas.
-     */
+    /** Whether this operation has a quorum of healthy replicas, while others that fill the send window may not. */
     private boolean mayBypassWindow() {
-        if (shards.stuck().isOnlyAnotherStuck(shard) && shard.undecidedCount() <= window.capacity()) {
-            return true;
-        }
         return Objects.requireNonNull(topology.get()).mayLackQuorum(setup.largestQuorum())
                 && replicas.count() - replicas.countUnhealthy() >= state.needed();
     }
@@ -909,7 +909,11 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                         countFromOutside(kind, failed.error(), tookNs, executor);
                     }
                 } finally {
-                    executor.execute(answer);
+                    if (call instanceof WaitingCaller caller && caller.isOnlyWoken()) {
+                        answer.run();
+                    } else {
+                        executor.execute(answer);
+                    }
                 }
                 return;
             }

@@ -24,6 +24,7 @@ import io.quorate.transport.ReplicaReply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -54,8 +55,8 @@ public final class RingManager implements RingWatcher {
     private boolean closed;
     private long refreshAtNs;
     private long lastAskedNs;
-    /** The timer thread's copy of the members, for use outside the lock. A null ends it. */
-    private Node[] toTick = {};
+    /** Holds a tick's copy of the members, which a null ends. A tick beside a stuck one finds none, and makes its own. */
+    private final AtomicReference<Node @Nullable []> tickBuffer = new AtomicReference<>();
 
     private boolean refreshPlanned;
     /** The node that has reported a newer ring. */
@@ -202,11 +203,13 @@ public final class RingManager implements RingWatcher {
         List<Ask> toAsk = List.of();
         List<Node> toDial = List.of();
         final List<Node> toClose;
+        final Node[] buffer = tickBuffer.getAndSet(null);
+        final Node[] toTick;
         synchronized (this) {
             if (start.hasDeadline()) {
                 env.wakeAt(start.deadlineNs());
             }
-            toTick = members.all().toArray(toTick);
+            toTick = members.all().toArray(buffer == null ? new Node[0] : buffer);
             if (refreshPlanned && refreshAtNs - nowNs <= 0) {
                 if (asks.isRefreshing()) {
                     refreshAtNs = nowNs + config.timing().refreshGapNs();
@@ -225,6 +228,7 @@ public final class RingManager implements RingWatcher {
             toTick[i].tick(nowNs);
         }
         Arrays.fill(toTick, null);
+        tickBuffer.set(toTick);
         for (int i = 0; i < toAsk.size(); i++) {
             send(toAsk.get(i));
         }

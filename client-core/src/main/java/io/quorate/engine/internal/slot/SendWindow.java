@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.slot;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +37,12 @@ public final class SendWindow {
         this.capacity = capacity;
     }
 
-    /** Creates the ticket of a slot. {@code onAdmitted} runs on any thread, even when the ticket has left by then. */
-    public Ticket newTicket(final Runnable onAdmitted) {
-        return new Ticket(onAdmitted);
+    /**
+     * Creates the ticket of a slot. {@code onAdmitted} runs on any thread, even when the ticket has left by then.
+     * A ticket is passed over while it {@code isStuck}, since it would never return its permit.
+     */
+    public Ticket newTicket(final Runnable onAdmitted, final BooleanSupplier isStuck) {
+        return new Ticket(onAdmitted, isStuck);
     }
 
     public int capacity() {
@@ -87,7 +91,7 @@ public final class SendWindow {
 
     private synchronized @Nullable Ticket admitFirst(final long nowNs) {
         for (Ticket ticket = first; ticket != null; ticket = first) {
-            if (nowNs - ticket.latestNs > 0) {
+            if (nowNs - ticket.latestNs > 0 || ticket.isStuck.getAsBoolean()) {
                 unlink(ticket);
             } else if (!isClosed && takePermit()) {
                 unlink(ticket);
@@ -101,6 +105,9 @@ public final class SendWindow {
     }
 
     private synchronized void append(final Ticket ticket) {
+        if (ticket.state != OUTSIDE) {
+            return;
+        }
         ticket.state = QUEUED;
         ticket.previous = last;
         if (last == null) {
@@ -133,6 +140,7 @@ public final class SendWindow {
     /** The place of an operation that has found the window full. One thread at a time calls it. */
     public final class Ticket {
         private final Runnable onAdmitted;
+        private final BooleanSupplier isStuck;
 
         /** Whether it has joined the queue, so that other threads may change its state under the window's lock. */
         private boolean isShared;
@@ -142,8 +150,9 @@ public final class SendWindow {
         private @Nullable Ticket previous;
         private @Nullable Ticket next;
 
-        private Ticket(final Runnable onAdmitted) {
+        private Ticket(final Runnable onAdmitted, final BooleanSupplier isStuck) {
             this.onAdmitted = onAdmitted;
+            this.isStuck = isStuck;
         }
 
         /** Joins the queue. After {@code newLatestNs} it is passed over. */
@@ -152,6 +161,11 @@ public final class SendWindow {
             latestNs = newLatestNs;
             append(this);
             admitWaiters(nowNs);
+        }
+
+        /** Joins once more if it was passed over, and uses capacity that has been added. */
+        public void rejoin(final long nowNs) {
+            enqueue(nowNs, latestNs);
         }
 
         public boolean isAdmitted() {

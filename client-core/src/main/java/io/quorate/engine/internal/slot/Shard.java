@@ -117,7 +117,7 @@ public final class Shard {
         return index;
     }
 
-    public int undecidedCount() {
+    int undecidedCount() {
         return undecided.get();
     }
 

@@ -54,9 +54,10 @@ public final class StuckShards {
         return (mask & 1 << shard) != 0;
     }
 
-    /** Whether this shard is free while another is stuck. */
-    public boolean isOnlyAnotherStuck(final Shard shard) {
-        return mask != 0 && !isStuck(shard.index());
+    /** How many shards are stuck; 0 if no other could serve in their place. */
+    public int countBesideFree() {
+        final int count = Integer.bitCount(mask & ((1 << servingCount) - 1));
+        return count == servingCount ? 0 : count;
     }
 
     /** Whether an operation is on a stuck shard while another is free. */

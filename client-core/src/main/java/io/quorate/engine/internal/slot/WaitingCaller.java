@@ -34,6 +34,11 @@ public class WaitingCaller {
         admissionState = next;
     }
 
+    /** Whether its handler only wakes a thread, so that even the watchdog may call it. */
+    public boolean isOnlyWoken() {
+        return false;
+    }
+
     /** Defers an operation if its caller can still wait. Otherwise it has to be refused. */
     public static boolean tryDefer(final @Nullable Object attachment) {
         if (attachment instanceof WaitingCaller caller && caller.admissionState == AdmissionState.FIRST) {

@@ -1,5 +1,7 @@
 package io.quorate.system.cluster;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -154,6 +156,22 @@ class UserCodeIT {
             assertTrue(lease.isHeld());
             assertEquals(1, client.metrics().gauges().stuckThreads());
             assertFalse(client.ringHealth().healthy());
+            mayReturn.complete(null);
+        }
+    }
+
+    @Test
+    void shouldServeOnAFreeLoopWhenAStuckOneHoldsTheSendWindow() throws Exception {
+        try (QuorateClient client = direct(2).requestTimeout(Duration.ofSeconds(30)).connect()) {
+            final AtomicBoolean hasBlocked = new AtomicBoolean();
+            whileNodesPause(() -> IntStream.range(0, 9_000).forEach(i -> client.async().get("burst-" + i).thenRun(() -> {
+                if (!hasBlocked.getAndSet(true)) {
+                    mayReturn.join();
+                }
+            })));
+            Poll.until("the loop is stuck", () -> client.metrics().gauges().stuckThreads() == 1);
+
+            assertEquals("v", client.async().put("behind", "v").thenCompose(put -> client.async().get("behind")).get(5, TimeUnit.SECONDS).text());
             mayReturn.complete(null);
         }
     }
