@@ -558,6 +558,10 @@ public final class Node {
         if (state == ReplicaListener.CLOSED || closed) {
             return;
         }
+        if (was) {
+            // The probes of a dead connection say nothing about a new one.
+            probes.resetFailures();
+        }
         // Schedule the next dial first: the rest may run out of memory, and once this dial counts as ended, another
         // could start ahead of the schedule.
         probes.planNext();
