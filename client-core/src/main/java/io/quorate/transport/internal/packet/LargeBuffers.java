@@ -13,8 +13,18 @@ public final class LargeBuffers {
     private static final int MAX_KEPT_BYTES = 16 << 20;
 
     private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
+    private final int maxKeptBytes;
     private int keptBytes;
     private boolean wasUsed;
+
+    public LargeBuffers() {
+        this(1);
+    }
+
+    /** One of so many that together keep no more than a single one would. */
+    public LargeBuffers(final int parts) {
+        this.maxKeptBytes = MAX_KEPT_BYTES / parts;
+    }
 
     /** A heap buffer with any content, of at least that size and at most about twice as much. */
     public ByteBuffer take(final int bytes) {
@@ -31,10 +41,10 @@ public final class LargeBuffers {
     }
 
     public void give(final ByteBuffer buffer) {
-        if (buffer.capacity() > MAX_KEPT_BYTES) {
+        if (buffer.capacity() > maxKeptBytes) {
             return;
         }
-        while (keptBytes + buffer.capacity() > MAX_KEPT_BYTES) {
+        while (keptBytes + buffer.capacity() > maxKeptBytes) {
             keptBytes -= free.removeLast().capacity();
         }
         free.addFirst(buffer);

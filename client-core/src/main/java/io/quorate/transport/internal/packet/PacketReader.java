@@ -102,6 +102,11 @@ public final class PacketReader {
         return length;
     }
 
+    /** The body of a packet that says yes or no. */
+    public boolean flag() {
+        return intAt(0) != 0;
+    }
+
     /** For a type that the caller does not handle: throws, unless the packet may be skipped. */
     public void skip() {
         if (type < Packets.FIRST_OPTIONAL) {

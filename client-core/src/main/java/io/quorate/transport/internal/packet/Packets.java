@@ -30,6 +30,14 @@ public final class Packets {
     /** A reader skips types from this one on that it does not know. Any other unknown type ends the connection. */
     public static final int FIRST_OPTIONAL = 128;
 
+    /** From a client: whether it can do without this connection. The first one also asks for {@link #ROOM}. */
+    public static final int OPTIONAL = 129;
+    /** From a node: whether it has room for optional connections. */
+    public static final int ROOM = 130;
+
+    /** The body of a packet that says yes or no. */
+    public static final int FLAG_BYTES = Integer.BYTES;
+
     public static final int LARGE_BYTES = Integer.BYTES + Long.BYTES;
     public static final int CREDIT_BYTES = Integer.BYTES;
 
