@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.serving.internal.limits.DefaultConnections;
 import io.quorate.transport.IdleStrategy;
 import io.quorate.transport.grpc.internal.server.ListenAddress;
 import io.quorate.validation.OptionChecks;
@@ -106,16 +107,21 @@ public final class GrpcNodeServerOptions {
         return allowNonLoopback;
     }
 
-    /** {@return the limit of open connections, default 1,024; further ones are closed at once} */
+    /**
+     * The limit of open connections. A further one takes the place of an optional connection of a direct client, or is
+     * closed at once.
+     *
+     * @return count, default 8,192; on Linux at most half the limit of open files, but at least 1,024
+     */
     public int maxConnections() {
         return maxConnections;
     }
 
     /**
      * The limit of open connections from one address, or one IPv6 network of 64 bits, and of those with one principal's certificate. Further ones
-     * are closed at once.
+     * are treated as beyond {@link #maxConnections()}.
      *
-     * @return count, default 512
+     * @return count, default 4,096: half the default of {@link #maxConnections()}
      */
     public int maxConnectionsPerClient() {
         return maxConnectionsPerClient;
@@ -238,8 +244,8 @@ public final class GrpcNodeServerOptions {
         private @Nullable Path access;
         private String listen = "127.0.0.1:0";
         private boolean allowNonLoopback;
-        private int maxConnections = 1_024;
-        private int maxConnectionsPerClient = 512;
+        private int maxConnections = DefaultConnections.ofThisProcess();
+        private int maxConnectionsPerClient = maxConnections / 2;
         private long maxMessageBytesInFlight =
                 Math.max(64L << 20, Runtime.getRuntime().maxMemory() / 4);
         private int maxConcurrentCallsPerConnection = 1_024;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.EngineConfig;
 import io.quorate.ring.HostPort;
+import io.quorate.serving.internal.limits.DefaultConnections;
 import io.quorate.transport.grpc.internal.server.ListenAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -44,8 +45,8 @@ class OptionsTest {
         final GrpcNodeServerOptions server = GrpcNodeServerOptions.builder().build();
         assertEquals("127.0.0.1:0", server.listen());
         assertFalse(server.allowNonLoopback());
-        assertEquals(1_024, server.maxConnections());
-        assertEquals(512, server.maxConnectionsPerClient());
+        assertEquals(DefaultConnections.ofThisProcess(), server.maxConnections());
+        assertEquals(server.maxConnections() / 2, server.maxConnectionsPerClient());
         assertEquals(1_024, server.maxConcurrentCallsPerConnection());
         assertEquals(16_384, server.maxRequestsPerClient());
         assertEquals(50_000, server.maxRstFramesPerWindow());

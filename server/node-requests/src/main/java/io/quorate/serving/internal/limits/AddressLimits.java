@@ -81,6 +81,11 @@ public final class AddressLimits {
         }
     }
 
+    int openCount(final SocketAddress address) {
+        final Usage usage = usageOf(address);
+        return usage == null ? 0 : usage.open;
+    }
+
     /** What is under way from the address of an open connection. */
     public ClientLoad loadOf(final @Nullable SocketAddress address) {
         final Usage usage = usageOf(address);

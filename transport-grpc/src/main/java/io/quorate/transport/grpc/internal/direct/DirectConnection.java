@@ -48,6 +48,10 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
     private static final int READ_BYTES = 1 << 10;
     /** The time that a client gets to read why its connection ends. */
     private static final long LINGER_MS = 1_000;
+    /** The time that the requests of an evicted connection get to end. */
+    private static final long EVICTION_MS = 5_000;
+
+    private static final String NO_ROOM = "the node has no room for optional connections";
 
     private final Channel channel;
     private final Share share;
@@ -55,6 +59,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
     private final ConnectionLimit limit;
     private final ConnectionWatch watch;
     private final PacketOutput out;
+    private final ConnectionRole role;
     private final PacketReader packet = new PacketReader();
     /** Bytes that the reader has not taken. It must not move its own while a frame in them is being handled. */
     private final ArrayDeque<ByteBuf> arrived = new ArrayDeque<>(2);
@@ -73,6 +78,7 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
         this.limit = limit;
         this.watch = new ConnectionWatch(service.options(), service.maxAgeNs(), limit.freeFrames(), System.nanoTime());
         this.out = new PacketOutput(channel);
+        this.role = new ConnectionRole(limit.counts(), ConnectionLimit.placeOf(channel), this::evict);
     }
 
     @Override
@@ -165,12 +171,33 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
         int earned = 0;
         if (packet.type() == Packets.PING) {
             out.begin(Packets.PONG, 0);
+        } else if (packet.type() == Packets.OPTIONAL) {
+            onRole(packet.flag());
         } else if (packet.type() != Packets.PONG) {
+            role.onPacket(packet);
             earned = current.onPacket(packet, fedNs);
         }
         if (!watch.admits(earned)) {
             limit.breached(channel);
             endWith("too many packets without a request");
+        }
+    }
+
+    private void onRole(final boolean isOptional) {
+        if (role.onTold(isOptional)) {
+            role.tellRoom(out);
+        } else {
+            goodbye(NO_ROOM);
+        }
+    }
+
+    /** On any thread. */
+    private void evict(final boolean mayFinish) {
+        sayGoodbye(NO_ROOM);
+        try {
+            channel.eventLoop().schedule(this::close, mayFinish ? EVICTION_MS : 0, TimeUnit.MILLISECONDS);
+        } catch (final RejectedExecutionException e) {
+            LOG.debug("the event loop has closed the connection", e);
         }
     }
 
@@ -228,6 +255,9 @@ final class DirectConnection extends ChannelInboundHandlerAdapter {
         if (session != null && session.isStuck(nowNs)) {
             channel.close();
             return;
+        }
+        if (!isOver && role.tellRoom(out)) {
+            flush();
         }
         switch (watch.look(nowNs, session == null ? 0 : session.idleNs(nowNs))) {
             case NOTHING -> {}

@@ -14,6 +14,8 @@ import java.net.SocketAddress;
 public final class ConnectionLimit {
     private static final int SPARE_FRAMES = 100;
     private static final AttributeKey<Boolean> DELAYED = AttributeKey.valueOf(ConnectionLimit.class, "delayed");
+    private static final AttributeKey<ConnectionCounts.Place> PLACE =
+            AttributeKey.valueOf(ConnectionLimit.class, "place");
 
     private final ConnectionCounts counts;
     private final int freeFrames;
@@ -33,11 +35,13 @@ public final class ConnectionLimit {
     @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the future that it was called on
     boolean admit(final Channel connection) {
         final SocketAddress address = connection.remoteAddress();
-        if (!counts.open(address)) {
+        final ConnectionCounts.Place place = counts.open(address);
+        if (place == null) {
             return false;
         }
+        connection.attr(PLACE).set(place);
         connection.closeFuture().addListener(closed -> {
-            counts.closed(address);
+            counts.closed(place);
             if (!tls || hasHandshake(connection)) {
                 return;
             }
@@ -71,11 +75,18 @@ public final class ConnectionLimit {
     /** Counts a connection for its principal until it closes, or closes it if there are too many. */
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
     private void admit(final Channel connection, final String principal) {
-        final boolean fits = counts.openBy(principal);
-        connection.closeFuture().addListener(closed -> counts.closedBy(principal));
-        if (!fits) {
+        if (!counts.identify(placeOf(connection), principal)) {
             connection.close();
         }
+    }
+
+    public ConnectionCounts counts() {
+        return counts;
+    }
+
+    /** The place of an admitted connection. */
+    public static ConnectionCounts.Place placeOf(final Channel connection) {
+        return connection.attr(PLACE).get();
     }
 
     /** Before the first frame of a connection: makes sure that a flood on it counts against its address. */

@@ -1,0 +1,53 @@
+package io.quorate.serving.internal.limits;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConnectionCountsTest {
+    private final List<String> evicted = new ArrayList<>();
+
+    @Test
+    void shouldEvictAConnectionOfThePrincipalWhenThatIsAtItsLimit() {
+        final ConnectionCounts counts = new ConnectionCounts(10, 1, new AddressLimits(1, () -> 0));
+        int host = 0;
+        for (final String principal : List.of("other", "app")) {
+            final ConnectionCounts.Place place = counts.open(address(++host));
+            assertTrue(counts.identify(place, principal));
+            counts.markOptional(place, mayFinish -> evicted.add(principal));
+        }
+
+        assertTrue(counts.identify(counts.open(address(3)), "app"));
+        assertFalse(counts.identify(counts.open(address(4)), "app"));
+        assertNull(counts.open(address(3)));
+        assertEquals(List.of("app"), evicted);
+    }
+
+    @Test
+    void shouldKeepAConnectionWhenItHasBecomeNeeded() {
+        final ConnectionCounts counts = new ConnectionCounts(1, 1, new AddressLimits(1, () -> 0));
+        final ConnectionCounts.Place place = counts.open(address(1));
+        counts.markOptional(place, mayFinish -> evicted.add("it"));
+        counts.markNeeded(place);
+
+        assertNull(counts.open(address(2)));
+    }
+
+    @Test
+    void shouldLeaveHalfOfTheFilesToTheStoreWhenThereAreFew() {
+        assertEquals(2_048, DefaultConnections.of("Max open files    4096    4096    files"));
+        assertEquals(1_024, DefaultConnections.of("Max open files    1024    1024    files"));
+        assertEquals(8_192, DefaultConnections.of("Max open files    1048576    1048576    files"));
+        assertEquals(8_192, DefaultConnections.of("Max open files    unlimited    unlimited    files"));
+    }
+
+    private static InetSocketAddress address(final int host) {
+        return new InetSocketAddress("127.0.0." + host, 1);
+    }
+}
