@@ -67,6 +67,10 @@ class TransportOptionTest {
             run --target=inprocess --transport=direct                    | has no connections: leave out --transport
             run --target=noop --idle=poll                                | has no connections: leave out --idle
             node --listen=127.0.0.1:0 --idle=yield                       | expected one of
+            node --listen=127.0.0.1:0 --max-connections=0                | --max-connections=0 must
+            node --listen=127.0.0.1:0 --max-connections-per-client=0     | --max-connections-per-client=0 must
+            node --listen=127.0.0.1:0 --max-key-bytes=0                  | --max-key-bytes=0 must
+            node --listen=127.0.0.1:0 --max-value-bytes=-1               | --max-value-bytes=-1 must
             """)
     void shouldRefuseAnOptionByNameWhenItDoesNotFitTheTransport(final String line, final String problem) {
         final Cli.Result result = call(line);

@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.node.DiskOptions;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.SyncMode;
 import io.quorate.node.SyncOptions;
 import io.quorate.ring.RingConfig;
@@ -35,6 +36,8 @@ public final class NodeServerBuilder {
     private @Nullable Path data;
     private SyncMode sync = SyncMode.ALWAYS;
     private long dataMemoryBytes = DiskOptions.DEFAULT_MEMORY_BYTES;
+    private int maxKeyBytes = NodeConfig.DEFAULT_MAX_KEY_BYTES;
+    private int maxValueBytes = NodeConfig.DEFAULT_MAX_VALUE_BYTES;
     private boolean allowDataLoss;
     private boolean atomicKeys;
     private SyncOptions syncOptions = SyncOptions.DEFAULT;
@@ -165,6 +168,28 @@ public final class NodeServerBuilder {
      */
     public NodeServerBuilder dataMemoryBytes(final long value) {
         dataMemoryBytes = value;
+        return this;
+    }
+
+    /**
+     * Sets the longest key that the node accepts. Give all members the same limit. Default: 256 bytes.
+     *
+     * @param value bytes, 1 to 65,536
+     * @return this builder
+     */
+    public NodeServerBuilder maxKeyBytes(final int value) {
+        maxKeyBytes = value;
+        return this;
+    }
+
+    /**
+     * Sets the longest value that the node accepts. Give all members the same limit. Default: 1 MiB.
+     *
+     * @param value bytes, up to 1 GiB; one client may fill an eighth of the heap, or 32 MiB if that is more
+     * @return this builder
+     */
+    public NodeServerBuilder maxValueBytes(final int value) {
+        maxValueBytes = value;
         return this;
     }
 
@@ -311,6 +336,8 @@ public final class NodeServerBuilder {
                 data,
                 sync,
                 dataMemoryBytes,
+                maxKeyBytes,
+                maxValueBytes,
                 allowDataLoss,
                 atomicKeys,
                 syncOptions,

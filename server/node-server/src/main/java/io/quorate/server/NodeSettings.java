@@ -39,6 +39,8 @@ record NodeSettings(
         @Nullable Path data,
         SyncMode sync,
         long dataMemoryBytes,
+        int maxKeyBytes,
+        int maxValueBytes,
         boolean allowDataLoss,
         boolean atomicKeys,
         SyncOptions syncOptions,
@@ -69,6 +71,8 @@ record NodeSettings(
             throw new IllegalArgumentException("dataMemoryBytes(" + dataMemoryBytes + ") must be "
                     + DiskOptions.LEAST_MEMORY_BYTES + " or more, which is 8 MiB");
         }
+        checkRange("maxKeyBytes", maxKeyBytes, 1, NodeConfig.LARGEST_KEY_BYTES);
+        checkRange("maxValueBytes", maxValueBytes, 0, NodeConfig.LARGEST_VALUE_BYTES);
         if (atomicKeys && !sync.equals(SyncMode.ALWAYS)) {
             throw new IllegalArgumentException("sync(" + syncText() + ") can lose acknowledged writes, and"
                     + " atomicKeys() needs every one: use sync(always)");
@@ -89,6 +93,12 @@ record NodeSettings(
         return this;
     }
 
+    private static void checkRange(final String option, final int value, final int least, final int most) {
+        if (value < least || value > most) {
+            throw new IllegalArgumentException(option + "(" + value + ") must be " + least + " to " + most);
+        }
+    }
+
     boolean isNamedAfterAFreePort() {
         return listen.endsWith(":0") && advertise == null;
     }
@@ -96,7 +106,14 @@ record NodeSettings(
     GrpcNodeServerOptions serverOptions(final String address) {
         final GrpcNodeServerOptions.Builder options = GrpcNodeServerOptions.builder();
         grpc.accept(options);
-        return options.listen(address).build();
+        final GrpcNodeServerOptions built = options.listen(address).build();
+        final long clientBytes = built.maxMessageBytesInFlight() / 2;
+        if (maxValueBytes >= clientBytes) {
+            throw new IllegalArgumentException(
+                    "maxValueBytes(" + maxValueBytes + ") must be below " + clientBytes
+                            + ", the memory for one client's messages: lower it, or give the node a heap of more than eight times the value");
+        }
+        return built;
     }
 
     /** The node's own view of the cluster. A ring's source replaces its members and epoch. */
@@ -113,6 +130,7 @@ record NodeSettings(
         }
         return NodeConfig.of(self.name(), List.copyOf(members))
                 .withEpoch(epoch == null ? 1 : epoch)
+                .withLimits(maxKeyBytes, maxValueBytes)
                 .withPlacement(placement, linearizablePuts)
                 .withTombstoneGraceMs(tombstoneGraceMs());
     }

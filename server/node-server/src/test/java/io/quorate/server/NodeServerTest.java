@@ -63,6 +63,20 @@ class NodeServerTest {
     }
 
     @Test
+    void shouldTakeLongerKeysAndValuesWhenItsLimitsAreRaised() throws Exception {
+        final NodeServer node =
+                start(NodeServer.builder().placement(ONE_COPY).maxKeyBytes(300).maxValueBytes(6_000_000));
+        node.awaitReady(LONG);
+        try (QuorateClient client = QuorateClient.connect(
+                "quorate+grpc://" + node.name()
+                        + "?read-quorum=1&write-quorum=1&timeout=60s&attempt-timeout=60s&max-key-bytes=300&max-value-bytes=6000000")) {
+            client.put("k".repeat(300), "v".repeat(6_000_000));
+
+            assertEquals(6_000_000, client.get("k".repeat(300)).text().length());
+        }
+    }
+
+    @Test
     @Tag("slow")
     void shouldNotVoteWhenItHasLostItsDataAndItsPeersAreDown() throws Exception {
         final List<String> members = freeAddresses(3);

@@ -80,6 +80,9 @@ public final class NodeCommand implements Callable<Integer> {
     @Mixin
     private VoteOptions vote;
 
+    @Mixin
+    private LimitOptions limits;
+
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
@@ -234,11 +237,13 @@ public final class NodeCommand implements Callable<Integer> {
         tls.apply(builder);
         builder.grpc(server -> {
             tls.applyToServer(server.idleStrategy(idle));
+            limits.applyToServer(server);
             if (pingsEarly) {
                 server.keepAlive(Duration.ofSeconds(2), Duration.ofSeconds(38));
             }
         });
         vote.apply(builder);
+        limits.apply(builder);
         return builder;
     }
 

@@ -19,6 +19,8 @@ final class NodeFlags {
             Map.entry("epoch", "--epoch"),
             Map.entry("linearizablePuts", "--linearizable-puts"),
             Map.entry("listen", "--listen"),
+            Map.entry("maxKeyBytes", "--max-key-bytes"),
+            Map.entry("maxValueBytes", "--max-value-bytes"),
             Map.entry("metricsListen", "--metrics-listen"),
             Map.entry("peerCa", "--tls-peer-ca"),
             Map.entry("peers", "--peers"),
@@ -39,7 +41,10 @@ final class NodeFlags {
 
     static String in(final String message) {
         // A node's CA is the one for its clients.
-        final String text = OptionNames.in(message).replace("--tls-ca=", "--tls-client-ca=");
+        final String text = OptionNames.in(message)
+                .replace("--tls-ca=", "--tls-client-ca=")
+                .replace("maxConnections=", "--max-connections=")
+                .replace("maxConnectionsPerClient=", "--max-connections-per-client=");
         return OPTION.matcher(SERVER_OPTION.matcher(text).replaceFirst("--")).replaceAll(NodeFlags::flag);
     }
 
