@@ -15,6 +15,7 @@ import io.quorate.transport.grpc.internal.client.channel.Channels;
 import io.quorate.transport.grpc.internal.client.channel.OneConnectionBalancerProvider;
 import io.quorate.transport.grpc.internal.netty.NettyNatives;
 import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import io.quorate.transport.internal.SilenceWatch;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,12 @@ public final class GrpcTransport implements Transport {
         this.channels = new Channels(options, lookup);
         this.threads = channels.threads();
         this.runtime = new ClientRuntime(options, clock, channels);
+        final var unusedWatch = threads.group()
+                .scheduleWithFixedDelay(
+                        () -> connections.forEach(GrpcConnection::watchSilence),
+                        SilenceWatch.LOOK_NS,
+                        SilenceWatch.LOOK_NS,
+                        TimeUnit.NANOSECONDS);
         if (options.tls() != null) {
             final long lookNs =
                     Math.max(MIN_RENEWAL_LOOK_NS, Math.min(RENEWAL_LOOK_NS, options.maxConnectionAgeNs() / 10));

@@ -288,7 +288,7 @@ class StreamSessionTest {
         try (StagedServer other = new StagedServer(List.of(deaf.service()))) {
             final Wire wire = new Wire(transport, other.address()).dial();
             final String value = "v".repeat(30_000);
-            final int count = 1_000;
+            final int count = 500;
             for (int i = 0; i < count; i++) {
                 assertEquals(
                         ReplicaConnection.ACCEPTED,

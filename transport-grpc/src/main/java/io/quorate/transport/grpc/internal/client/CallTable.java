@@ -1,10 +1,11 @@
 package io.quorate.transport.grpc.internal.client;
 
 import io.quorate.transport.grpc.internal.wire.Failure;
+import io.quorate.transport.internal.Backlog;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,17 +19,18 @@ public final class CallTable {
     static final long SECOND_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final int limit;
-    private final int byteLimit;
+    private final Backlog.Share bytes;
+    private final LongSupplier heardNs;
     private final int mask;
     private final AtomicReferenceArray<@Nullable PendingCall> slots;
     private final AtomicInteger reserved = new AtomicInteger();
     private final AtomicInteger listed = new AtomicInteger();
-    private final AtomicLong bytes = new AtomicLong();
     private final AtomicInteger cursor = new AtomicInteger();
 
-    CallTable(final int limit, final int byteLimit) {
+    CallTable(final int limit, final Backlog.Share bytes, final LongSupplier heardNs) {
         this.limit = limit;
-        this.byteLimit = byteLimit;
+        this.bytes = bytes;
+        this.heardNs = heardNs;
         final int size = limit == 1 ? 1 : Integer.highestOneBit(limit - 1) << 1;
         this.mask = size - 1;
         this.slots = new AtomicReferenceArray<>(size);
@@ -53,18 +55,17 @@ public final class CallTable {
         if (length == 0) {
             return true;
         }
-        final long before = bytes.getAndAdd(length);
-        if (before == 0 || before + length <= byteLimit) {
-            return true;
+        if (!bytes.admits(length, heardNs.getAsLong())) {
+            return false;
         }
-        bytes.addAndGet(-length);
-        return false;
+        bytes.add(length);
+        return true;
     }
 
     /** Releases a reservation of {@link #acquireBytes}. */
     void releaseBytes(final int length) {
         if (length != 0) {
-            bytes.addAndGet(-length);
+            bytes.add(-length);
         }
     }
 

@@ -5,6 +5,8 @@ import io.quorate.transport.grpc.internal.client.channel.Channels;
 import io.quorate.transport.grpc.internal.client.message.TimeoutHeader;
 import io.quorate.transport.grpc.internal.client.message.UnaryRequests;
 import io.quorate.transport.grpc.internal.netty.TransportThreads;
+import io.quorate.transport.internal.Backlog;
+import io.quorate.transport.internal.SilenceWatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -20,6 +22,8 @@ public final class ClientRuntime {
     private final LongSupplier clock;
     private final Channels channels;
     private final TransportThreads threads;
+    private final Backlog backlog;
+    private final SilenceWatch.Alarm alarm = new SilenceWatch.Alarm();
     private final Traffic traffic = new Traffic();
     private final UnaryRequests unaryRequests = new UnaryRequests();
     private final TimeoutHeader timeouts = new TimeoutHeader();
@@ -29,6 +33,7 @@ public final class ClientRuntime {
         this.clock = clock;
         this.channels = channels;
         this.threads = channels.threads();
+        this.backlog = new Backlog(options.maxValueBytesInFlightPerNode(), clock);
     }
 
     public Channels channels() {
@@ -37,6 +42,14 @@ public final class ClientRuntime {
 
     GrpcTransportOptions options() {
         return options;
+    }
+
+    Backlog backlog() {
+        return backlog;
+    }
+
+    SilenceWatch.Alarm alarm() {
+        return alarm;
     }
 
     TransportThreads threads() {

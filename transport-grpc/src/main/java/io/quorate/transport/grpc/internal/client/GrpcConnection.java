@@ -10,6 +10,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
 import io.quorate.transport.grpc.GrpcWire;
 import io.quorate.transport.grpc.internal.wire.Failure;
+import io.quorate.transport.internal.SilenceWatch;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -52,6 +53,9 @@ public final class GrpcConnection implements ReplicaConnection {
     /** Written for every network read, so without the fence of a volatile write. */
     private volatile long heardNs;
 
+    /** When a call last ended without an answer. One with a short timeout may begin and end between two looks. */
+    private volatile long missedNs;
+
     private volatile boolean closing;
     private volatile boolean closed;
 
@@ -69,9 +73,10 @@ public final class GrpcConnection implements ReplicaConnection {
         this.node = node;
         this.listener = new SafeListener(listener);
         this.calls = new CallTable(
-                runtime.options().maxInFlightPerNode(), runtime.options().maxValueBytesInFlightPerNode());
+                runtime.options().maxInFlightPerNode(), runtime.backlog().newShare(), () -> heardNs);
         this.heardNs = nowNs();
         this.nextRenewalNs = heardNs;
+        this.missedNs = heardNs;
         this.sweep = new DeadlineSweep(runtime::nowNs, runtime.threads()::onFirstLoop, this::expire);
     }
 
@@ -242,7 +247,7 @@ public final class GrpcConnection implements ReplicaConnection {
                 return;
             }
             final Established before = established;
-            established = new Established(source, session);
+            established = new Established(source, session, new DropCheck(runtime, node, source.channel(), events));
             dial = null;
             if (before == null) {
                 tellState(ReplicaListener.CONNECTED, null);
@@ -299,6 +304,7 @@ public final class GrpcConnection implements ReplicaConnection {
 
     /** Lets the calls on a connection end, then closes it. */
     private void leave(final Established old) {
+        old.check.endComparison();
         if (old.session.retire()) {
             leaving.add(old.session);
         }
@@ -322,12 +328,29 @@ public final class GrpcConnection implements ReplicaConnection {
         }
     }
 
+    /** Gives the connection up if the network has dropped it. To be called every {@link SilenceWatch#LOOK_NS}. */
+    public void watchSilence() {
+        events.execute(() -> {
+            final Established current = established;
+            final boolean isOwed = (calls.inFlight() > 0 || missedNs - heardNs > 0) && nowNs() - heardNs() >= 0;
+            if (current != null && !closing && current.check.isDropped(heardNs, isOwed)) {
+                giveUp(current.session, SilenceWatch.DROPPED);
+            }
+        });
+    }
+
+    /** Records that a call has timed out. */
+    void missed() {
+        missedNs = nowNs();
+    }
+
     /** Gives up a session whose server seems dead, although the connection looks healthy. */
     void giveUp(final Session session, final String cause) {
         events.execute(() -> {
             final Established current = established;
             if (current != null && current.session == session) {
                 disconnected(cause);
+                current.check.endComparison();
                 current.dial.drop();
             }
         });
@@ -387,6 +410,7 @@ public final class GrpcConnection implements ReplicaConnection {
         if (current != null) {
             abandonAll(current);
             current.dial.drop();
+            current.check.endComparison();
         }
         if (dialling != null) {
             dialling.drop();
@@ -416,5 +440,5 @@ public final class GrpcConnection implements ReplicaConnection {
     }
 
     /** An established connection: its dial and its session. */
-    private record Established(Dial dial, Session session) {}
+    private record Established(Dial dial, Session session, DropCheck check) {}
 }

@@ -312,6 +312,7 @@ final class StreamSession extends ClientCall.Listener<InputStream> implements Se
         final boolean unanswered = StreamCall.stage(state) == StreamCall.WRITTEN || !call.isReady();
         openCalls.end(place, state, EXPIRED);
         if (unanswered) {
+            connection.missed();
             final String silence = signsOfLife.missed(nowNs);
             if (silence != null) {
                 connection.giveUp(this, silence);

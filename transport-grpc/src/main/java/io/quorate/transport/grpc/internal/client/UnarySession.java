@@ -275,6 +275,7 @@ final class UnarySession implements Session {
 
     /** Records a call that timed out. */
     void onSilence() {
+        connection.missed();
         final String silence = signsOfLife.missed(connection.nowNs());
         if (silence != null) {
             connection.giveUp(whole, silence);

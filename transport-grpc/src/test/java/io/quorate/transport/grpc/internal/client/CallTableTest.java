@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.grpc.internal.wire.Failure;
+import io.quorate.transport.internal.Backlog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -89,7 +90,7 @@ class CallTableTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 8, 9, 256})
     void shouldTakeAsManyCallsAsTheLimitAndNoMore(final int limit) {
-        final CallTable table = new CallTable(limit, 1);
+        final CallTable table = tableOf(limit, 1);
         final List<Call> calls = new ArrayList<>();
         for (int i = 0; i < limit; i++) {
             calls.add(add(table, i));
@@ -106,7 +107,7 @@ class CallTableTest {
 
     @Test
     void shouldCancelTheCallOfThatIdOnly() {
-        final CallTable table = new CallTable(8, 1);
+        final CallTable table = tableOf(8, 1);
         final Call first = add(table, -1);
         final Call second = add(table, Long.MIN_VALUE);
 
@@ -119,7 +120,7 @@ class CallTableTest {
 
     @Test
     void shouldExpireWhatIsOverdueAndTellTheNextDeadline() {
-        final CallTable table = new CallTable(8, 1);
+        final CallTable table = tableOf(8, 1);
         final Call overdue = add(table, 1, 99);
         final Call due = add(table, 2, 100);
         final Call later = add(table, 3, 300);
@@ -135,7 +136,7 @@ class CallTableTest {
 
     @Test
     void shouldLookAgainAfterWhatIsOverdueBecauseItsEndCanBeLost() {
-        final CallTable table = new CallTable(8, 1);
+        final CallTable table = tableOf(8, 1);
         final Call overdue = add(table, 1, 99);
 
         final long againNs = table.expire(100, 0);
@@ -147,12 +148,12 @@ class CallTableTest {
 
     @Test
     void shouldTellNoDeadlineWhenThereIsNoCall() {
-        assertEquals(DeadlineSweep.NONE, new CallTable(8, 1).expire(100, 0));
+        assertEquals(DeadlineSweep.NONE, tableOf(8, 1).expire(100, 0));
     }
 
     @Test
     void shouldAbandonEveryCall() {
-        final CallTable table = new CallTable(8, 1);
+        final CallTable table = tableOf(8, 1);
         final List<Call> calls = List.of(add(table, 1), add(table, 2), add(table, 3));
 
         table.abandonAll(CLOSED);
@@ -168,7 +169,7 @@ class CallTableTest {
         final int limit = 5;
         final int threads = 4;
         final int rounds = 20_000;
-        final CallTable table = new CallTable(limit, 1);
+        final CallTable table = tableOf(limit, 1);
         final AtomicInteger open = new AtomicInteger();
         final AtomicInteger most = new AtomicInteger();
         final CountDownLatch start = new CountDownLatch(1);
@@ -207,7 +208,7 @@ class CallTableTest {
 
     @Test
     void shouldBoundTheBytesOfValuesButLetOneAloneThrough() {
-        final CallTable table = new CallTable(8, 100);
+        final CallTable table = tableOf(8, 100);
 
         assertTrue(table.acquireBytes(60));
         assertTrue(table.acquireBytes(40));
@@ -218,5 +219,9 @@ class CallTableTest {
         table.releaseBytes(40);
         assertTrue(table.acquireBytes(1_000));
         assertFalse(table.acquireBytes(1));
+    }
+
+    private static CallTable tableOf(final int limit, final int byteLimit) {
+        return new CallTable(limit, new Backlog(byteLimit, () -> 0).newShare(), () -> 0);
     }
 }
