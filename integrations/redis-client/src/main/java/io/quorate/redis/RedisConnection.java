@@ -33,6 +33,17 @@ public final class RedisConnection {
         void ended(RedisFailure failure, String detail);
     }
 
+    /** Receives what {@link #inspect} has found. */
+    public interface Inspector {
+        /**
+         * Called on the connection's event loop; must not block or throw.
+         *
+         * @param receivedNs when the last byte came, on the clock of {@link System#nanoTime()}
+         * @param isOwed whether the server owes a reply
+         */
+        void onInspected(long receivedNs, boolean isOwed);
+    }
+
     private final Channel channel;
     private final LongSupplier clock;
     private final RedisLimits limits;
@@ -57,6 +68,7 @@ public final class RedisConnection {
     /** Whether replies are being handled; what their receivers send is written afterwards, together. */
     private boolean reading;
 
+    private long receivedNs;
     private boolean hasHeard;
     private boolean ended;
 
@@ -116,6 +128,19 @@ public final class RedisConnection {
      */
     public void abandon(final String cause) {
         onLoop(() -> end(RedisFailure.DISCONNECTED, cause));
+    }
+
+    /**
+     * Finds out how silent the server is. Returns before that.
+     *
+     * @param inspector is not called if the connection has ended
+     */
+    public void inspect(final Inspector inspector) {
+        onLoop(() -> {
+            if (!ended) {
+                inspector.onInspected(receivedNs, !sent.isEmpty());
+            }
+        });
     }
 
     EventLoop eventLoop() {
@@ -269,6 +294,7 @@ public final class RedisConnection {
 
     private void read(final ByteBuf received) {
         heardNs = clock.getAsLong();
+        receivedNs = heardNs;
         if (!hasHeard) {
             hasHeard = true;
             planSweep(heardNs + silenceNs());
