@@ -42,6 +42,7 @@ final class RedisReplica implements ReplicaConnection {
     private final StateTeller states;
     private final RedisLimits limits;
     private final CallPool calls;
+    private final HeldValues values;
     private final Object lock = new Object();
 
     /** Written under the lock; null while there is no connection. */
@@ -66,6 +67,7 @@ final class RedisReplica implements ReplicaConnection {
                 // Purged versions and the server's own framing come on top of the value.
                 options.maxValueBytes() + (1 << 20));
         this.calls = new CallPool(this, options.maxInFlight());
+        this.values = new HeldValues(transport.backlog().newShare());
     }
 
     ReplicaListener listener() {
@@ -74,6 +76,10 @@ final class RedisReplica implements ReplicaConnection {
 
     String address() {
         return node.address();
+    }
+
+    HeldValues values() {
+        return values;
     }
 
     CallPool calls() {
@@ -93,10 +99,19 @@ final class RedisReplica implements ReplicaConnection {
         if (call == null) {
             return BACK_PRESSURED;
         }
-        if (call.start(current, correlationId, request, deadlineNs)) {
-            return ACCEPTED;
+        if (!call.reserve(request.valueLength())) {
+            call.release(false);
+            return BACK_PRESSURED;
         }
-        calls.give(call);
+        try {
+            if (call.start(current, correlationId, request, deadlineNs)) {
+                return ACCEPTED;
+            }
+        } catch (final Throwable e) {
+            call.releaseBytes(false);
+            throw e;
+        }
+        call.release(false);
         return closed ? CLOSED : NOT_CONNECTED;
     }
 
@@ -229,14 +244,19 @@ final class RedisReplica implements ReplicaConnection {
                 final long nowMs = wallMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - probedNs);
                 begin(
                         ServerChecks.warning(marker.requireStore(), info),
-                        new Session(connection, largeLane(connection), transport.options(), witness, keyPrefix, nowMs));
+                        new Session(
+                                connection,
+                                new LargeLane(dialBeside(connection)),
+                                transport.options(),
+                                witness,
+                                keyPrefix,
+                                nowMs));
             };
             new Handshake(transport, node.address(), connection, witness, wallMs, admitted).begin(info);
         }
 
-        private LargeLane largeLane(final RedisConnection beside) {
-            return new LargeLane(
-                    lane -> transport.threads().dial(transport.server(node.address()), limits, lane, beside));
+        private Consumer<RedisListener> dialBeside(final RedisConnection beside) {
+            return told -> transport.threads().dial(transport.server(node.address()), limits, told, beside);
         }
 
         private void refuse(final RedisConnection connection, final RedisInfo info, final String cause) {
@@ -265,6 +285,7 @@ final class RedisReplica implements ReplicaConnection {
                 LOG.info("{}: {}", node.address(), warning);
             }
             states.tell();
+            new DropCheck(transport, begun, dialBeside(begun.connection())).planLook();
             transport.threads().schedule(() -> keepAlive(begun), KEEP_ALIVE_NS);
             transport.threads().schedule(() -> keepMarks(begun, ofSettings, warning), MARK_NS);
         }

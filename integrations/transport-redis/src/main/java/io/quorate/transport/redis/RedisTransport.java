@@ -9,6 +9,8 @@ import io.quorate.transport.DialTimeout;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
+import io.quorate.transport.internal.Backlog;
+import io.quorate.transport.internal.SilenceWatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,17 +35,25 @@ import org.jspecify.annotations.Nullable;
  * executed them.
  */
 public final class RedisTransport implements Transport {
+    /** As in the other transports, but with space for a few of the largest values. */
+    private static final long BACKLOG_BYTES = 64 << 20;
+
+    private static final long BACKLOG_VALUES = 4;
+
     private final RedisTransportOptions options;
     private final @Nullable RedisTls tls;
     private final RedisThreads threads;
     private final Set<RedisReplica> replicas = ConcurrentHashMap.newKeySet();
     private final Witnesses witnesses = new Witnesses();
+    private final SilenceWatch.Alarm alarm = new SilenceWatch.Alarm();
+    private final Backlog backlog;
     private final DialTimeout dialTimeout;
     private volatile boolean closed;
 
     private RedisTransport(final RedisTransportOptions options) {
         this.options = options;
         this.dialTimeout = new DialTimeout(options.dialTimeoutNs(), RedisTransportOptions.DEFAULT.dialTimeoutNs());
+        this.backlog = new Backlog(Math.max(BACKLOG_BYTES, BACKLOG_VALUES * options.maxValueBytes()), System::nanoTime);
         checkPasswordFile(options);
         this.tls = tls(options);
         this.threads = new RedisThreads("quorate-redis", options.eventLoopThreads());
@@ -141,5 +151,13 @@ public final class RedisTransport implements Transport {
 
     void unregister(final RedisReplica replica) {
         replicas.remove(replica);
+    }
+
+    SilenceWatch.Alarm alarm() {
+        return alarm;
+    }
+
+    Backlog backlog() {
+        return backlog;
     }
 }

@@ -55,6 +55,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
     private int idOffset;
 
     private int resends;
+    private int countedBytes;
 
     // The first of the two replies to a READ_VERSION.
     private boolean hasHeader;
@@ -85,6 +86,31 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
     private static byte[] range(final String first, final String last) {
         final byte[] command = RespWriter.encode(2, first, last);
         return Arrays.copyOfRange(command, COMMAND_HEADER_BYTES, command.length);
+    }
+
+    /** Counts a value until {@link #release}; false if there is no space for it. */
+    boolean reserve(final int valueBytes) {
+        final int bytes = HeldValues.countedBytes(number, valueBytes);
+        if (bytes > 0 && !replica.values().tryTake(bytes)) {
+            return false;
+        }
+        countedBytes = bytes;
+        return true;
+    }
+
+    /** Returns the call to its pool. */
+    void release(final boolean isAnswered) {
+        if (countedBytes > 0) {
+            // Drops a large buffer, which would otherwise stay until the pool is used this deeply again.
+            newCommand();
+            releaseBytes(isAnswered);
+        }
+        replica.calls().give(this);
+    }
+
+    void releaseBytes(final boolean isAnswered) {
+        replica.values().give(countedBytes, isAnswered);
+        countedBytes = 0;
     }
 
     /** Sends a request, or refuses it; false if the connection has ended, so that there will be no callback. */
@@ -453,14 +479,14 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
     private void answer(final ReplyFields answer) {
         final long ended = correlationId;
         // First, so that the listener can send again at once.
-        replica.calls().give(this);
+        release(true);
         replica.listener().onReply(ended, answer);
     }
 
     @Override
     public void fail(final int fate, final int code, final @Nullable String detail) {
         final long ended = correlationId;
-        replica.calls().give(this);
+        release(false);
         replica.listener().onFailure(ended, fate, code, detail);
     }
 }

@@ -20,7 +20,7 @@ final class Link {
     private static final long REDIAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     final RecordingListener listener = new RecordingListener();
-    private final ReplicaConnection connection;
+    final ReplicaConnection connection;
     private long lastId;
 
     Link(final Transport transport, final NodeDescriptor node) {
