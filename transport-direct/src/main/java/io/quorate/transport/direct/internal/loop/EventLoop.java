@@ -113,6 +113,13 @@ public final class EventLoop implements LentLoop {
         wake();
     }
 
+    /** Makes its connections look at once for what is due. Skips a stuck loop, whose tasks would pile up. */
+    public void sweepSoon() {
+        if (!ownership.isStuck()) {
+            offer(() -> sweepBy(System.nanoTime()));
+        }
+    }
+
     boolean isStopping() {
         return isStopping;
     }
