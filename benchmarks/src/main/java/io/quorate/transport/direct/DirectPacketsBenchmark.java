@@ -10,6 +10,8 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.direct.internal.calls.Calls;
+import io.quorate.transport.direct.internal.calls.QueuedBytes;
+import io.quorate.transport.internal.Backlog;
 import io.quorate.transport.internal.frame.FrameFormat;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import io.quorate.transport.internal.frame.ReplyFrameWriter;
@@ -52,8 +54,10 @@ public class DirectPacketsBenchmark extends ShortOperation {
             new NodeRequest().begin(ReplicaRequest.READ).key(new Keys(1, KEY_BYTES).bytes());
     private final ReplicaReply reply = new FixedReply(ReplicaReply.VALUE, 1, 1, ByteBuffer.allocate(VALUE_BYTES));
     private final Answers heard = new Answers();
-    private final Calls calls =
-            new Calls(new Calls.Limits(MAX_OPEN, Packets.MAX_BODY_BYTES, MAX_OPEN, Packets.MAX_BODY_BYTES), heard);
+    private final Calls calls = new Calls(
+            new Calls.Limits(MAX_OPEN, Packets.MAX_BODY_BYTES, MAX_OPEN, Packets.MAX_BODY_BYTES, 1),
+            new QueuedBytes(new Backlog(Integer.MAX_VALUE, () -> 0).newShare(), () -> 0),
+            heard);
     private final PacketReader atNode = new PacketReader();
     private final PacketReader atClient = new PacketReader();
     private final RequestFrameReader requests = new RequestFrameReader();

@@ -8,9 +8,12 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
 import io.quorate.transport.direct.internal.dial.Dialer;
 import io.quorate.transport.direct.internal.loop.DirectConnection;
+import io.quorate.transport.direct.internal.loop.Endpoint;
 import io.quorate.transport.direct.internal.loop.EventLoop;
 import io.quorate.transport.direct.internal.loop.NodeConnections;
+import io.quorate.transport.internal.Backlog;
 import io.quorate.transport.internal.LentLoop;
+import io.quorate.transport.internal.SilenceWatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,11 +45,14 @@ public final class DirectTransport implements Transport {
     private final DirectTransportOptions options;
     private final Dialer dialer;
     private final List<EventLoop> loops = new ArrayList<>();
+    private final SilenceWatch.Alarm alarm = new SilenceWatch.Alarm(() -> loops.forEach(EventLoop::sweepSoon));
+    private final Backlog backlog;
     private final AtomicInteger opened = new AtomicInteger();
 
     private DirectTransport(final DirectTransportOptions options, final Hosts hosts) {
         this.options = options;
         this.dialer = new Dialer(options, hosts);
+        this.backlog = new Backlog(options.maxValueBytesInFlightPerNode(), System::nanoTime);
         try {
             for (int i = 1; i <= options.eventLoopThreads(); i++) {
                 loops.add(EventLoop.start("quorate-direct-" + i, options.idleStrategy()));
@@ -85,10 +91,11 @@ public final class DirectTransport implements Transport {
     @Override
     public ReplicaConnection open(final NodeDescriptor node, final ReplicaListener listener) {
         final EventLoop loop = loops.get(Math.floorMod(opened.getAndIncrement(), loops.size()));
+        final Endpoint endpoint = new Endpoint(node, dialer, options, alarm, backlog.newShare());
         return loops.size() == 1
-                ? DirectConnection.open(node, listener, loop, dialer, options)
+                ? DirectConnection.open(endpoint, listener, loop)
                 : new NodeConnections(
-                        loops, loop, listener, (own, told) -> DirectConnection.open(node, told, own, dialer, options));
+                        node, loops, loop, listener, (own, told) -> DirectConnection.open(endpoint, told, own));
     }
 
     @Override

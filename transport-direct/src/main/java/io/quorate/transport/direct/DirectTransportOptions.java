@@ -101,7 +101,12 @@ public final class DirectTransportOptions {
         return maxInFlightPerNode;
     }
 
-    /** {@return how many bytes of requests may wait for one slow node; default 64 MiB. Further operations wait} */
+    /**
+     * How many bytes of requests may wait for one slow node, over all loops. All nodes together get twice as much, and
+     * silent ones no more once a quarter of it is used. Further operations wait.
+     *
+     * @return bytes, default 64 MiB
+     */
     public int maxValueBytesInFlightPerNode() {
         return maxValueBytesInFlightPerNode;
     }

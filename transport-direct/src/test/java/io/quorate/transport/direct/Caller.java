@@ -13,10 +13,13 @@ import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.Transport;
+import io.quorate.transport.internal.LentLoop;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /** One connection of a transport of its own, and what it has been told. */
@@ -87,6 +90,18 @@ final class Caller implements AutoCloseable {
 
     long post(final ReplicaRequest request) {
         return post(request, PATIENCE_NS);
+    }
+
+    int sendOn(final LentLoop loop, final long id, final ReplicaRequest request) {
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            final int result = connection.send(id, request, System.nanoTime() + PATIENCE_NS);
+                            connection.flush();
+                            return result;
+                        },
+                        loop::offer)
+                .orTimeout(PATIENCE_NS, TimeUnit.NANOSECONDS)
+                .join();
     }
 
     CallEnd await(final long id) {

@@ -135,6 +135,10 @@ final class RawPeer implements AutoCloseable {
 
     PacketReader await(final int type) throws IOException {
         assertTrue(next(), "the connection has ended");
+        // A client sends these on its own, depending on the machine's size and speed.
+        while (packet.type() != type && (packet.type() == Packets.OPTIONAL || packet.type() == Packets.PING)) {
+            assertTrue(next(), "the connection has ended");
+        }
         assertEquals(type, packet.type());
         return packet;
     }

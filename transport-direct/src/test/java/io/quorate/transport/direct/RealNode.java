@@ -27,9 +27,13 @@ final class RealNode implements AutoCloseable {
     }
 
     RealNode(final UnaryOperator<GrpcNodeServerOptions.Builder> options) throws IOException {
+        this(NAME, options);
+    }
+
+    RealNode(final String name, final UnaryOperator<GrpcNodeServerOptions.Builder> options) throws IOException {
         final SystemEnv env = new SystemEnv("test-node");
         this.engine = new GatedEngine(new MemoryEngine(env));
-        this.node = new StorageNode(NodeConfig.of(NAME, List.of(NodeDescriptor.of(NAME))), engine, env);
+        this.node = new StorageNode(NodeConfig.of(name, List.of(NodeDescriptor.of(name))), engine, env);
         this.server = GrpcNodeServer.start(
                 node, options.apply(GrpcNodeServerOptions.builder()).build());
     }

@@ -22,9 +22,12 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
 import io.quorate.transport.direct.internal.dial.Dialer;
 import io.quorate.transport.direct.internal.loop.DirectConnection;
+import io.quorate.transport.direct.internal.loop.Endpoint;
 import io.quorate.transport.direct.internal.loop.EventLoop;
 import io.quorate.transport.direct.internal.loop.NodeConnections;
+import io.quorate.transport.internal.Backlog;
 import io.quorate.transport.internal.LentLoop;
+import io.quorate.transport.internal.SilenceWatch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -91,14 +94,18 @@ class SeveralLoopsTest {
                     LentLoop.of(transport).stream().map(EventLoop.class::cast).toList();
             final RecordingListener listener = new RecordingListener();
             final CompletableFuture<DirectConnection> secondary = new CompletableFuture<>();
-            final ReplicaConnection connection = new NodeConnections(loops, loops.get(0), listener, (loop, told) -> {
-                if (loop == loops.get(0)) {
-                    return DirectConnection.open(NodeDescriptor.of(member.address()), told, loop, dialer, options);
-                }
-                secondary.complete(
-                        DirectConnection.open(NodeDescriptor.of(stranger.address()), told, loop, dialer, options));
-                return secondary.join();
-            });
+            final SilenceWatch.Alarm alarm = new SilenceWatch.Alarm();
+            final Backlog.Share share = new Backlog(1 << 20, System::nanoTime).newShare();
+            final Endpoint right = new Endpoint(NodeDescriptor.of(member.address()), dialer, options, alarm, share);
+            final Endpoint wrong = new Endpoint(NodeDescriptor.of(stranger.address()), dialer, options, alarm, share);
+            final ReplicaConnection connection =
+                    new NodeConnections(right.node(), loops, loops.get(0), listener, (loop, told) -> {
+                        if (loop == loops.get(0)) {
+                            return DirectConnection.open(right, told, loop);
+                        }
+                        secondary.complete(DirectConnection.open(wrong, told, loop));
+                        return secondary.join();
+                    });
             connection.connect();
             listener.awaitState(ReplicaListener.CONNECTED, Caller.PATIENCE_NS);
 
@@ -136,21 +143,21 @@ class SeveralLoopsTest {
         }
     }
 
-    private static DirectTransportOptions options(final int loops) {
+    static DirectTransportOptions options(final int loops) {
         return DirectTransportOptions.builder()
                 .eventLoopThreads(loops)
                 .dialTimeout(Caller.PATIENCE)
                 .build();
     }
 
-    private static void awaitOwnConnections(final Transport transport, final Caller caller) {
+    static void awaitOwnConnections(final Transport transport, final Caller caller) {
         for (final LentLoop loop : LentLoop.of(transport)) {
             Poll.until("the loop gets its own answers", () -> isAnsweredOn(loop, caller.connection, caller.listener));
         }
     }
 
     /** Sends a read from a loop, which must succeed. */
-    private static boolean isAnsweredOn(
+    static boolean isAnsweredOn(
             final LentLoop loop, final ReplicaConnection connection, final RecordingListener listener) {
         final long id = listener.endCount() + 1L;
         final Thread sender = CompletableFuture.supplyAsync(

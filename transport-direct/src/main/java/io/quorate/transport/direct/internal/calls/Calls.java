@@ -35,8 +35,9 @@ public final class Calls {
      * @param maxQueuedBytes bytes of waiting calls
      * @param maxAtNode calls that the node takes at a time
      * @param maxFrameBytes size of a large frame
+     * @param loops how many such connections the node may have
      */
-    public record Limits(int maxOpen, int maxQueuedBytes, int maxAtNode, int maxFrameBytes) {}
+    public record Limits(int maxOpen, int maxQueuedBytes, int maxAtNode, int maxFrameBytes, int loops) {}
 
     /** A result of {@link #send}: the request is accepted, but cannot be sent. The next {@link #expire} ends it. */
     public static final int REFUSED = 1;
@@ -58,7 +59,8 @@ public final class Calls {
     private final ReplicaListener listener;
     private final CallTable table = new CallTable();
     private final SmallRequests small = new SmallRequests(table);
-    private final LargeRequests large = new LargeRequests(table);
+    private final LargeRequests large;
+    private final QueuedBytes queued;
     private final Outgoing out = new Outgoing();
     private final EndedCalls ended = new EndedCalls();
     private final Sweep sweep = new Sweep();
@@ -72,9 +74,13 @@ public final class Calls {
     private boolean owesPing;
     private boolean owesPong;
     private int owedCredit;
+    private boolean owesRole;
+    private boolean isOptional;
 
     /** The listener must not throw. */
-    public Calls(final Limits limits, final ReplicaListener listener) {
+    public Calls(final Limits limits, final QueuedBytes queued, final ReplicaListener listener) {
+        this.large = new LargeRequests(table, limits.loops());
+        this.queued = queued;
         this.limits = limits;
         this.listener = listener;
     }
@@ -94,10 +100,17 @@ public final class Calls {
             return sendLarge(correlationId, request, deadlineNs, entryBytes);
         }
         // Large requests do not count, so that they cannot keep small ones out.
-        return !isOverLimit(small.bytes(), entryBytes)
-                        && small.add(correlationId, request, deadlineNs, (int) entryBytes)
-                ? ReplicaConnection.ACCEPTED
-                : ReplicaConnection.BACK_PRESSURED;
+        if (isOverLimit(small.bytes(), entryBytes)
+                || !queued.admitsSmall(small.bytes(), entryBytes)
+                || !small.add(correlationId, request, deadlineNs, (int) entryBytes)) {
+            return ReplicaConnection.BACK_PRESSURED;
+        }
+        countQueues();
+        return ReplicaConnection.ACCEPTED;
+    }
+
+    private void countQueues() {
+        queued.update(small.bytes(), large.queue().bytes());
     }
 
     private int sendLarge(
@@ -107,10 +120,11 @@ public final class Calls {
             table.attach(table.open(table.nextId(), CallTable.REFUSED, correlationId, request, deadlineNs), refusal);
             return REFUSED;
         }
-        if (isOverLimit(small.bytes() + large.queue().bytes(), entryBytes)) {
+        if (!hasCapacity(entryBytes, 0, 0, 0)) {
             return ReplicaConnection.BACK_PRESSURED;
         }
         large.add(correlationId, request, deadlineNs, (int) entryBytes);
+        countQueues();
         return ReplicaConnection.ACCEPTED;
     }
 
@@ -120,9 +134,14 @@ public final class Calls {
      */
     boolean hasCapacity(
             final long entryBytes, final int otherCount, final long otherSmallBytes, final long otherLargeBytes) {
-        final long largeBytes =
-                entryBytes <= FrameFormat.MAX_ENTRY_BYTES ? 0 : large.queue().bytes() + otherLargeBytes;
-        return table.openCount() + otherCount < limits.maxOpen()
+        final boolean isSmall = entryBytes <= FrameFormat.MAX_ENTRY_BYTES;
+        final long largeBytes = isSmall ? 0 : large.queue().bytes() + otherLargeBytes;
+        // One large request always fits, since a stuck loop may hold all of the node's share.
+        final boolean fitsShare = isSmall
+                ? queued.admitsSmall(small.bytes(), otherSmallBytes + entryBytes)
+                : largeBytes == 0 || queued.admits(otherLargeBytes + entryBytes);
+        return fitsShare
+                && table.openCount() + otherCount < limits.maxOpen()
                 && !isOverLimit(small.bytes() + otherSmallBytes + largeBytes, entryBytes);
     }
 
@@ -186,6 +205,7 @@ public final class Calls {
             isLargeDue = large.canWrite() && !small.isEmpty();
             writeLarge(nowNs);
         }
+        countQueues();
         final ByteBuffer bytes = out.flip();
         // Nothing can leave behind an overdue request. The sweep that ends it is due, and writes the rest.
         isWriting = bytes.hasRemaining();
@@ -209,6 +229,10 @@ public final class Calls {
     }
 
     private void writeOwed() {
+        if (owesRole) {
+            out.begin(Packets.OPTIONAL, Packets.FLAG_BYTES).putInt(isOptional ? 1 : 0);
+            owesRole = false;
+        }
         if (owesPing) {
             out.begin(Packets.PING, 0);
         }
@@ -237,6 +261,7 @@ public final class Calls {
 
     public boolean hasOutput() {
         return (atNode < limits.maxAtNode() && (!small.isEmpty() || large.canWrite()))
+                || owesRole
                 || owesPing
                 || owesPong
                 || owedCredit > 0
@@ -244,6 +269,11 @@ public final class Calls {
     }
 
     // ---- on the event loop
+
+    public void oweRole(final boolean isNowOptional) {
+        owesRole = true;
+        isOptional = isNowOptional;
+    }
 
     public void owePing() {
         owesPing = true;
@@ -333,6 +363,7 @@ public final class Calls {
         ended.makeSpace(table.openCount());
         small.removeIf(ends);
         large.removeIf(ends);
+        countQueues();
         for (int call = 0; call < table.capacity(); call++) {
             if (table.stage(call) == CallTable.REFUSED) {
                 end(call, table.refusal(call));

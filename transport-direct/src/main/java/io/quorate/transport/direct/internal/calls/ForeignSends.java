@@ -23,6 +23,9 @@ public final class ForeignSends {
     private static final Failure FULL = new Failure(
             ReplicaListener.NOT_SENT, ReplicaListener.CODE_OVERLOADED, "the connection or the heap is full");
 
+    private static final Failure STUCK = new Failure(
+            ReplicaListener.NOT_SENT, ReplicaListener.CODE_OVERLOADED, "the event loop of the connection is blocked");
+
     private static final long MAX_KEPT_BYTES = 8 << 20;
 
     private final Calls calls;
@@ -97,6 +100,25 @@ public final class ForeignSends {
             largeBytes = 0;
         }
         declined.tell(listener);
+    }
+
+    /** For another loop, while this one is stuck: fails all that it has not taken, so that they can go another way. */
+    public void takeBack() {
+        if (isEmpty()) {
+            return;
+        }
+        final EndedCalls taken = new EndedCalls();
+        synchronized (this) {
+            taken.makeSpace(count);
+            for (int i = 0; i < count; i++) {
+                taken.add(copies.get(i).correlationId, STUCK);
+            }
+            copies.clear();
+            count = 0;
+            smallBytes = 0;
+            largeBytes = 0;
+        }
+        taken.tell(listener);
     }
 
     private boolean trySend(final RequestCopy copy) {

@@ -21,14 +21,15 @@ final class LargeRequests {
 
     private final CallTable table;
     private final CallQueue queue;
-    private final LargeBuffers buffers = new LargeBuffers();
+    private final LargeBuffers buffers;
     private final PieceWindow window = new PieceWindow();
     /** How much of the first request has left. */
     private int sentBytes;
     /** Whether the node has a part of a request that has ended, and should free its memory. */
     private boolean mustDrop;
 
-    LargeRequests(final CallTable table) {
+    LargeRequests(final CallTable table, final int loops) {
+        this.buffers = new LargeBuffers(loops);
         this.table = table;
         this.queue = new CallQueue(table);
     }

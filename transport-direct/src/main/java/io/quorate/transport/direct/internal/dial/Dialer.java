@@ -58,7 +58,9 @@ public final class Dialer implements AutoCloseable {
     public DialledSocket dial(final NodeDescriptor node, final long deadlineNs) throws IOException {
         final int changes = credentialChanges();
         final HostPort address = HostPort.parse(node.address());
-        final SocketChannel channel = FirstAnswer.connect(hosts, address.host(), address.port(), deadlineNs);
+        final long nowNs = System.nanoTime();
+        final long connectedByNs = nowNs + Math.min(deadlineNs - nowNs, timeout.ns());
+        final SocketChannel channel = FirstAnswer.connect(hosts, address.host(), address.port(), connectedByNs);
         try (SocketWait wait = new SocketWait(channel, deadlineNs)) {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             exchangePrefaces(channel, wait);

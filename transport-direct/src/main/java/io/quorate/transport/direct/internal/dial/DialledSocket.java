@@ -22,6 +22,15 @@ public record DialledSocket(
     /** Keeps its released name, which users may have configured. */
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.transport.direct.internal.dial.Greeted");
 
+    /** Makes the node close its end. Unlike a close, this needs no help from the socket's selector. */
+    public void hangUp() {
+        try {
+            channel.shutdownOutput();
+        } catch (final IOException e) {
+            LOG.debug("a socket could not be shut down", e);
+        }
+    }
+
     public void close() {
         try {
             channel.close();

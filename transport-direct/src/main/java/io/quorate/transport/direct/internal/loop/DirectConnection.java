@@ -11,6 +11,7 @@ import io.quorate.transport.direct.internal.dial.Causes;
 import io.quorate.transport.direct.internal.dial.Dialer;
 import io.quorate.transport.direct.internal.dial.DialledSocket;
 import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.SilenceWatch;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connection to one node: dials on request, and holds the current {@link Link}. It replaces an encrypted link when
- * that is old or its credentials have changed; requests on the old one end there.
+ * that is old or its credentials have changed; requests on the old one end there. It gives up a link that the network has
+ * dropped, as {@link SilenceWatch} decides.
  *
  * <p><b>Threads.</b> Thread-safe. Every change of state runs on the event loop, so the listener gets them in order. Each
  * dial has a thread of its own.
@@ -32,6 +34,10 @@ public final class DirectConnection implements ReplicaConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectConnection.class);
     private static final long RENEWAL_GAP_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Endpoint endpoint;
+    /** Null if it is the only connection to its node. */
+    private final @Nullable Role role;
 
     private final NodeDescriptor node;
     private final ReplicaListener listener;
@@ -47,31 +53,27 @@ public final class DirectConnection implements ReplicaConnection {
     private final List<Link> links = new ArrayList<>();
 
     private @Nullable Thread dial;
+    /** The silent link that the dial is compared with; null if the dial is for a link of its own. */
+    private @Nullable Link compared;
+
+    private long comparedSinceNs;
     private long dialDeadlineNs;
     private long nextRenewalNs = System.nanoTime();
     private boolean isClosed;
 
-    private DirectConnection(
-            final NodeDescriptor node,
-            final ReplicaListener listener,
-            final EventLoop loop,
-            final Dialer dialer,
-            final DirectTransportOptions options) {
-        this.node = node;
+    private DirectConnection(final Endpoint endpoint, final ReplicaListener listener, final EventLoop loop) {
+        this.endpoint = endpoint;
+        this.role = listener instanceof Role own ? own : null;
+        this.node = endpoint.node();
         this.listener = new SafeListener(listener);
         this.frames = listener instanceof FrameListener whole ? whole : frame -> null;
         this.loop = loop;
-        this.dialer = dialer;
-        this.options = options;
+        this.dialer = endpoint.dialer();
+        this.options = endpoint.options();
     }
 
-    public static DirectConnection open(
-            final NodeDescriptor node,
-            final ReplicaListener listener,
-            final EventLoop loop,
-            final Dialer dialer,
-            final DirectTransportOptions options) {
-        final DirectConnection connection = new DirectConnection(node, listener, loop, dialer, options);
+    public static DirectConnection open(final Endpoint endpoint, final ReplicaListener listener, final EventLoop loop) {
+        final DirectConnection connection = new DirectConnection(endpoint, listener, loop);
         loop.execute(() -> {
             if (loop.isStopping()) {
                 // It was never dialled, and no callback may follow the close of the transport.
@@ -144,6 +146,11 @@ public final class DirectConnection implements ReplicaConnection {
         loop.execute(this::closeNow);
     }
 
+    @Nullable
+    Link link() {
+        return current;
+    }
+
     /** The store that has answered on the present socket; null if none has. */
     @Nullable
     UUID store() {
@@ -164,8 +171,20 @@ public final class DirectConnection implements ReplicaConnection {
 
     // ---- on the event loop
 
+    /** Tells the node whether the connection is optional. */
+    void tellRole() {
+        final Link link = current;
+        if (link != null && role != null) {
+            link.tellRole(role.isOptional());
+        }
+    }
+
     private void startDial() {
-        final long deadlineNs = System.nanoTime() + dialer.timeout().ns();
+        startDial(dialer.timeout().ns());
+    }
+
+    private void startDial(final long timeoutNs) {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
         final Thread started = new Thread(() -> dial(deadlineNs), "quorate-direct-dial");
         started.setDaemon(true);
         started.start();
@@ -193,13 +212,13 @@ public final class DirectConnection implements ReplicaConnection {
     }
 
     private void onDialled(final Thread source, final DialledSocket socket) {
-        if (source != dial) {
+        if (source != dial || endsComparison(true)) {
             socket.close();
             return;
         }
         final Link link;
         try {
-            link = new Link(socket, loop, this::onLost, listener, frames, options);
+            link = new Link(socket, loop, this::onLost, listener, frames, endpoint);
             links.add(link);
         } catch (final IOException | OutOfMemoryError e) {
             socket.close();
@@ -209,6 +228,7 @@ public final class DirectConnection implements ReplicaConnection {
         final Link before = current;
         dial = null;
         current = link;
+        tellRole();
         if (before == null) {
             listener.onState(node, ReplicaListener.CONNECTED, null);
         } else {
@@ -221,7 +241,7 @@ public final class DirectConnection implements ReplicaConnection {
     }
 
     private void onDialFailed(final Thread source, final String cause) {
-        if (source != dial) {
+        if (source != dial || endsComparison(false)) {
             return;
         }
         dial = null;
@@ -236,6 +256,9 @@ public final class DirectConnection implements ReplicaConnection {
     private void onLost(final Link link, final String cause) {
         if (link == current) {
             current = null;
+            if (compared != null) {
+                cancelDial();
+            }
             listener.onState(node, ReplicaListener.DISCONNECTED, cause);
         }
     }
@@ -249,6 +272,14 @@ public final class DirectConnection implements ReplicaConnection {
                 links.get(i).sweep(nowNs, trims);
             }
         }
+        for (int i = 0; i < links.size(); i++) {
+            if (!links.get(i).isClosed()) {
+                watch(links.get(i), nowNs);
+            }
+        }
+        if (role != null) {
+            role.onSweep();
+        }
         final Thread dialling = dial;
         if (dialling == null) {
             renewIfDue(nowNs);
@@ -258,6 +289,65 @@ public final class DirectConnection implements ReplicaConnection {
             onDialFailed(dialling, timeoutText());
         } else {
             loop.sweepBy(dialDeadlineNs);
+        }
+    }
+
+    private void watch(final Link link, final long nowNs) {
+        final SilenceWatch.Step step = link.watch(nowNs);
+        if (step == SilenceWatch.Step.GIVE_UP) {
+            link.close(ReplicaListener.CODE_DISCONNECTED, SilenceWatch.DROPPED);
+        } else if (link == current && link.silence().isComparing()) {
+            if (step == SilenceWatch.Step.COMPARE && role != null) {
+                comparedSinceNs = nowNs;
+                role.pingPrimary();
+            }
+            compare(link);
+        }
+    }
+
+    private void compare(final Link silent) {
+        if (role != null && role.isOptional()) {
+            compareWithPrimary(silent, role.primaryLink());
+        } else if (dial == null && !isEnding()) {
+            // A node that wakes up holds each abandoned TLS handshake against this address, so that one waits.
+            final long extraNs = options.tls() == null ? 0 : options.keepAliveTimeNs() + options.keepAliveTimeoutNs();
+            startDial(dialer.timeout().ns() + extraNs);
+            compared = silent;
+        }
+    }
+
+    /** The primary connection saves a dial, and can take the next requests at once. */
+    private void compareWithPrimary(final Link silent, final @Nullable Link primary) {
+        if (primary == null) {
+            return;
+        }
+        if (primary.openedNs() - comparedSinceNs > 0) {
+            // The primary one had to be replaced during this silence, so there is no reason for more grace.
+            silent.close(ReplicaListener.CODE_DISCONNECTED, SilenceWatch.DROPPED);
+        } else if (primary.heardNs() - comparedSinceNs > 0) {
+            silent.silence().onCompared(true);
+            onLost(silent, SilenceWatch.DROPPED);
+            silent.retire();
+        }
+    }
+
+    /** Returns false if the dial that has ended was not for a comparison. */
+    private boolean endsComparison(final boolean isAnswered) {
+        final Link silent = compared;
+        if (silent == null) {
+            return false;
+        }
+        compared = null;
+        dial = null;
+        silent.silence().onCompared(isAnswered);
+        return true;
+    }
+
+    private void cancelDial() {
+        compared = null;
+        if (dial != null) {
+            dial.interrupt();
+            dial = null;
         }
     }
 
@@ -280,10 +370,7 @@ public final class DirectConnection implements ReplicaConnection {
         }
         isClosing = true;
         current = null;
-        if (dial != null) {
-            dial.interrupt();
-            dial = null;
-        }
+        cancelDial();
         for (int i = 0; i < links.size(); i++) {
             links.get(i).close(ReplicaListener.CODE_CLOSED, "the connection was closed on this side");
         }

@@ -8,9 +8,11 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.direct.DirectTransportOptions;
 import io.quorate.transport.direct.internal.calls.Calls;
 import io.quorate.transport.direct.internal.calls.ForeignSends;
+import io.quorate.transport.direct.internal.calls.QueuedBytes;
 import io.quorate.transport.direct.internal.dial.Causes;
 import io.quorate.transport.direct.internal.dial.DialledSocket;
 import io.quorate.transport.internal.FrameListener;
+import io.quorate.transport.internal.SilenceWatch;
 import io.quorate.transport.internal.frame.FrameFormatException;
 import io.quorate.transport.internal.frame.ReplyFrameReader;
 import io.quorate.transport.internal.packet.Goodbye;
@@ -46,6 +48,9 @@ final class Link {
     /** This many queued requests are written at once, so that the node can work while the loop makes more. */
     private static final int EARLY_WRITE_COUNT = 64;
 
+    /** A sweep that is this late shows that the loop was held up. */
+    private static final long LATE_SWEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final DialledSocket socket;
     private final EventLoop loop;
     private final Ownership ownership;
@@ -53,6 +58,7 @@ final class Link {
     private final FrameListener frames;
     private final DirectTransportOptions options;
     private final Calls calls;
+    private final SilenceWatch silence;
     private final SelectionKey key;
     private final ForeignSends foreign;
     private final AtomicBoolean isLoopCalled = new AtomicBoolean();
@@ -70,6 +76,13 @@ final class Link {
     private volatile long heardNs = openedNs;
     private boolean awaitsPong;
     private long pingedNs;
+    private boolean isPingExtended;
+    private long plannedSweepNs = openedNs;
+    /** Whether anything was written since the node was last heard. */
+    private boolean hasWritten;
+    /** Whether the node has room for optional connections. One that never says so gets none. */
+    private volatile boolean hasRoom;
+
     private boolean isRetired;
     private boolean isClosed;
 
@@ -79,20 +92,23 @@ final class Link {
             final Owner owner,
             final ReplicaListener listener,
             final FrameListener frames,
-            final DirectTransportOptions options)
+            final Endpoint endpoint)
             throws IOException {
         this.socket = socket;
         this.loop = loop;
         this.ownership = loop.ownership();
         this.owner = owner;
         this.frames = frames;
-        this.options = options;
+        this.options = endpoint.options();
+        this.silence = new SilenceWatch(endpoint.alarm());
         this.calls = new Calls(
                 new Calls.Limits(
                         options.maxInFlightPerNode(),
                         options.maxValueBytesInFlightPerNode(),
                         socket.welcome().maxRequests(),
-                        Math.min(options.maxMessageBytes(), socket.welcome().maxFrameBytes())),
+                        Math.min(options.maxMessageBytes(), socket.welcome().maxFrameBytes()),
+                        options.eventLoopThreads()),
+                new QueuedBytes(endpoint.backlog(), this::heardNs),
                 listener);
         this.foreign = new ForeignSends(calls, this::sendAsOwner, listener);
         this.key = loop.register(socket.channel());
@@ -187,6 +203,7 @@ final class Link {
         try {
             final ByteBuffer bytes = calls.beginWrite(System.nanoTime());
             if (bytes != null) {
+                hasWritten = true;
                 write(bytes, staging);
             }
         } catch (final Throwable e) {
@@ -239,6 +256,7 @@ final class Link {
         final int bytes = socket.wire().read(socket.packets());
         if (bytes > 0) {
             heardNs = System.nanoTime();
+            hasWritten = false;
             awaitsPong = false;
         }
         onPackets();
@@ -282,6 +300,7 @@ final class Link {
             case Packets.CREDIT -> calls.onCredit(packet);
             case Packets.PING -> calls.owePong();
             case Packets.PONG -> awaitsPong = false;
+            case Packets.ROOM -> hasRoom = packet.flag();
             case Packets.GOODBYE -> {
                 owner.onLost(
                         this,
@@ -336,6 +355,11 @@ final class Link {
             close(ReplicaListener.CODE_DISCONNECTED, "the connection was given up for lack of memory");
             return;
         }
+        if (awaitsPong && !isPingExtended && nowNs - plannedSweepNs >= LATE_SWEEP_NS) {
+            // The ping may only just have left.
+            isPingExtended = true;
+            pingedNs = nowNs;
+        }
         if (awaitsPong && nowNs - pingedNs >= options.keepAliveTimeoutNs()) {
             close(
                     ReplicaListener.CODE_DISCONNECTED,
@@ -344,11 +368,13 @@ final class Link {
         }
         if (!awaitsPong && nowNs - heardNs >= options.keepAliveTimeNs()) {
             awaitsPong = true;
+            isPingExtended = false;
             pingedNs = nowNs;
             calls.owePing();
         }
         final long keepAliveNs =
                 awaitsPong ? pingedNs + options.keepAliveTimeoutNs() : heardNs + options.keepAliveTimeNs();
+        plannedSweepNs = nowNs + Math.min(EventLoop.TICK_NS, keepAliveNs - nowNs);
         foreign.drain();
         loop.sweepBy(calls.expire(nowNs, heardNs, keepAliveNs));
         if (trims) {
@@ -356,6 +382,37 @@ final class Link {
             foreign.trim();
         }
         closeOrFlush();
+    }
+
+    /** Pings if that is due, and returns what else its silence calls for. */
+    SilenceWatch.Step watch(final long nowNs) {
+        final boolean isOwed = hasWritten || !calls.isEmpty();
+        final SilenceWatch.Step step = silence.look(nowNs, heardNs, isOwed);
+        if (step == SilenceWatch.Step.PING) {
+            ping();
+        }
+        if (silence.isAlert()) {
+            loop.sweepBy(nowNs + SilenceWatch.LOOK_NS);
+        } else if (isOwed) {
+            loop.sweepBy(heardNs + SilenceWatch.PATIENCE_NS);
+        }
+        return step;
+    }
+
+    void ping() {
+        if (!awaitsPong && !isClosed) {
+            calls.owePing();
+            flushSoon();
+        }
+    }
+
+    SilenceWatch silence() {
+        return silence;
+    }
+
+    void tellRole(final boolean isOptional) {
+        calls.oweRole(isOptional);
+        flushSoon();
     }
 
     /** Takes no more requests, and closes once the last one has ended. */
@@ -388,6 +445,20 @@ final class Link {
         foreign.close();
         calls.abandon(code, cause);
         isClosed = true;
+    }
+
+    /** On any thread; see {@link ForeignSends#takeBack}. */
+    void takeBack() {
+        foreign.takeBack();
+    }
+
+    /** On any thread: frees its place on the node. */
+    void hangUp() {
+        socket.hangUp();
+    }
+
+    boolean hasRoom() {
+        return hasRoom;
     }
 
     boolean isClosed() {

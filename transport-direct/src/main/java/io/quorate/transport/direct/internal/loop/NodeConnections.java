@@ -1,16 +1,13 @@
 package io.quorate.transport.direct.internal.loop;
 
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
-import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import io.quorate.transport.direct.internal.calls.RequestCopy;
-import io.quorate.transport.internal.FrameListener;
-import io.quorate.transport.internal.frame.ReplyFrameReader;
+import io.quorate.transport.SafeListener;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -19,64 +16,85 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The listener knows only the primary connection, and has checked the identity of its peer. An address may lead to
  * another node with each dial. So a loop uses its secondary connection only after the same store has answered on both.
- * Until then it sends through the primary one. It dials when it first sends.
+ * Until then it sends through the primary one. It dials when it first sends, if the node has room.
  *
- * <p><b>Threads.</b> Thread-safe.
+ * <p>If the loop of the primary connection is stuck, that of a free loop takes the role over, and sends wait for it. The
+ * listener hears nothing of that if the same store answers. Otherwise it hears of a new connection, and checks its peer.
+ *
+ * <p><b>Threads.</b> Thread-safe. The lock guards changes of role and state; no callback runs under it.
  */
 public final class NodeConnections implements ReplicaConnection {
-    private static final long RETRY_GAP_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PROBE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final String MOVED = "the connection was replaced because its event loop is blocked";
 
-    /** An arbitrary number, which no caller is likely to have in flight during a probe. */
-    private static final long PROBE_ID = 0xD1C3_7A55_0B5E_91F7L;
-
-    private final DirectConnection primary;
-    private final Secondary[] secondaries;
+    private final NodeDescriptor node;
     private final ReplicaListener listener;
+    private final Lane[] lanes;
+    private volatile Lane primary;
+
+    /** Whether the primary connection has yet to show that it leads to {@link #knownStore}. */
+    private volatile boolean isTakingOver;
+
+    private volatile boolean isToldConnected;
+    private volatile boolean isClosing;
+
+    /** The loops may call before the constructor has ended; nothing is to be done for them until the first dial. */
+    private volatile boolean wasDialled;
+
+    private @Nullable UUID knownStore;
+
+    /** Whether the listener waits for the end of a dial. */
+    private boolean isDialling;
+
+    private boolean isToldClosed;
 
     public NodeConnections(
+            final NodeDescriptor node,
             final List<EventLoop> loops,
             final EventLoop home,
             final ReplicaListener listener,
             final BiFunction<EventLoop, ReplicaListener, DirectConnection> open) {
-        this.listener = listener;
-        this.primary = open.apply(home, listener);
-        this.secondaries = loops.stream()
-                .filter(loop -> loop != home)
-                .map(loop -> new Secondary(loop, open))
-                .toArray(Secondary[]::new);
+        this.node = node;
+        this.listener = new SafeListener(listener);
+        this.lanes =
+                loops.stream().map(loop -> new Lane(this, loop, listener, open)).toArray(Lane[]::new);
+        this.primary = lanes[loops.indexOf(home)];
     }
 
     @Override
     public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
-        final Secondary own = own();
-        if (own != null) {
-            if (request.kind() != ReplicaRequest.RING_STATE && own.isReady()) {
+        final Lane first = freePrimary();
+        if (isTakingOver) {
+            return isClosing || first.loop.isStopping() ? CLOSED : isToldConnected ? BACK_PRESSURED : NOT_CONNECTED;
+        }
+        final Lane own = own();
+        if (own != null && own != first) {
+            if (request.kind() != ReplicaRequest.RING_STATE && own.isReadyBeside(first.connection.link())) {
                 return own.connection.send(correlationId, request, deadlineNs);
             }
-            own.hasUsedPrimary = true;
+            own.unflushed = first;
         }
-        return primary.send(correlationId, request, deadlineNs);
+        return first.send(correlationId, request, deadlineNs);
     }
 
     @Override
     public void flush() {
-        final Secondary own = own();
+        final Lane own = own();
         if (own == null) {
-            primary.flush();
+            primary.connection.flush();
             return;
         }
         own.connection.flush();
-        if (own.hasUsedPrimary) {
-            own.hasUsedPrimary = false;
-            primary.flush();
+        final Lane other = own.unflushed;
+        if (other != null) {
+            own.unflushed = null;
+            other.connection.flush();
         }
     }
 
-    private @Nullable Secondary own() {
-        for (final Secondary secondary : secondaries) {
-            if (secondary.loop.ownership().isMine()) {
-                return secondary;
+    private @Nullable Lane own() {
+        for (final Lane lane : lanes) {
+            if (lane.loop.ownership().isMine()) {
+                return lane;
             }
         }
         return null;
@@ -87,12 +105,16 @@ public final class NodeConnections implements ReplicaConnection {
 
     @Override
     public void connect() {
-        primary.connect();
+        synchronized (this) {
+            wasDialled = true;
+            isDialling = true;
+        }
+        freePrimary().connection.connect();
     }
 
     @Override
     public long capabilities() {
-        return primary.capabilities();
+        return isToldConnected ? Capabilities.QUORATE_NODE : 0;
     }
 
     @Override
@@ -102,88 +124,165 @@ public final class NodeConnections implements ReplicaConnection {
 
     @Override
     public boolean wasHeardWithin(final long periodNs) {
-        final Secondary own = own();
-        return primary.wasHeardWithin(periodNs) || (own != null && own.connection.wasHeardWithin(periodNs));
+        final Lane own = own();
+        return primary.connection.wasHeardWithin(periodNs) || (own != null && own.connection.wasHeardWithin(periodNs));
     }
 
     @Override
     public void close() {
-        for (final Secondary secondary : secondaries) {
-            secondary.connection.close();
+        final Lane first = freePrimary();
+        synchronized (this) {
+            isClosing = true;
         }
-        primary.close();
+        for (final Lane lane : lanes) {
+            if (lane != first) {
+                lane.connection.close();
+            }
+        }
+        first.connection.close();
     }
 
-    /** Only the owner of its loop uses its fields. */
-    private final class Secondary implements ReplicaListener, FrameListener {
-        private final EventLoop loop;
-        private final DirectConnection connection;
-        private long nextDialNs = System.nanoTime();
-        private boolean isProbing;
-        private boolean hasUsedPrimary;
+    // ---- the primary role
 
-        Secondary(final EventLoop loop, final BiFunction<EventLoop, ReplicaListener, DirectConnection> open) {
-            this.loop = loop;
-            this.connection = open.apply(loop, this);
-        }
+    Lane primary() {
+        return primary;
+    }
 
-        /** If it is not, this takes the next step towards that. */
-        boolean isReady() {
-            final UUID wanted = primary.store();
-            final UUID found = connection.store();
-            if (wanted == null || wanted.equals(found)) {
-                return wanted != null;
+    /** The primary lane, which is stuck only if all are. */
+    private Lane freePrimary() {
+        final Lane first = primary;
+        return first.isStuck() ? moveFrom(first) : first;
+    }
+
+    private Lane moveFrom(final Lane stuck) {
+        final Lane next;
+        synchronized (this) {
+            next = successor();
+            if (next == null || next == stuck || primary != stuck || isClosing || next.loop.isStopping()) {
+                return primary;
             }
-            final long nowNs = System.nanoTime();
-            if (found == null && connection.capabilities() != 0) {
-                isProbing =
-                        isProbing || connection.send(PROBE_ID, new RequestCopy(), nowNs + PROBE_TIMEOUT_NS) == ACCEPTED;
-            } else if (nowNs - nextDialNs >= 0) {
-                nextDialNs = nowNs + RETRY_GAP_NS;
-                if (found == null) {
-                    connection.connect();
-                } else {
-                    connection.disconnect();
-                }
+            if (!isTakingOver) {
+                knownStore = stuck.connection.store();
             }
-            return false;
+            // Before the role moves: a sender reads the two in the opposite order.
+            isTakingOver = !leadsToKnownStore(next);
+            primary = next;
         }
+        stuck.loop.offer(stuck::stepDown);
+        next.loop.offer(() -> {
+            next.connection.tellRole();
+            avoidStuckLoops(next);
+        });
+        return next;
+    }
 
-        @Override
-        public @Nullable Replies onFrame(final ReplyFrameReader frame) {
-            return !isProbing && listener instanceof FrameListener whole ? whole.onFrame(frame) : null;
-        }
-
-        private boolean endsProbe(final long correlationId) {
-            final boolean isProbe = isProbing && correlationId == PROBE_ID;
-            isProbing &= !isProbe;
-            return isProbe;
-        }
-
-        @Override
-        public void onReply(final long correlationId, final ReplicaReply reply) {
-            if (!endsProbe(correlationId)) {
-                listener.onReply(correlationId, reply);
+    /** A free lane, if possible one that needs no dial. */
+    private @Nullable Lane successor() {
+        Lane best = null;
+        for (final Lane lane : lanes) {
+            if (!lane.isStuck() && (best == null || lane.connection.store() != null)) {
+                best = lane;
             }
         }
+        return best;
+    }
 
-        @Override
-        public void onFailure(final long correlationId, final int fate, final int code, final @Nullable String detail) {
-            if (endsProbe(correlationId)) {
-                connection.disconnect();
-            } else {
-                if (code == CODE_DEADLINE
-                        && connection.store() != null
-                        && !connection.wasHeardWithin(RETRY_GAP_NS)
-                        && primary.wasHeardWithin(RETRY_GAP_NS)) {
-                    // Only this socket is dead, and its keepalive would take long to say so.
-                    connection.disconnect();
-                }
-                listener.onFailure(correlationId, fate, code, detail);
+    private boolean leadsToKnownStore(final Lane lane) {
+        return isToldConnected && knownStore != null && knownStore.equals(lane.connection.store());
+    }
+
+    /** On the loop of a lane. A listener that waits for a dial or a ring sends nothing, so sweeps have to look too. */
+    void avoidStuckLoops(final Lane caller) {
+        if (!wasDialled || freePrimary() != caller) {
+            return;
+        }
+        takeOver(caller);
+        for (final Lane lane : lanes) {
+            if (lane != caller && lane.isStuck()) {
+                lane.relieve();
             }
         }
+    }
 
-        @Override
-        public void onState(final NodeDescriptor node, final int state, final @Nullable String detail) {}
+    /** On the loop of a lane: if it is taking the primary role over, takes the next step. */
+    void takeOver(final Lane lane) {
+        if (isTakingOver) {
+            nextStep(lane).run();
+        }
+    }
+
+    private synchronized Runnable nextStep(final Lane lane) {
+        if (lane != primary || !isTakingOver) {
+            return () -> {};
+        }
+        if (leadsToKnownStore(lane)) {
+            isTakingOver = false;
+            return () -> {};
+        }
+        if (lane.connection.link() == null) {
+            return isToldConnected || isDialling ? lane.connection::connect : () -> {};
+        }
+        if (isToldConnected && knownStore != null && lane.connection.store() == null) {
+            return lane::probe;
+        }
+        return () -> {
+            if (isToldConnected) {
+                tell(lane, ReplicaListener.DISCONNECTED, MOVED);
+            }
+            tell(lane, ReplicaListener.CONNECTED, null);
+        };
+    }
+
+    /** On the loop of a lane. */
+    void onState(final Lane lane, final int state, final @Nullable String detail) {
+        if (lane != primary) {
+            return;
+        }
+        if (state == ReplicaListener.DISCONNECTED) {
+            hangUpStuckLinks();
+        }
+        if (state == ReplicaListener.CONNECTED && isTakingOver) {
+            takeOver(lane);
+        } else {
+            tell(lane, state, detail);
+        }
+    }
+
+    /** A full node may have no place for the primary connection but that of one which nobody reads. */
+    private void hangUpStuckLinks() {
+        for (final Lane lane : lanes) {
+            final Link link = lane.connection.link();
+            if (link != null && lane.isStuck()) {
+                link.hangUp();
+            }
+        }
+    }
+
+    private void tell(final Lane lane, final int state, final @Nullable String detail) {
+        synchronized (this) {
+            if (lane != primary || isToldClosed) {
+                return;
+            }
+            isToldConnected = state == ReplicaListener.CONNECTED;
+            isToldClosed = state == ReplicaListener.CLOSED;
+            isTakingOver = isTakingOver && !isToldConnected;
+            isDialling = false;
+        }
+        listener.onState(node, state, detail);
+        if (lane != primary) {
+            tellAgain();
+        }
+    }
+
+    /** The role has moved during a callback, so the listener may have taken an older state last. */
+    private void tellAgain() {
+        final Lane first;
+        synchronized (this) {
+            first = primary;
+            knownStore = null;
+            isDialling = true;
+            isTakingOver = true;
+        }
+        first.loop.offer(() -> takeOver(first));
     }
 }

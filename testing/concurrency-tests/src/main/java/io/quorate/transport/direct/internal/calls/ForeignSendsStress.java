@@ -7,6 +7,7 @@ import io.quorate.testkit.TestRequest;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.Backlog;
 import java.util.Arrays;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
@@ -27,7 +28,10 @@ public class ForeignSendsStress {
     private static final ReplicaListener LISTENER = new RecordingListener();
 
     /** Only asked for its capacity. */
-    private static final Calls CALLS = new Calls(new Calls.Limits(1, 1_024, 1, 1_024), LISTENER);
+    private static final Calls CALLS = new Calls(
+            new Calls.Limits(1, 1_024, 1, 1_024, 1),
+            new QueuedBytes(new Backlog(Integer.MAX_VALUE, () -> 0).newShare(), () -> 0),
+            LISTENER);
 
     private int sent;
     private final ForeignSends sends = new ForeignSends(
