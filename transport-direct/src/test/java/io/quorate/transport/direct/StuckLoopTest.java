@@ -58,6 +58,25 @@ class StuckLoopTest {
     }
 
     @Test
+    void shouldKeepItsConnectionWhenTheLoopReturnsBeforeAnotherHasOne() throws IOException {
+        try (RealNode node = new RealNode();
+                Firewall firewall = new Firewall(node.server.port())) {
+            final Caller caller = served(firewall.address());
+            firewall.pause();
+            block();
+            home.ownership().markStuck(true);
+            assertEquals(ReplicaConnection.BACK_PRESSURED, caller.sendOn(free, ++lastId, Caller.read("key")));
+
+            released.complete(true);
+
+            Poll.until(
+                    "a send is accepted",
+                    () -> caller.sendOn(home, ++lastId, Caller.read("key")) == ReplicaConnection.ACCEPTED);
+            assertEquals(List.of(ReplicaListener.CONNECTED), caller.listener.states());
+        }
+    }
+
+    @Test
     void shouldEndADialWhenItWaitsForTheStuckLoop() throws IOException {
         try (RealNode node = new RealNode()) {
             final Caller caller = new Caller(transport, NodeDescriptor.of(node.address()));

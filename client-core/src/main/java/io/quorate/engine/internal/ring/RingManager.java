@@ -20,6 +20,7 @@ import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaConnection;
+import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -288,7 +289,9 @@ public final class RingManager implements RingWatcher {
             metrics.increment(Counter.STRAY_REPLIES);
             return;
         }
-        node.failed(detail);
+        if (code != ReplicaListener.CODE_OVERLOADED) {
+            node.failed(detail);
+        }
         ended(node, partOfRefresh, detail == null ? "it did not answer, failure code " + code : detail);
     }
 

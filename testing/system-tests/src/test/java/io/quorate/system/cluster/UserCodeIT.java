@@ -1,7 +1,5 @@
 package io.quorate.system.cluster;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -13,6 +11,7 @@ import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.Cli;
+import io.quorate.metrics.ClientListener;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
@@ -34,9 +33,11 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -162,17 +163,40 @@ class UserCodeIT {
 
     @Test
     void shouldServeOnAFreeLoopWhenAStuckOneHoldsTheSendWindow() throws Exception {
-        try (QuorateClient client = direct(2).requestTimeout(Duration.ofSeconds(30)).connect()) {
+        try (QuorateClient client =
+                direct(2).requestTimeout(Duration.ofSeconds(30)).connect()) {
             final AtomicBoolean hasBlocked = new AtomicBoolean();
-            whileNodesPause(() -> IntStream.range(0, 9_000).forEach(i -> client.async().get("burst-" + i).thenRun(() -> {
-                if (!hasBlocked.getAndSet(true)) {
-                    mayReturn.join();
-                }
-            })));
+            whileNodesPause(() -> IntStream.range(0, 9_000)
+                    .forEach(i -> client.async().get("burst-" + i).thenRun(() -> {
+                        if (!hasBlocked.getAndSet(true)) {
+                            mayReturn.join();
+                        }
+                    })));
             Poll.until("the loop is stuck", () -> client.metrics().gauges().stuckThreads() == 1);
 
-            assertEquals("v", client.async().put("behind", "v").thenCompose(put -> client.async().get("behind")).get(5, TimeUnit.SECONDS).text());
+            assertEquals(
+                    "v",
+                    client.async()
+                            .put("behind", "v")
+                            .thenCompose(put -> client.async().get("behind"))
+                            .get(5, TimeUnit.SECONDS)
+                            .text());
             mayReturn.complete(null);
+        }
+    }
+
+    @Test
+    void shouldConnectWhenAListenerIsSlowForEveryConnection() {
+        final ClientListener slow = new ClientListener() {
+            @Override
+            public void onConnected(final String node) {
+                new CompletableFuture<>()
+                        .completeOnTimeout(node, 500, TimeUnit.MILLISECONDS)
+                        .join();
+            }
+        };
+        try (QuorateClient client = direct(2).listener(slow).connect()) {
+            assertNull(client.get("never written").text());
         }
     }
 

@@ -138,14 +138,19 @@ public final class Calls {
         final long largeBytes = isSmall ? 0 : large.queue().bytes() + otherLargeBytes;
         // One large request always fits, since a stuck loop may hold all of the node's share.
         final boolean fitsShare = isSmall
-                ? queued.admitsSmall(small.bytes(), otherSmallBytes + entryBytes)
-                : largeBytes == 0 || queued.admits(otherLargeBytes + entryBytes);
+                ? queued.admitsSmall(
+                        small.bytes(), otherSmallBytes - QueuedBytes.wholeChunks(otherSmallBytes) + entryBytes)
+                : largeBytes == 0 || queued.admits(entryBytes);
         return fitsShare
                 && table.openCount() + otherCount < limits.maxOpen()
                 && !isOverLimit(small.bytes() + otherSmallBytes + largeBytes, entryBytes);
     }
 
     /** A single request is always within the limit, or it could never be sent. */
+    QueuedBytes queued() {
+        return queued;
+    }
+
     private boolean isOverLimit(final long queuedBytes, final long moreBytes) {
         return queuedBytes + moreBytes > limits.maxQueuedBytes() && queuedBytes > 0;
     }

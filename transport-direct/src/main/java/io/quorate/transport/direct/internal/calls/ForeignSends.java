@@ -71,9 +71,9 @@ public final class ForeignSends {
         copy.correlationId = correlationId;
         copy.deadlineNs = deadlineNs;
         if (bytes <= FrameFormat.MAX_ENTRY_BYTES) {
-            smallBytes += bytes;
+            hold(smallBytes + bytes, largeBytes);
         } else {
-            largeBytes += FrameFormat.REQUEST_FRAME_HEADER_BYTES + bytes;
+            hold(smallBytes, largeBytes + FrameFormat.REQUEST_FRAME_HEADER_BYTES + bytes);
         }
         count = position + 1;
         return ReplicaConnection.ACCEPTED;
@@ -83,6 +83,7 @@ public final class ForeignSends {
     public void drain() {
         synchronized (this) {
             declined.makeSpace(count);
+            hold(0, 0);
             long keptBytes = 0;
             for (int i = 0; i < count; i++) {
                 final RequestCopy copy = copies.get(i);
@@ -96,8 +97,6 @@ public final class ForeignSends {
             }
             peak = Math.max(peak, count);
             count = 0;
-            smallBytes = 0;
-            largeBytes = 0;
         }
         declined.tell(listener);
     }
@@ -110,15 +109,21 @@ public final class ForeignSends {
         final EndedCalls taken = new EndedCalls();
         synchronized (this) {
             taken.makeSpace(count);
+            hold(0, 0);
             for (int i = 0; i < count; i++) {
                 taken.add(copies.get(i).correlationId, STUCK);
             }
             copies.clear();
             count = 0;
-            smallBytes = 0;
-            largeBytes = 0;
         }
         taken.tell(listener);
+    }
+
+    private void hold(final long small, final long large) {
+        calls.queued()
+                .addForeign(QueuedBytes.wholeChunks(small) - QueuedBytes.wholeChunks(smallBytes) + large - largeBytes);
+        smallBytes = small;
+        largeBytes = large;
     }
 
     private boolean trySend(final RequestCopy copy) {

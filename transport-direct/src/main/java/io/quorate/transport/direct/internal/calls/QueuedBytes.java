@@ -39,7 +39,14 @@ public final class QueuedBytes {
         }
     }
 
-    private static long wholeChunks(final long bytes) {
+    /** For any thread: counts what is on its way to the connection, or gives it back. */
+    void addForeign(final long change) {
+        if (change != 0) {
+            share.add(change);
+        }
+    }
+
+    static long wholeChunks(final long bytes) {
         return bytes & -CHUNK_BYTES;
     }
 }

@@ -128,6 +128,7 @@ final class Lane implements ReplicaListener, FrameListener, Role {
 
     /** After it has lost the primary role: keeps its connection only if the node has room for optional ones. */
     void stepDown() {
+        all.takeRoleBack(this);
         final Link link = connection.link();
         connection.tellRole();
         if (isOptional() && link != null && !link.hasRoom()) {

@@ -8,6 +8,7 @@ import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.SafeListener;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeConnections implements ReplicaConnection {
     private static final String MOVED = "the connection was replaced because its event loop is blocked";
+
+    /**
+     * A listener that hears of a connection gets this long to check its peer. If the role moved before, it would hear of
+     * another one, and a listener that is slow each time would never be done.
+     */
+    private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final NodeDescriptor node;
     private final ReplicaListener listener;
@@ -46,6 +53,8 @@ public final class NodeConnections implements ReplicaConnection {
     private boolean isDialling;
 
     private boolean isToldClosed;
+    private long toldNs;
+    private volatile boolean isTelling;
 
     public NodeConnections(
             final NodeDescriptor node,
@@ -63,7 +72,7 @@ public final class NodeConnections implements ReplicaConnection {
     @Override
     public int send(final long correlationId, final ReplicaRequest request, final long deadlineNs) {
         final Lane first = freePrimary();
-        if (isTakingOver) {
+        if (isTakingOver || first != primary) {
             return isClosing || first.loop.isStopping() ? CLOSED : isToldConnected ? BACK_PRESSURED : NOT_CONNECTED;
         }
         final Lane own = own();
@@ -161,6 +170,11 @@ public final class NodeConnections implements ReplicaConnection {
             if (next == null || next == stuck || primary != stuck || isClosing || next.loop.isStopping()) {
                 return primary;
             }
+            if (isToldConnected
+                    && System.nanoTime() - toldNs < CHECK_NS
+                    && (isTelling || (!isTakingOver && stuck.connection.store() == null))) {
+                return primary;
+            }
             if (!isTakingOver) {
                 knownStore = stuck.connection.store();
             }
@@ -174,6 +188,21 @@ public final class NodeConnections implements ReplicaConnection {
             avoidStuckLoops(next);
         });
         return next;
+    }
+
+    /** On a loop that has returned: its checked connection is better than one that is still being dialled. */
+    void takeRoleBack(final Lane lane) {
+        final Lane other;
+        synchronized (this) {
+            if (!isTakingOver || isClosing || !leadsToKnownStore(lane)) {
+                return;
+            }
+            lane.loop.ownership().markStuck(false);
+            other = primary;
+            primary = lane;
+            isTakingOver = false;
+        }
+        other.loop.offer(other::stepDown);
     }
 
     /** A free lane, if possible one that needs no dial. */
@@ -235,10 +264,13 @@ public final class NodeConnections implements ReplicaConnection {
 
     /** On the loop of a lane. */
     void onState(final Lane lane, final int state, final @Nullable String detail) {
-        if (lane != primary) {
-            return;
+        synchronized (this) {
+            // Under the lock, or a lane that is just getting the role could lose its link unnoticed.
+            if (lane != primary) {
+                return;
+            }
         }
-        if (state == ReplicaListener.DISCONNECTED) {
+        if (state == ReplicaListener.DISCONNECTED && isTakingOver) {
             hangUpStuckLinks();
         }
         if (state == ReplicaListener.CONNECTED && isTakingOver) {
@@ -267,8 +299,11 @@ public final class NodeConnections implements ReplicaConnection {
             isToldClosed = state == ReplicaListener.CLOSED;
             isTakingOver = isTakingOver && !isToldConnected;
             isDialling = false;
+            toldNs = System.nanoTime();
+            isTelling = true;
         }
         listener.onState(node, state, detail);
+        isTelling = false;
         if (lane != primary) {
             tellAgain();
         }
