@@ -68,8 +68,11 @@ final class AtomicBugTest {
         final Class<?> simulation = planted.loadClass(AtomicSimulation.class.getName());
         final Method optionsOf = simulation.getMethod("optionsOf", long.class);
         final Method run = simulation.getMethod("run", optionsOf.getReturnType());
+        final Method withEventLoops = optionsOf.getReturnType().getMethod("withEventLoops", int.class);
         for (long seed = firstSeed; seed < firstSeed + (HUNT > 0 ? HUNT : MAX_SEEDS); seed++) {
-            final Object report = run.invoke(null, optionsOf.invoke(null, seed));
+            final Object drawn = optionsOf.invoke(null, seed);
+            // A rare bug names a seed that finds it without event loops.
+            final Object report = run.invoke(null, firstSeed == 0 ? drawn : withEventLoops.invoke(drawn, 0));
             final List<?> violations =
                     (List<?>) report.getClass().getMethod("violations").invoke(report);
             if (!violations.isEmpty()) {

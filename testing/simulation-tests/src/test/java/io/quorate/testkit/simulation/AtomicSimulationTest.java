@@ -46,7 +46,8 @@ final class AtomicSimulationTest {
         final long seed = 16_397;
         assertEquals(
                 List.of(),
-                AtomicSimulation.run(AtomicSimulation.optionsOf(seed)).violations(),
+                AtomicSimulation.run(AtomicSimulation.optionsOf(seed).withEventLoops(0))
+                        .violations(),
                 "seed " + seed);
     }
 

@@ -19,7 +19,8 @@ class LateFenceTest {
                 List.of(),
                 Simulation.run(SimulationOptions.builder(SEED)
                                 .consistency(Consistency.LINEARIZABLE)
-                                .build())
+                                .build()
+                                .withEventLoops(0))
                         .violations(),
                 "seed " + SEED);
     }

@@ -70,7 +70,7 @@ class SimulationTest {
     @Test
     void shouldGiveEveryMemberItsVoteWhenANewClusterIsPartitioned() {
         for (final long seed : new long[] {13, 39}) {
-            final SimulationReport report = run(SimulationOptions.builder(seed)
+            final SimulationReport report = runPinned(SimulationOptions.builder(seed)
                     .consistency(Consistency.LINEARIZABLE)
                     .quorums(3, 2, 2)
                     .spareNodes(2)
@@ -91,19 +91,19 @@ class SimulationTest {
     void shouldKeepPromisesOnSeedsThatFailedOnce() {
         final long[] linearizable = {96, 799};
         for (final long seed : linearizable) {
-            final SimulationReport report = run(SimulationOptions.builder(seed)
+            final SimulationReport report = runPinned(SimulationOptions.builder(seed)
                     .consistency(Consistency.LINEARIZABLE)
                     .build());
             assertTrue(report.passed(), report::describe);
         }
-        final SimulationReport quorum = run(SimulationOptions.ofSeed(42));
+        final SimulationReport quorum = runPinned(SimulationOptions.ofSeed(42));
         assertTrue(quorum.passed(), quorum::describe);
     }
 
     /** In this seed a client kept a time that nodes refuse, and could not write after its clock had been corrected. */
     @Test
     void shouldWriteAgainWhenAClockHasBeenCorrected() {
-        final SimulationReport report = run(SimulationOptions.builder(6533)
+        final SimulationReport report = runPinned(SimulationOptions.builder(6533)
                 .consistency(Consistency.LINEARIZABLE)
                 .build());
         assertTrue(report.passed(), report::describe);
@@ -112,7 +112,7 @@ class SimulationTest {
     /** In this seed, a client had missed all rings after one with a single member, which then started without its ring. */
     @Test
     void shouldReadNothingFromAStrayNodeWhenItIsTheOnlyMemberThatAClientKnows() {
-        final SimulationReport report = run(SimulationOptions.builder(5171)
+        final SimulationReport report = runPinned(SimulationOptions.builder(5171)
                 .consistency(Consistency.LINEARIZABLE)
                 .build());
 
@@ -122,7 +122,7 @@ class SimulationTest {
     /** In this seed, all members that a client knew had left, and were down. */
     @Test
     void shouldFindTheClusterAgainWhenAllKnownMembersAreGone() {
-        final SimulationReport report = run(SimulationOptions.builder(100_273)
+        final SimulationReport report = runPinned(SimulationOptions.builder(100_273)
                 .consistency(Consistency.LINEARIZABLE)
                 .build());
         assertTrue(report.passed(), report::describe);
@@ -131,7 +131,7 @@ class SimulationTest {
     /** In this seed, a client closed the connection to a server that had left the ring and was about to come back. */
     @Test
     void shouldReachAMemberThatHasLeftAndComesBack() {
-        final SimulationReport report = run(SimulationOptions.builder(4505)
+        final SimulationReport report = runPinned(SimulationOptions.builder(4505)
                 .consistency(Consistency.LINEARIZABLE)
                 .build());
         assertTrue(report.passed(), report::describe);
@@ -141,7 +141,7 @@ class SimulationTest {
     @Test
     @Tag("slow")
     void shouldKnowAMemberByItsStoreWhenAllOthersAreNew() {
-        final SimulationReport report = run(SimulationOptions.builder(6750)
+        final SimulationReport report = runPinned(SimulationOptions.builder(6750)
                 .consistency(Consistency.LINEARIZABLE)
                 .build());
         assertTrue(report.passed(), report::describe);
@@ -149,7 +149,7 @@ class SimulationTest {
 
     @Test
     void shouldCountNoLossWhenAnUnconfirmedGetShowedWhatOnlyALeavingMemberHad() {
-        final SimulationReport report = run(SimulationOptions.builder(20_418)
+        final SimulationReport report = runPinned(SimulationOptions.builder(20_418)
                 .consistency(Consistency.EVENTUAL)
                 .build());
         assertTrue(report.passed(), report::describe);
@@ -158,7 +158,7 @@ class SimulationTest {
     @Test
     @Tag("slow")
     void shouldEndAChangeWhenARemovedNodeHasKeptRunning() {
-        final SimulationReport report = run(
+        final SimulationReport report = runPinned(
                 SimulationOptions.builder(4819).consistency(Consistency.QUORUM).build());
         assertTrue(report.passed(), report::describe);
     }
@@ -166,7 +166,7 @@ class SimulationTest {
     @Test
     @Tag("slow")
     void shouldNotBringBackAValueWhenALateTombstoneHasComeBeforeIt() {
-        final SimulationReport report = run(SimulationOptions.builder(213)
+        final SimulationReport report = runPinned(SimulationOptions.builder(213)
                 .consistency(Consistency.LINEARIZABLE)
                 .endsTombstones()
                 .build());
@@ -175,7 +175,7 @@ class SimulationTest {
 
     @Test
     void shouldLeaveAPutInDoubtWhenItsDuplicateArrivesAfterTheNodeHasItsVote() {
-        final SimulationReport report = run(SimulationOptions.builder(5063)
+        final SimulationReport report = runPinned(SimulationOptions.builder(5063)
                 .consistency(Consistency.QUORUM)
                 .endsTombstones()
                 .build());
@@ -184,7 +184,7 @@ class SimulationTest {
 
     @Test
     void shouldEndAJoinWhenASourceRestartsRightAfterItsFence() {
-        final SimulationReport report = run(SimulationOptions.builder(8097)
+        final SimulationReport report = runPinned(SimulationOptions.builder(8097)
                 .consistency(Consistency.LINEARIZABLE)
                 .load(5, 3, 3, 50)
                 .build());
@@ -193,7 +193,7 @@ class SimulationTest {
 
     @Test
     void shouldGiveAStrayNodeItsOwnHistoryWhenAProposalOfTheFoundersReachesIt() {
-        final SimulationReport report = run(SimulationOptions.builder(8980)
+        final SimulationReport report = runPinned(SimulationOptions.builder(8980)
                 .consistency(Consistency.LINEARIZABLE)
                 .load(2, 1, 4, 50)
                 .build());
@@ -202,7 +202,7 @@ class SimulationTest {
 
     @Test
     void shouldLoseNoWriteWhenAClientFromBeforeTheFoundingHearsOfAWrongRing() {
-        final SimulationReport report = run(SimulationOptions.builder(5432)
+        final SimulationReport report = runPinned(SimulationOptions.builder(5432)
                 .consistency(Consistency.LINEARIZABLE)
                 .load(4, 2, 2, 50)
                 .build());
@@ -361,5 +361,10 @@ class SimulationTest {
 
     private static String replay(final long seed) {
         return "run it again with -Dtest=SimulationTest#shouldKeepPromisesOnEverySeed -Dquorate.seed=" + seed + "\n";
+    }
+
+    /** These seeds reach their situations without event loops, which would change the order of events. */
+    private static SimulationReport runPinned(final SimulationOptions options) {
+        return run(options.withEventLoops(0));
     }
 }

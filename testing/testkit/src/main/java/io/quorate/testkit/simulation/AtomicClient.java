@@ -65,10 +65,16 @@ final class AtomicClient {
             openCount--;
             return;
         }
-        client.process().after(workload.thinkNs(afterFailure, random), () -> {
+        final Runnable next = () -> {
             final AtomicWorkload.Call call = workload.next(random);
             call(call, workload.timeoutNs(random), error -> think(operationsLeft - 1, error != null));
-        });
+        };
+        if (!afterFailure && client.chains(random)) {
+            world.trace(TraceType.CHAINED_START, client.name(), operationsLeft);
+            next.run();
+        } else {
+            client.process().after(workload.thinkNs(afterFailure, random), next);
+        }
     }
 
     /** Runs one operation. The callback gets its error, or null. */

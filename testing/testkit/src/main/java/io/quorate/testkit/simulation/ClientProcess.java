@@ -6,6 +6,7 @@ import io.quorate.engine.internal.Protocol;
 import io.quorate.engine.internal.QuorumEngine;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
+import io.quorate.testkit.SeededRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ final class ClientProcess {
     record Parts(SimulatedEnv env, SimulatedTransport transport) {}
 
     private static final long START_RETRY_NS = 500_000_000;
+    private static final double CHAIN_PROBABILITY = 0.2;
 
     private final EngineConfig config;
     private final Protocol protocol;
@@ -63,6 +65,11 @@ final class ClientProcess {
                 });
             }
         });
+    }
+
+    /** Draws whether the next operation starts in the present callback. It then stays on that callback's loop. */
+    boolean chains(final SeededRandom random) {
+        return parts().transport().ownsLoop() && random.chance(CHAIN_PROBABILITY);
     }
 
     boolean hasStarted() {

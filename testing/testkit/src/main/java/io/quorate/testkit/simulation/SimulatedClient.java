@@ -119,7 +119,10 @@ final class SimulatedClient {
     }
 
     private void think(final int lane, final int operationsLeft, final boolean afterFailure) {
-        if (operationsLeft > 0) {
+        if (operationsLeft > 0 && !afterFailure && client.chains(random)) {
+            world.trace(TraceType.CHAINED_START, name, lane);
+            invoke(lane, operationsLeft);
+        } else if (operationsLeft > 0) {
             process.after(workload.thinkNs(afterFailure, random), () -> invoke(lane, operationsLeft));
         } else if (--runningLanes == 0) {
             doneListener.onDone();

@@ -124,8 +124,11 @@ final class SimulatedCluster {
             final String randomStream = bug.sharesVersions() ? "clients" : name;
             final SimulatedEnv env = new SimulatedEnv(
                     world, name, process, clientClocks.get(number), world.random(randomStream + "/random"));
+            final List<SimulatedLoop> loops = IntStream.range(0, options.eventLoops())
+                    .mapToObj(i -> new SimulatedLoop(world, process, name + "/loop-" + i))
+                    .toList();
             return new ClientProcess.Parts(
-                    env, new SimulatedTransport(world, network, faults, env, process, number, bug, nodes));
+                    env, new SimulatedTransport(world, network, faults, env, process, number, bug, nodes, loops));
         });
     }
 

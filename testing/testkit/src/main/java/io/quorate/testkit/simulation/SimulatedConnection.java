@@ -8,7 +8,9 @@ import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.transport.internal.FrameListener;
 import io.quorate.transport.internal.SoftDeadline;
+import io.quorate.transport.internal.frame.ReplyFrameReader;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +26,7 @@ final class SimulatedConnection implements ReplicaConnection {
 
     private static final long DIAL_TIMEOUT_NS = 300_000_000;
     private static final long NS_PER_US = 1_000;
-    /** One connection in this many has no streams, as with an old node or a proxy that blocks them. */
+    /** Without loops, one connection in this many has no streams, as with an old node or a proxy that blocks them. */
     private static final int UNARY_ONE_OF = 8;
     /** With {@link PlantedBug#CALL_ID_CUT_IN_FRAME}, how many calls in flight can be told apart. */
     private static final long CALL_IDS = 2;
@@ -42,6 +44,8 @@ final class SimulatedConnection implements ReplicaConnection {
     private final SimulatedNetwork.Link requests;
     private final SimulatedNetwork.Link replies;
     private final SimulatedWire wire;
+    private final ConnectionLoops loops;
+    private final Map<SimulatedLoop, List<SimulatedWire.Message<SimulatedNode.Answer>>> unread = new LinkedHashMap<>();
     private final Answers answers = new Answers();
     private final Map<Long, Call> open = new LinkedHashMap<>();
     private long lastCallId;
@@ -61,7 +65,9 @@ final class SimulatedConnection implements ReplicaConnection {
             final SimulatedNode node,
             final SimulatedNode storeOf,
             final PlantedBug bug,
+            final ConnectionLoops loops,
             final ReplicaListener listener) {
+        this.loops = loops;
         this.world = world;
         this.network = network;
         this.faults = faults;
@@ -74,7 +80,8 @@ final class SimulatedConnection implements ReplicaConnection {
         this.listener = listener;
         this.requests = new SimulatedNetwork.Link(client.name() + '>' + descriptor.name(), route, true, node.process());
         this.replies = new SimulatedNetwork.Link(client.name() + '<' + descriptor.name(), route, false, client);
-        this.wire = new SimulatedWire(world.random("wire " + requests.name()).below(UNARY_ONE_OF) != 0, bug);
+        this.wire = new SimulatedWire(
+                loops.home() != null || world.random("wire " + requests.name()).below(UNARY_ONE_OF) != 0, bug);
     }
 
     // ---- dialling
@@ -89,13 +96,13 @@ final class SimulatedConnection implements ReplicaConnection {
         world.trace(TraceType.DIAL, requests.name(), dial);
         network.transmit(requests, () -> {
             final boolean listening = node.isListening();
-            network.transmit(replies, () -> dialled(dial, listening));
+            network.transmit(replies, loops.atHome(() -> dialled(dial, listening)));
         });
-        client.after(DIAL_TIMEOUT_NS, () -> {
+        client.after(DIAL_TIMEOUT_NS, loops.atHome(() -> {
             if (dialling && dial == dials) {
                 disconnected("the dial timed out");
             }
-        });
+        }));
     }
 
     private void dialled(final int dial, final boolean listening) {
@@ -115,17 +122,18 @@ final class SimulatedConnection implements ReplicaConnection {
     /** The node or the route has failed; the client notices after a delay. */
     void breakSoon(final String cause) {
         final int dial = dials;
-        client.after(faults.delayNs(replies.name()), () -> {
+        client.after(faults.delayNs(replies.name()), loops.atHome(() -> {
             if (dial == dials && !closed && (connected || dialling)) {
                 disconnected(cause);
             }
-        });
+        }));
     }
 
     private void disconnected(final String cause) {
         connected = false;
         dialling = false;
         wire.reset();
+        loops.onDisconnected();
         world.trace(TraceType.DISCONNECTED, requests.name(), dials);
         failAll(ReplicaListener.CODE_DISCONNECTED, cause);
         listener.onState(descriptor, ReplicaListener.DISCONNECTED, cause);
@@ -145,7 +153,8 @@ final class SimulatedConnection implements ReplicaConnection {
             return BACK_PRESSURED;
         }
         final TestRequest copy = TestRequest.copyOf(request);
-        final Call call = new Call(++lastCallId, correlationId, copy);
+        final SimulatedLoop loop = copy.kind() == ReplicaRequest.RING_STATE ? loops.home() : loops.ofSend();
+        final Call call = new Call(++lastCallId, correlationId, copy, loop);
         world.trace(TraceType.SEND, requests.name(), copy.kind() ^ copy.timestamp() ^ correlationId);
         world.note(() -> requests.name() + " sends " + EventText.of(copy));
         open.put(call.callId, call);
@@ -164,7 +173,7 @@ final class SimulatedConnection implements ReplicaConnection {
                 copy.kind() == ReplicaRequest.STORE
                         || copy.kind() == ReplicaRequest.PREPARE
                         || copy.kind() == ReplicaRequest.ACCEPT,
-                () -> wire.decodeRequest(message, (id, at) -> serve(id, at, overloaded)));
+                () -> wire.decodeRequest(message, (id, at) -> serve(id, at, overloaded, loop)));
         client.at(expiresNs, call::expire);
         if (faults.strikes(FaultClass.DISCONNECT, requests.name())) {
             breakSoon("the connection broke");
@@ -173,14 +182,41 @@ final class SimulatedConnection implements ReplicaConnection {
     }
 
     /** Runs at the node. */
-    private void serve(final long callId, final TestRequest request, final boolean overloaded) {
+    private void serve(
+            final long callId,
+            final TestRequest request,
+            final boolean overloaded,
+            final @Nullable SimulatedLoop loop) {
         final boolean diverted = storeOf != node && request.kind() != ReplicaRequest.RING_STATE;
         final SimulatedNode server = diverted ? storeOf : node;
         final TestRequest served = diverted ? request.withRoster(storeOf.rosterNumber()) : request;
         server.serve(served, overloaded, answer -> {
             final SimulatedWire.Message<SimulatedNode.Answer> message = wire.encode(answer.by(storeOf, node), callId);
-            network.transmit(replies, () -> wire.decodeAnswer(message, answers));
+            network.transmit(replies, () -> arrive(message, loop));
         });
+    }
+
+    private void arrive(final SimulatedWire.Message<SimulatedNode.Answer> message, final @Nullable SimulatedLoop loop) {
+        if (loop == null) {
+            wire.decodeAnswer(message, answers);
+            return;
+        }
+        final List<SimulatedWire.Message<SimulatedNode.Answer>> waiting =
+                unread.computeIfAbsent(loop, first -> new ArrayList<>());
+        if (waiting.isEmpty()) {
+            loop.receive(() -> read(waiting));
+        }
+        waiting.add(message);
+    }
+
+    /** Runs on a loop. */
+    private void read(final List<SimulatedWire.Message<SimulatedNode.Answer>> waiting) {
+        final List<SimulatedWire.Message<SimulatedNode.Answer>> frames = SimulatedWire.join(waiting);
+        if (frames.size() < waiting.size()) {
+            world.trace(TraceType.JOINED_FRAME, replies.name(), waiting.size());
+        }
+        waiting.clear();
+        frames.forEach(frame -> wire.decodeAnswer(frame, answers));
     }
 
     @Override
@@ -251,11 +287,20 @@ final class SimulatedConnection implements ReplicaConnection {
 
     /** Receives the node's replies and failures. */
     private final class Answers implements SimulatedWire.AnswerSink {
+        private FrameListener.@Nullable Replies ofFrame;
+
+        @Override
+        public void onFrame(final ReplyFrameReader frame) {
+            ofFrame = !closed && loops.home() != null && listener instanceof FrameListener whole
+                    ? whole.onFrame(frame)
+                    : null;
+        }
+
         @Override
         public void onReply(final long callId, final ReplicaReply reply) {
             final Call call = callOf(callId);
             if (call != null) {
-                call.reply(reply);
+                call.reply(reply, ofFrame);
             }
         }
 
@@ -264,7 +309,7 @@ final class SimulatedConnection implements ReplicaConnection {
             final Call call = callOf(callId);
             if (call != null && bug == PlantedBug.OLD_ACKS_COUNT && code == ReplicaListener.CODE_STALE_ROSTER) {
                 final TestRequest again = call.request.withRoster(node.rosterNumber());
-                network.transmit(requests, () -> serve(callId, again, false));
+                network.transmit(requests, () -> serve(callId, again, false, call.loop));
             } else if (call != null) {
                 // The node may refuse one copy (clock, ring or overload) and still apply another.
                 call.fail(call.copies > 1 ? ReplicaListener.MAYBE_APPLIED : fate, code, detail);
@@ -278,30 +323,48 @@ final class SimulatedConnection implements ReplicaConnection {
         private final long callId;
         private final long correlationId;
         private final TestRequest request;
+        private final @Nullable SimulatedLoop loop;
         private int copies;
 
-        Call(final long callId, final long correlationId, final TestRequest request) {
+        Call(
+                final long callId,
+                final long correlationId,
+                final TestRequest request,
+                final @Nullable SimulatedLoop loop) {
             this.callId = callId;
             this.correlationId = correlationId;
             this.request = request;
+            this.loop = loop;
         }
 
-        private void reply(final ReplicaReply reply) {
+        private void reply(final ReplicaReply reply, final FrameListener.@Nullable Replies ofFrame) {
             if (open.remove(callId) != null) {
                 world.trace(TraceType.REPLY, replies.name(), reply.result() ^ reply.timestamp() ^ correlationId);
                 world.note(() -> replies.name() + " brings " + EventText.key(request) + " " + EventText.of(reply));
-                listener.onReply(correlationId, reply);
+                if (ofFrame != null && reply instanceof ReplyFrameReader entry && ofFrame.take(correlationId, entry)) {
+                    world.trace(TraceType.CHECKED_REPLY, replies.name(), correlationId);
+                } else {
+                    listener.onReply(correlationId, reply);
+                }
             }
         }
 
         void expire() {
+            if (loop == null) {
+                failAsLate();
+            } else if (open.containsKey(callId)) {
+                loop.receive(this::failAsLate);
+            }
+        }
+
+        private void failAsLate() {
             fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_DEADLINE, "deadline passed");
         }
 
         void fail(final int fate, final int code, final @Nullable String detail) {
             if (bug == PlantedBug.ERROR_IS_ABSENT
                     && (request.kind() == ReplicaRequest.READ || request.kind() == ReplicaRequest.READ_VERSION)) {
-                reply(TestReply.of(ReplicaReply.ABSENT, Version.NONE));
+                reply(TestReply.of(ReplicaReply.ABSENT, Version.NONE), null);
             } else if (open.remove(callId) != null) {
                 world.trace(TraceType.FAILURE, replies.name(), ((long) fate << Integer.SIZE) ^ code ^ correlationId);
                 world.note(() -> replies.name() + " fails " + EventText.key(request) + " fate " + fate + ": " + detail);

@@ -4,8 +4,10 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
+import io.quorate.transport.internal.LentLoop;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One client's transport into a simulated network. Threads: the simulation thread, which must never block. */
 final class SimulatedTransport implements Transport {
@@ -18,6 +20,7 @@ final class SimulatedTransport implements Transport {
     private final int clientNumber;
     private final PlantedBug bug;
     private final List<SimulatedNode> nodes;
+    private final List<SimulatedLoop> loops;
     private final List<SimulatedConnection> connections = new ArrayList<>();
 
     SimulatedTransport(
@@ -28,7 +31,8 @@ final class SimulatedTransport implements Transport {
             final SimulatedProcess client,
             final int clientNumber,
             final PlantedBug bug,
-            final List<SimulatedNode> nodes) {
+            final List<SimulatedNode> nodes,
+            final List<SimulatedLoop> loops) {
         this.world = world;
         this.network = network;
         this.faults = faults;
@@ -37,6 +41,7 @@ final class SimulatedTransport implements Transport {
         this.clientNumber = clientNumber;
         this.bug = bug;
         this.nodes = nodes;
+        this.loops = loops;
     }
 
     @Override
@@ -53,6 +58,8 @@ final class SimulatedTransport implements Transport {
                 node,
                 storeBehind(node),
                 bug,
+                new ConnectionLoops(
+                        loops, connections.size(), world.random(client.name() + "/sockets-" + connections.size())),
                 listener);
         connections.add(connection);
         node.attach(connection);
@@ -82,6 +89,16 @@ final class SimulatedTransport implements Transport {
         return connections.stream().mapToInt(SimulatedConnection::openCalls).sum();
     }
 
+    /** Whether the running code is on a loop, or has borrowed one. */
+    boolean ownsLoop() {
+        return loops.stream().anyMatch(loop -> loop.ownership().isMine());
+    }
+
+    @Override
+    public <T> @Nullable T unwrap(final Class<T> type) {
+        return type == LentLoop.Group.class && !loops.isEmpty() ? type.cast(new LentLoop.Group(loops)) : null;
+    }
+
     @Override
     public boolean onTransportThread() {
         return true;
@@ -90,5 +107,6 @@ final class SimulatedTransport implements Transport {
     @Override
     public void close() {
         connections.forEach(SimulatedConnection::close);
+        loops.forEach(SimulatedLoop::stop);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.transport.internal.frame.ReplyFrameReader;
 import io.quorate.transport.internal.frame.ReplyFrameWriter;
 import io.quorate.transport.internal.frame.RequestFrameReader;
 import io.quorate.transport.internal.frame.RequestFrameWriter;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,13 +21,14 @@ import org.jspecify.annotations.Nullable;
  * what it decodes.
  *
  * <p>A frame carries one message, because faults hit each message separately. A request's frame also carries the
- * cancels since the previous request.
+ * cancels since the previous request. Replies that a loop reads together are {@linkplain #join joined}.
  *
  * <p><b>Threads.</b> The simulation thread.
  */
 final class SimulatedWire {
     private static final byte GARBAGE = (byte) 0xA5;
     private static final int MAX_CANCELS = 64;
+    private static final int MAX_JOINED = 128;
     private static final int CANCEL_BYTES = 16;
     /** The offset of the timestamp's upper half in a request entry. */
     private static final int TIMESTAMP_HIGH_AT = 36;
@@ -47,6 +49,9 @@ final class SimulatedWire {
 
     /** Receives an answer at the client. A reply is valid only during the call. */
     interface AnswerSink {
+        /** Comes before the answers of a frame. */
+        default void onFrame(final ReplyFrameReader frame) {}
+
         void onReply(long callId, ReplicaReply reply);
 
         void onFailure(long callId, int fate, int code, @Nullable String detail);
@@ -102,6 +107,45 @@ final class SimulatedWire {
         return to;
     }
 
+    /** Puts neighbouring replies into one frame where their node could have: if the frames' headers are equal. */
+    static List<Message<SimulatedNode.Answer>> join(final List<Message<SimulatedNode.Answer>> messages) {
+        final int header = FrameFormat.REPLY_FRAME_HEADER_BYTES;
+        final List<Message<SimulatedNode.Answer>> joined = new ArrayList<>();
+        int next = 0;
+        while (next < messages.size()) {
+            final Message<SimulatedNode.Answer> first = messages.get(next++);
+            final ByteBuffer head = first.frame();
+            final TestReply reply = first.content().reply();
+            if (head == null || reply == null) {
+                joined.add(first);
+                continue;
+            }
+            final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            bytes.writeBytes(head.array());
+            int count = 1;
+            for (; next < messages.size() && count < MAX_JOINED; next++, count++) {
+                final ByteBuffer more = messages.get(next).frame();
+                if (more == null
+                        || bytes.size() + more.limit() > FrameFormat.MAX_ENTRY_BYTES
+                        || !more.slice(0, header).equals(head.slice(0, header))) {
+                    break;
+                }
+                bytes.write(more.array(), header, more.limit() - header);
+            }
+            final ByteBuffer frame = ByteBuffer.wrap(bytes.toByteArray());
+            ReplyFrameWriter.header(
+                    frame,
+                    0,
+                    count,
+                    reply.ringEpoch(),
+                    reply.nodeWallMs(),
+                    reply.incarnationHigh(),
+                    reply.incarnationLow());
+            joined.add(new Message<>(frame, first.callId(), first.content()));
+        }
+        return joined;
+    }
+
     void decodeAnswer(final Message<SimulatedNode.Answer> message, final AnswerSink sink) {
         final ByteBuffer sent = message.frame();
         if (sent == null) {
@@ -118,6 +162,7 @@ final class SimulatedWire {
         final byte[] frame = new byte[sent.limit()];
         sent.get(0, frame);
         replyReader.wrap(ByteBuffer.wrap(frame), 0, frame.length);
+        sink.onFrame(replyReader);
         while (replyReader.next()) {
             if (replyReader.isFailure()) {
                 final String detail = replyReader.detail();

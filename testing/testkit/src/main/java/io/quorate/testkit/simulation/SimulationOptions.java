@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param endsTombstones whether tombstones are purged after a few seconds; needs clocks that are nearly right
  * @param plantedBug the deliberate bug, or {@link PlantedBug#NONE}
  * @param log receives every event as text; may be null
+ * @param eventLoops how many event loops each client's transport lends to it, as the direct transport does: up to 4. With 0,
+ *     replies come from outside, as with the other transports
  */
 public record SimulationOptions(
         long seed,
@@ -48,7 +50,8 @@ public record SimulationOptions(
         Set<FaultClass> faults,
         boolean endsTombstones,
         PlantedBug plantedBug,
-        @Nullable Consumer<String> log) {
+        @Nullable Consumer<String> log,
+        int eventLoops) {
 
     /** Half a tick of the wall clock. With this minimum latency, no operation is shorter than a tick. */
     public static final long HALF_TICK_NS = 500_000;
@@ -56,6 +59,7 @@ public record SimulationOptions(
     private static final double FASTEST_NS = 10_000;
     private static final double LARGEST_DRAWN_SKEW_MS = 4_000;
     private static final int ONE_OF_FOUR = 4;
+    private static final int MAX_EVENT_LOOPS = 4;
     private static final int[] REPLICATION_FACTORS = {1, 3, 3, 3, 5};
     private static final int MAX_COUNT = 1_000;
     private static final int MAX_OPERATIONS = 10_000_000;
@@ -73,9 +77,67 @@ public record SimulationOptions(
         checkRange("operationsPerLane", operationsPerLane, 1, MAX_OPERATIONS);
         checkRange("minDelayNs", minDelayNs, 0, Long.MAX_VALUE);
         checkRange("maxSkewMs", maxSkewMs, 0, MAX_SKEW_MS);
+        checkRange("eventLoops", eventLoops, 0, MAX_EVENT_LOOPS);
         final EnumSet<FaultClass> copy = EnumSet.noneOf(FaultClass.class);
         copy.addAll(faults);
         faults = Collections.unmodifiableSet(copy);
+    }
+
+    /**
+     * Creates options without event loops.
+     *
+     * @param seed as in the canonical constructor
+     * @param replicationFactor as in the canonical constructor
+     * @param readQuorum as in the canonical constructor
+     * @param writeQuorum as in the canonical constructor
+     * @param nodeCount as in the canonical constructor
+     * @param clientCount as in the canonical constructor
+     * @param lanesPerClient as in the canonical constructor
+     * @param keyCount as in the canonical constructor
+     * @param operationsPerLane as in the canonical constructor
+     * @param consistency as in the canonical constructor
+     * @param minDelayNs as in the canonical constructor
+     * @param maxSkewMs as in the canonical constructor
+     * @param faults as in the canonical constructor
+     * @param endsTombstones as in the canonical constructor
+     * @param plantedBug as in the canonical constructor
+     * @param log as in the canonical constructor
+     */
+    public SimulationOptions(
+            final long seed,
+            final int replicationFactor,
+            final int readQuorum,
+            final int writeQuorum,
+            final int nodeCount,
+            final int clientCount,
+            final int lanesPerClient,
+            final int keyCount,
+            final int operationsPerLane,
+            final Consistency consistency,
+            final long minDelayNs,
+            final long maxSkewMs,
+            final Set<FaultClass> faults,
+            final boolean endsTombstones,
+            final PlantedBug plantedBug,
+            final @Nullable Consumer<String> log) {
+        this(
+                seed,
+                replicationFactor,
+                readQuorum,
+                writeQuorum,
+                nodeCount,
+                clientCount,
+                lanesPerClient,
+                keyCount,
+                operationsPerLane,
+                consistency,
+                minDelayNs,
+                maxSkewMs,
+                faults,
+                endsTombstones,
+                plantedBug,
+                log,
+                0);
     }
 
     /**
@@ -182,7 +244,35 @@ public record SimulationOptions(
                 faults,
                 endsTombstones,
                 plantedBug,
-                newLog);
+                newLog,
+                eventLoops);
+    }
+
+    /**
+     * Returns a copy with another number of event loops than the seed has drawn.
+     *
+     * @param count 0 to 4; see {@link #eventLoops()}
+     * @return the copy
+     */
+    public SimulationOptions withEventLoops(final int count) {
+        return new SimulationOptions(
+                seed,
+                replicationFactor,
+                readQuorum,
+                writeQuorum,
+                nodeCount,
+                clientCount,
+                lanesPerClient,
+                keyCount,
+                operationsPerLane,
+                consistency,
+                minDelayNs,
+                maxSkewMs,
+                faults,
+                endsTombstones,
+                plantedBug,
+                log,
+                count);
     }
 
     /** Describes this run. */
@@ -191,7 +281,8 @@ public record SimulationOptions(
         return "seed " + seed + ": N=" + replicationFactor + " R=" + readQuorum + " W=" + writeQuorum + " of "
                 + nodeCount
                 + " nodes, " + consistency + ", " + clientCount + " clients x " + lanesPerClient + " lanes x "
-                + operationsPerLane + " operations on " + keyCount + " keys, skew " + maxSkewMs + " ms, messages from "
+                + operationsPerLane + " operations on " + keyCount + " keys, event loops " + eventLoops + ", skew "
+                + maxSkewMs + " ms, messages from "
                 + minDelayNs + " ns, faults " + faults + (endsTombstones ? ", tombstones end" : "")
                 + (plantedBug == PlantedBug.NONE ? "" : ", bug " + plantedBug);
     }
@@ -401,7 +492,8 @@ public record SimulationOptions(
                     withoutExcludedClockFaults(faults != null ? faults : usual),
                     endsTombstones,
                     plantedBug,
-                    log);
+                    log,
+                    new SeededRandom(seed).split("event loops").below(MAX_EVENT_LOOPS + 1));
         }
     }
 }

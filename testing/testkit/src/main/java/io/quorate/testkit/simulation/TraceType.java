@@ -22,5 +22,16 @@ enum TraceType {
     INVOKE,
     RETURN,
     RESUME_WRITE,
-    HEAL
+    HEAL,
+    /** A caller or the timer has borrowed a sleeping loop. */
+    LOOP_BORROWED,
+    /** A loop is called to its inbox. */
+    LOOP_CALLED,
+    LOOP_TICK,
+    /** A loop reads a frame of several replies. */
+    JOINED_FRAME,
+    /** The engine has taken a reply straight from its frame. */
+    CHECKED_REPLY,
+    /** An operation starts in a callback on a loop. */
+    CHAINED_START
 }
