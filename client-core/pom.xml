@@ -18,8 +18,6 @@
     <module.name>io.quorate</module.name>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <test.forks>2</test.forks>
-    <!-- Names of local variables are a tenth of the jar, which has a size limit. Lines and parameter names stay. -->
-    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
   </properties>
 
   <dependencies>

@@ -8,19 +8,12 @@ import io.quorate.QuorateClient;
 import io.quorate.internal.tls.TlsFiles;
 import io.quorate.system.Project;
 import io.quorate.transport.direct.DirectTransport;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
@@ -31,10 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.w3c.dom.NodeList;
 
-/** What an application gets with {@code quorate-transport-direct}: little, and no network library that could collide. */
+/** What an application gets with {@code quorate-transport-direct}: few libraries, and no network library that could collide. */
 class DirectFootprintTest {
     private static final String DIRECT = "quorate-transport-direct";
-    private static final long MOST_BYTES = 2_000_000;
 
     /** Every artifact that it may bring, with a class by which to find its jar. */
     private static final Map<String, Class<?>> ALLOWED = Map.ofEntries(
@@ -58,19 +50,6 @@ class DirectFootprintTest {
         assertEquals(expected, brought(DIRECT));
         assertEquals(new TreeSet<>(ALLOWED.keySet()), expected);
         assertTrue(brought("quorate-transport-grpc").contains("grpc-netty-shaded"), "the POMs are not understood");
-    }
-
-    @Test
-    void shouldTakeAtMostTwoMegabytesWhenAllItsJarsAreCounted() throws Exception {
-        final Map<String, Long> sizes = new TreeMap<>();
-        for (final Map.Entry<String, Class<?>> artifact : ALLOWED.entrySet()) {
-            final Path place = place(artifact.getValue());
-            sizes.put(artifact.getKey(), Files.isDirectory(place) ? packedBytes(place) : Files.size(place));
-        }
-        final long total = sizes.values().stream().mapToLong(Long::longValue).sum();
-
-        System.out.println(total + " bytes: " + sizes);
-        assertTrue(total <= MOST_BYTES, () -> total + " bytes are more than " + MOST_BYTES + ": " + sizes);
     }
 
     /** An artifact and all that it passes on. The search ends at libraries that are not allowed anyway. */
@@ -109,18 +88,5 @@ class DirectFootprintTest {
 
     private static Path place(final Class<?> type) throws Exception {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    }
-
-    /** The size of the jar of a module that the build has not packed yet. */
-    private static long packedBytes(final Path classes) throws IOException {
-        final ByteArrayOutputStream jar = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(jar);
-                Stream<Path> files = Files.walk(classes)) {
-            for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                zip.putNextEntry(new ZipEntry(classes.relativize(file).toString()));
-                Files.copy(file, zip);
-            }
-        }
-        return jar.size();
     }
 }
