@@ -15,6 +15,7 @@ import io.quorate.time.Env;
 import io.quorate.transport.DialTimeout;
 import io.quorate.transport.Transport;
 import io.quorate.url.internal.ClientUrl;
+import io.quorate.url.internal.UrlSecurity;
 import io.quorate.validation.KeyValuePolicy;
 import io.quorate.validation.OptionChecks;
 import java.time.Duration;
@@ -129,7 +130,8 @@ public final class QuorateClientBuilder {
 
     /**
      * Sets the transport that connects to nodes. It replaces the transport of a URL, <b>whose TLS and login parameters then have no
-     * effect</b>: set them in this transport's options.
+     * effect</b>: set them in this transport's options. If the URL asks for TLS and this transport is known to send plaintext,
+     * connecting throws an {@link IllegalArgumentException}. Other unused TLS and login parameters cause a warning.
      *
      * @param newTransport used by this client only, which closes it unless {@link #closeTransport} says otherwise
      * @return this
@@ -515,6 +517,9 @@ public final class QuorateClientBuilder {
                 adopted.contains(Adopted.WRITE_QUORUM) ? majority : writeQuorum,
                 consistency);
         if (transport != null) {
+            if (url != null) {
+                UrlSecurity.check(url, transport, listener);
+            }
             return check(replication, transport, closeTransport);
         }
         if (url == null) {

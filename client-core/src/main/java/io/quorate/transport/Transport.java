@@ -47,6 +47,16 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
+     * Whether connections are encrypted. If a client's URL asks for TLS, the client refuses {@link Encryption#NONE}, and
+     * warns of {@link Encryption#UNKNOWN}. A transport that wraps another should pass the call on.
+     *
+     * @return the same answer every time
+     */
+    default Encryption encryption() {
+        return Encryption.UNKNOWN;
+    }
+
+    /**
      * Gives access to an optional interface of this transport. A transport that wraps another should pass the call on:
      * the client then runs its operations on the event loops of the direct transport, which is faster.
      *

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +159,14 @@ public final class ClientUrl {
     public <T> @Nullable T get(final Parameter parameter, final Class<T> type) {
         final String value = parameters.get(parameter);
         return value == null ? null : type.cast(parameter.form().read(value));
+    }
+
+    /** Passes a parameter's value on, if the URL has it. */
+    public <T> void ifSet(final Parameter parameter, final Class<T> type, final Consumer<T> option) {
+        final T value = get(parameter, type);
+        if (value != null) {
+            option.accept(value);
+        }
     }
 
     public @Nullable Path file(final Parameter parameter) {

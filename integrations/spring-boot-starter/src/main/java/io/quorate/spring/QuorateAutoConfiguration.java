@@ -24,8 +24,8 @@ import org.springframework.util.StringUtils;
  */
 @AutoConfiguration
 @ConditionalOnMissingBean(QuorateClient.class)
-@EnableConfigurationProperties({QuorateProperties.class, QuorateSslProperties.class})
-@Import({PackagedFiles.class, BundleFiles.class, QuorateSslProperties.Known.class})
+@EnableConfigurationProperties({QuorateProperties.class, QuorateSslProperties.class, QuorateTransportProperties.class})
+@Import({PackagedFiles.class, BundleFiles.class, KnownProperties.class})
 public class QuorateAutoConfiguration {
 
     QuorateAutoConfiguration() {}
@@ -48,6 +48,7 @@ public class QuorateAutoConfiguration {
     @Bean
     QuorateClient quorateClient(
             final QuorateProperties properties,
+            final QuorateTransportProperties transport,
             final QuorateConnectionDetails details,
             final BundleFiles bundle,
             final ObjectProvider<TestCluster> testCluster,
@@ -55,7 +56,7 @@ public class QuorateAutoConfiguration {
             final ObjectProvider<ClientListener> listener,
             final ObjectProvider<QuorateClientCustomizer> customizers) {
         final TestCluster cluster = testCluster.getIfAvailable();
-        final ClientUrl url = properties.completeUrl(details.getUrl());
+        final ClientUrl url = transport.addTo(properties.completeUrl(details.getUrl()));
         final boolean isEmbedded = cluster != null || url.scheme() == Scheme.EMBEDDED;
         final QuorateClientBuilder builder =
                 QuorateClient.builder((isEmbedded ? url : bundle.addTo(url, details.getSslBundle())).toString());

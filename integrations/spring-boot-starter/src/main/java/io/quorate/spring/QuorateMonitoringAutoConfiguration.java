@@ -75,7 +75,7 @@ public class QuorateMonitoringAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterRegistry.class)
     @EnableConfigurationProperties(QuorateProperties.class)
-    @Import({PackagedFiles.class, QuorateSslProperties.Known.class})
+    @Import({PackagedFiles.class, KnownProperties.class})
     static class Metrics {
         /** Spring Boot binds it to every registry. Its meters outlive it, so that a last push has them. */
         @Bean(destroyMethod = "")

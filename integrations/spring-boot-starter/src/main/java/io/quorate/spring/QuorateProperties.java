@@ -123,15 +123,19 @@ public record QuorateProperties(
         for (final RecordComponent property : QuorateProperties.class.getRecordComponents()) {
             final Parameter parameter = Parameter.named(DataObjectPropertyName.toDashedForm(property.getName()));
             final Object value = ReflectionUtils.invokeMethod(property.getAccessor(), this);
-            // An empty value is how a placeholder or a profile says "none".
-            if (parameter != null
-                    && value != null
-                    && !value.toString().isEmpty()
-                    && !isIgnored(parameter, complete.scheme())) {
-                complete = complete.with(parameter, text(value));
+            if (parameter != null) {
+                complete = with(complete, parameter, value);
             }
         }
         return complete;
+    }
+
+    /** The URL with one property, if that is set. */
+    static ClientUrl with(final ClientUrl url, final Parameter parameter, final @Nullable Object value) {
+        // An empty value is how a placeholder or a profile says "none".
+        return value == null || value.toString().isEmpty() || isIgnored(parameter, url.scheme())
+                ? url
+                : url.with(parameter, text(value));
     }
 
     /** A test replaces only the URL, and inherits the properties for the application's real connections. */

@@ -17,6 +17,7 @@ import io.quorate.error.ValidationException;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
+import io.quorate.transport.direct.DirectTransport;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
 import io.quorate.url.internal.Parameter;
@@ -38,6 +39,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
@@ -119,6 +121,29 @@ class StarterTest {
         runner.run(context -> assertTrue(causeOf(context.getStartupFailure()).startsWith("quorate.url is not set")));
         embedded.withPropertyValues("quorate.timout=1s")
                 .run(context -> assertTrue(causeOf(context.getStartupFailure()).contains("quorate.timout")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "event-loop-threads=257, eventLoopThreads=257",
+        "keepAliveTime=25h, keepAliveTime=",
+        "keep-alive-timeout=25h, keepAliveTimeout="
+    })
+    void shouldReachTheTransportWhenAPropertySetsLoopsOrKeepAlive(final String property, final String refusal) {
+        runner.withPropertyValues("quorate.url=quorate://production.invalid:7001", "quorate." + property)
+                .run(context -> assertTrue(causeOf(context.getStartupFailure()).startsWith(refusal)));
+        embedded.withPropertyValues("quorate." + property)
+                .run(context -> context.getBean(QuorateClient.class).put("k", "v"));
+    }
+
+    @Test
+    void shouldNotStartWhenAPropertyAsksForTlsAndACustomizerSetsAPlaintextTransport() {
+        try (DirectTransport plaintext = DirectTransport.create()) {
+            runner.withPropertyValues("quorate.url=quorate://production.invalid:7001", "quorate.tls=true")
+                    .withBean(QuorateClientCustomizer.class, () -> builder -> builder.transport(plaintext))
+                    .run(context ->
+                            assertTrue(causeOf(context.getStartupFailure()).contains("sends plaintext")));
+        }
     }
 
     private static String causeOf(final Throwable failure) {

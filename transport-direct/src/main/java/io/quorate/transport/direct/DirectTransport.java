@@ -3,6 +3,7 @@ package io.quorate.transport.direct;
 import io.quorate.internal.net.Hosts;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.DialTimeout;
+import io.quorate.transport.Encryption;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -101,6 +102,11 @@ public final class DirectTransport implements Transport {
     @Override
     public <T> @Nullable T unwrap(final Class<T> type) {
         return type == LentLoop.Group.class ? type.cast(new LentLoop.Group(loops)) : null;
+    }
+
+    @Override
+    public Encryption encryption() {
+        return options.tls() == null ? Encryption.NONE : Encryption.TLS;
     }
 
     @Override

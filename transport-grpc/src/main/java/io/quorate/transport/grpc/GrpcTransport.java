@@ -5,6 +5,7 @@ import io.quorate.internal.libraries.GrpcVersions;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.thread.internal.Pauses;
 import io.quorate.transport.DialTimeout;
+import io.quorate.transport.Encryption;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -116,6 +117,11 @@ public final class GrpcTransport implements Transport {
             connection.close();
         }
         return connection;
+    }
+
+    @Override
+    public Encryption encryption() {
+        return options.tls() == null ? Encryption.NONE : Encryption.TLS;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.quorate.redis.RedisThreads;
 import io.quorate.redis.RedisTls;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.DialTimeout;
+import io.quorate.transport.Encryption;
 import io.quorate.transport.ReplicaConnection;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.Transport;
@@ -102,6 +103,11 @@ public final class RedisTransport implements Transport {
     @Override
     public int defaultPort() {
         return RedisServer.DEFAULT_PORT;
+    }
+
+    @Override
+    public Encryption encryption() {
+        return options.tls() == null ? Encryption.NONE : Encryption.TLS;
     }
 
     @Override

@@ -17,6 +17,8 @@ import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.LegacyServers;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
+import io.quorate.url.internal.Scheme;
+import io.quorate.url.internal.TransportProvider;
 import io.quorate.validation.KeyValuePolicy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -243,7 +245,10 @@ public final class ConnectionOptions {
     public Transport transport(
             final int maxInFlightPerNode, final Duration longestDial, final @Nullable GrpcTls files) {
         if (transport == TransportKind.REDIS) {
-            return RedisServers.of(redis, files, maxInFlightPerNode, longestDial)
+            final Integer loops = clientUrl == null
+                    ? null
+                    : ClientUrl.parse(clientUrl).get(Parameter.EVENT_LOOP_THREADS, Integer.class);
+            return RedisServers.of(redis, files, maxInFlightPerNode, longestDial, loops)
                     .transport();
         }
         return toNodes(transport, maxInFlightPerNode, longestDial, files);
@@ -278,6 +283,14 @@ public final class ConnectionOptions {
                 .dialTimeout(longestDial)
                 .maxInFlightPerNode(maxInFlightPerNode)
                 .idleStrategy(idle);
+        if (clientUrl != null) {
+            final ClientUrl url = ClientUrl.parse(clientUrl);
+            url.ifSet(Parameter.EVENT_LOOP_THREADS, Integer.class, options::eventLoopThreads);
+            url.ifSet(Parameter.KEEP_ALIVE_TIME, Duration.class, options::keepAliveTime);
+            url.ifSet(Parameter.KEEP_ALIVE_TIMEOUT, Duration.class, options::keepAliveTimeout);
+            options.maxMessageBytes(
+                    TransportProvider.messageBytes(policy(), DirectTransportOptions.DEFAULT.maxMessageBytes()));
+        }
         if (files != null) {
             options.tls(new DirectTls(files.ca(), files.certificate(), files.key(), files.passwordFile()));
         }
@@ -293,6 +306,18 @@ public final class ConnectionOptions {
                 .dialTimeout(longestDial)
                 .maxInFlightPerNode(maxInFlightPerNode)
                 .legacyServers(legacy);
+        if (clientUrl != null) {
+            final ClientUrl url = ClientUrl.parse(clientUrl);
+            // Commands also use gRPC beside the direct transport, whose keep-alive may be too short for it.
+            if (url.scheme() == Scheme.GRPC) {
+                url.ifSet(Parameter.EVENT_LOOP_THREADS, Integer.class, options::eventLoopThreads);
+                url.ifSet(Parameter.KEEP_ALIVE_TIME, Duration.class, options::keepAliveTime);
+                url.ifSet(Parameter.KEEP_ALIVE_TIMEOUT, Duration.class, options::keepAliveTimeout);
+            }
+            final int bytes =
+                    TransportProvider.messageBytes(policy(), GrpcTransportOptions.DEFAULT.maxInboundMessageBytes());
+            options.maxInboundMessageBytes(bytes).maxOutboundMessageBytes(bytes);
+        }
         if (files != null) {
             options.tls(files);
         }

@@ -47,6 +47,16 @@ public final class RedisServers {
             final @Nullable GrpcTls files,
             final int maxInFlight,
             final Duration dialTimeout) {
+        return of(login, files, maxInFlight, dialTimeout, null);
+    }
+
+    /** The same with a number of event loops; null for the default. */
+    static RedisServers of(
+            final RedisOptions login,
+            final @Nullable GrpcTls files,
+            final int maxInFlight,
+            final Duration dialTimeout,
+            final @Nullable Integer loops) {
         try {
             Class.forName(NEEDED);
         } catch (final ClassNotFoundException e) {
@@ -66,7 +76,7 @@ public final class RedisServers {
                     usual.maxKeyBytes(),
                     usual.maxValueBytes(),
                     Math.max(usual.maxInFlight(), maxInFlight),
-                    usual.eventLoopThreads(),
+                    loops == null ? usual.eventLoopThreads() : loops,
                     dialTimeout.toNanos(),
                     usual.silenceNs(),
                     login.passwordFile()));

@@ -12,6 +12,7 @@ import io.quorate.url.internal.Scheme;
 import io.quorate.url.internal.TransportProvider;
 import io.quorate.validation.KeyValuePolicy;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** The transport of {@code quorate://}. */
 public final class DirectProvider implements TransportProvider {
@@ -27,6 +28,9 @@ public final class DirectProvider implements TransportProvider {
                 .idleStrategy(url.choice(Parameter.IDLE, IdleStrategy.SLEEP))
                 .maxMessageBytes(
                         TransportProvider.messageBytes(policy, DirectTransportOptions.DEFAULT.maxMessageBytes()));
+        url.ifSet(Parameter.EVENT_LOOP_THREADS, Integer.class, options::eventLoopThreads);
+        url.ifSet(Parameter.KEEP_ALIVE_TIME, Duration.class, options::keepAliveTime);
+        url.ifSet(Parameter.KEEP_ALIVE_TIMEOUT, Duration.class, options::keepAliveTimeout);
         if (url.wantsTls()) {
             options.tls(new DirectTls(
                     url.file(Parameter.TLS_CA),

@@ -12,6 +12,7 @@ import io.quorate.url.internal.Scheme;
 import io.quorate.url.internal.TransportProvider;
 import io.quorate.validation.KeyValuePolicy;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** The transport of {@code quorate+grpc://}. */
 public final class GrpcProvider implements TransportProvider {
@@ -29,6 +30,9 @@ public final class GrpcProvider implements TransportProvider {
                 .legacyServers(url.choice(Parameter.LEGACY, LegacyServers.PROBE))
                 .maxInboundMessageBytes(messageBytes)
                 .maxOutboundMessageBytes(messageBytes);
+        url.ifSet(Parameter.EVENT_LOOP_THREADS, Integer.class, options::eventLoopThreads);
+        url.ifSet(Parameter.KEEP_ALIVE_TIME, Duration.class, options::keepAliveTime);
+        url.ifSet(Parameter.KEEP_ALIVE_TIMEOUT, Duration.class, options::keepAliveTimeout);
         if (url.wantsTls()) {
             options.tls(new GrpcTls(
                     url.file(Parameter.TLS_CA),

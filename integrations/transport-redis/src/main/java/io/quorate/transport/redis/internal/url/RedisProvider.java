@@ -32,12 +32,18 @@ public final class RedisProvider implements TransportProvider {
                 ? new RedisTransportOptions.Tls(
                         url.file(Parameter.TLS_CA), url.file(Parameter.TLS_CERT), url.file(Parameter.TLS_KEY))
                 : null;
-        return RedisTransport.create((password == null ? usual : usual.withPasswordFile(user, password))
-                .withTls(tls)
-                .withKeyPrefix(
-                        Objects.requireNonNullElse(url.get(Parameter.REDIS_PREFIX, String.class), usual.keyPrefix()))
-                .withLimits(
-                        Math.max(usual.maxKeyBytes(), policy.maxKeyBytes()),
-                        Math.max(usual.maxValueBytes(), policy.maxValueBytes())));
+        return RedisTransport.create(new RedisTransportOptions(
+                user,
+                null,
+                tls,
+                Objects.requireNonNullElse(url.get(Parameter.REDIS_PREFIX, String.class), usual.keyPrefix()),
+                Math.max(usual.maxKeyBytes(), policy.maxKeyBytes()),
+                Math.max(usual.maxValueBytes(), policy.maxValueBytes()),
+                usual.maxInFlight(),
+                Objects.requireNonNullElse(
+                        url.get(Parameter.EVENT_LOOP_THREADS, Integer.class), usual.eventLoopThreads()),
+                usual.dialTimeoutNs(),
+                usual.silenceNs(),
+                password));
     }
 }
