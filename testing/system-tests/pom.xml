@@ -128,6 +128,23 @@
           <artifactId>quorate-junit</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- For the locks and sessions that releases have stored. -->
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-shedlock</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-spring-session</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>io.quorate</groupId>
+              <artifactId>quorate-spring-boot-starter</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <!-- For the examples in the docs. -->
         <dependency>
           <groupId>org.springframework.boot</groupId>

@@ -45,6 +45,11 @@ record Release(String name) {
         return sinceAtomicKeys().contains(this);
     }
 
+    /** From d53313d4 on, which also brought the adapters for ShedLock and Spring Session. */
+    boolean isSinceLeaseQueues() {
+        return all().indexOf(this) >= all().indexOf(new Release("d53313d4"));
+    }
+
     Path jar() {
         return Path.of(System.getProperty(BUILT), name, "lib", "quorate.jar");
     }

@@ -81,7 +81,7 @@ class ReleasedDataIT {
     @ParameterizedTest
     @MethodSource(RELEASES)
     void shouldServeEveryKeyWhenTheBackupOfAReleaseIsRestoredIntoAnotherCluster(final Release release)
-            throws IOException {
+            throws Exception {
         final Path fixture = release.unpack(temp);
         try (TestNodes node = Commands.oneNode()) {
             Commands.expect(
@@ -97,7 +97,7 @@ class ReleasedDataIT {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void shouldReadAndWriteWhenARedisServerHasTheKeysOfARelease(final Release release) throws IOException {
+    void shouldReadAndWriteWhenARedisServerHasTheKeysOfARelease(final Release release) throws Exception {
         final Path fixture = release.unpack(temp);
         try (TestRedis server = TestRedis.start()) {
             for (final String line : Files.readAllLines(fixture.resolve("redis.txt"))) {
@@ -144,12 +144,14 @@ class ReleasedDataIT {
     }
 
     /** Reads and changes what {@code atomic_keys} of packaging/dist/make-fixtures has written. */
-    private static void checkAtomicKeys(final Release release, final Path recorded, final String url)
-            throws IOException {
+    private static void checkAtomicKeys(final Release release, final Path recorded, final String url) throws Exception {
         if (!release.isSinceAtomicKeys()) {
             return;
         }
         try (QuorateClient client = QuorateClient.connect(url + "?timeout=20s&dial-timeout=20s")) {
+            if (release.isSinceLeaseQueues()) {
+                LocksAndSessions.check(client, recorded);
+            }
             final AtomicKeys keys = client.atomic();
             for (final String key : List.of("owner", "held-lease")) {
                 final AtomicValue value = keys.get(key);

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Follows docs/upgrading.md with the real programs of the releases, under linearizable load from old and new clients. */
 @EnabledIfSystemProperty(
@@ -68,23 +70,26 @@ class UpgradeIT {
     @TempDir
     private Path temp;
 
-    @Test
-    void shouldKeepKeysCountersAndLeasesWhenNodesOfTheLastReleaseAreUpgradedAndGoBack() throws Exception {
+    @ParameterizedTest
+    @MethodSource("io.quorate.system.release.Release#sinceAtomicKeys")
+    void shouldKeepKeysCountersAndLeasesWhenNodesOfAReleaseAreUpgradedAndGoBack(final Release release)
+            throws Exception {
+        final Path released = release.jar();
         try (MixedCluster cluster = new MixedCluster(temp)) {
-            cluster.succeed(last, "cluster init " + RING + " --linearizable-puts --members=" + cluster.target());
+            cluster.succeed(released, "cluster init " + RING + " --linearizable-puts --members=" + cluster.target());
             for (int number = 0; number < MixedCluster.COUNT; number++) {
-                cluster.start(number, last, RING, COLD, "--data=data-" + number);
+                cluster.start(number, released, RING, COLD, "--data=data-" + number);
             }
             awaitVotes(cluster);
             final String url = "quorate://" + cluster.target() + "?timeout=60s&dial-timeout=60s";
-            try (MixedLoad load = new MixedLoad(List.of(last, today), cluster.target(), false);
+            try (MixedLoad load = new MixedLoad(List.of(released, today), cluster.target(), false);
                     QuorateClient client = QuorateClient.connect(url);
                     Lease lease = client.atomic()
                             .acquire("leader", LEASE_TTL, Duration.ofSeconds(PATIENCE_S))
                             .orElseThrow()) {
                 load.start();
                 long count = client.atomic().increment("counter", 1).value().number();
-                for (final Path jar : List.of(today, last)) {
+                for (final Path jar : List.of(today, released)) {
                     for (int number = 0; number < MixedCluster.COUNT; number++) {
                         cluster.stop(number);
                         cluster.start(number, jar, RING, COLD, "--data=data-" + number)
@@ -97,34 +102,37 @@ class UpgradeIT {
                     }
                     assertEquals(
                             String.valueOf(++count),
-                            cluster.succeed(last, "atomic increment counter --target=" + url)
+                            cluster.succeed(released, "atomic increment counter --target=" + url)
                                     .strip());
-                    assertReleasesExcludeEachOther(cluster.target(), false);
+                    assertReleasesExcludeEachOther(released, cluster.target(), false);
                 }
                 load.finish();
             }
         }
     }
 
-    @Test
-    void shouldExcludeEachOtherWhenClientsOfTwoReleasesCompeteOnRedis() throws Exception {
+    @ParameterizedTest
+    @MethodSource("io.quorate.system.release.Release#sinceAtomicKeys")
+    void shouldExcludeEachOtherWhenClientsOfTwoReleasesCompeteOnRedis(final Release release) throws Exception {
+        final Path released = release.jar();
         try (TestRedis one = TestRedis.start(DURABLE);
                 TestRedis two = TestRedis.start(DURABLE);
                 TestRedis three = TestRedis.start(DURABLE);
                 MixedCluster commands = new MixedCluster(temp)) {
             final String target = String.join(",", one.address(), two.address(), three.address());
-            commands.succeed(last, "redis init --linearizable-puts --target=" + target);
-            assertReleasesExcludeEachOther(target, true);
+            commands.succeed(released, "redis init --linearizable-puts --target=" + target);
+            assertReleasesExcludeEachOther(released, target, true);
         }
     }
 
     /** Two callers of each release, so that today's also queue behind each other. All start each round together. */
-    private void assertReleasesExcludeEachOther(final String target, final boolean onRedis) throws Exception {
+    private void assertReleasesExcludeEachOther(final Path released, final String target, final boolean onRedis)
+            throws Exception {
         final List<Long> tokens = new CopyOnWriteArrayList<>();
         final List<Long> counts = new CopyOnWriteArrayList<>();
         final Duration timeout = Duration.ofSeconds(30);
         final ExecutorService threads = Executors.newCachedThreadPool();
-        try (ReleasedClient old = ReleasedClient.connect(last, target, onRedis, timeout);
+        try (ReleasedClient old = ReleasedClient.connect(released, target, onRedis, timeout);
                 ReleasedClient own = ReleasedClient.connect(today, target, onRedis, timeout)) {
             final List<Callable<Object>> turns = Stream.of(old, own, old, own)
                     .map(client -> Executors.callable(() -> client.takeTurn(tokens::add, counts::add)))
@@ -405,7 +413,8 @@ class UpgradeIT {
                 MixedCluster commands = new MixedCluster(temp)) {
             final String target = String.join(",", one.address(), two.address(), three.address());
             commands.succeed(second, "redis init --linearizable-puts --target=" + target);
-            try (MixedLoad load = new MixedLoad(List.of(second, last, today), target, true)) {
+            try (MixedLoad load =
+                    new MixedLoad(List.of(second, Release.all().get(2).jar(), last, today), target, true)) {
                 load.start();
                 load.awaitProgress();
 

@@ -1,0 +1,87 @@
+package io.quorate.system.release;
+
+import static io.quorate.system.release.LocksAndSessionsWriter.DAY;
+import static io.quorate.system.release.LocksAndSessionsWriter.LEASE;
+import static io.quorate.system.release.LocksAndSessionsWriter.QUEUE;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.AtomicKeys;
+import io.quorate.Lease;
+import io.quorate.QuorateClient;
+import io.quorate.session.QuorateSessionRepository;
+import io.quorate.shedlock.QuorateLockProvider;
+import io.quorate.testkit.internal.Poll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.springframework.session.Session;
+
+/** Uses what a release has written by {@link LocksAndSessionsWriter}, with today's code. */
+final class LocksAndSessions {
+    private static final int TIMEOUT_S = 60;
+
+    private LocksAndSessions() {}
+
+    static void check(final QuorateClient client, final Path recorded) throws Exception {
+        checkShedLock(client);
+        checkSession(LocksAndSessionsWriter.sessions(client), recorded);
+        checkQueue(client.atomic(), recorded);
+    }
+
+    private static void checkShedLock(final QuorateClient client) {
+        final QuorateLockProvider locks = new QuorateLockProvider(client);
+        assertEquals(Optional.empty(), locks.lock(LocksAndSessionsWriter.job()));
+        client.atomic().delete("shedlock/report");
+        locks.lock(LocksAndSessionsWriter.job()).orElseThrow().unlock();
+    }
+
+    private static void checkSession(final QuorateSessionRepository sessions, final Path recorded) throws IOException {
+        final List<String> idAndCreation = Files.readAllLines(recorded.resolve("session.txt"));
+        final String id = idAndCreation.get(0);
+        final Session session = sessions.findById(id);
+        assertNotNull(session, "the upgrade has logged the user out");
+        assertEquals(Instant.parse(idAndCreation.get(1)), session.getCreationTime());
+        assertEquals(LocksAndSessionsWriter.LIFETIME, session.getMaxInactiveInterval());
+
+        session.setAttribute("visits", session.<Integer>getAttribute("visits") + 1);
+        sessions.save(session);
+        assertEquals("ada", sessions.findById(id).getAttribute("user"));
+        assertEquals(8, sessions.findById(id).<Integer>getAttribute("visits"));
+        sessions.deleteById(id);
+        assertNull(sessions.findById(id));
+    }
+
+    /** A client never changes a queue that it cannot read. So joining it shows that the format is understood. */
+    private static void checkQueue(final AtomicKeys keys, final Path recorded) throws Exception {
+        final byte[] released = keys.get(QUEUE).bytes();
+        final FutureTask<Optional<Lease>> waiter = new FutureTask<>(() -> keys.acquire(LEASE, DAY, DAY));
+        new Thread(waiter).start();
+        try {
+            assertTrue(Poll.withinSeconds(TIMEOUT_S, () -> keys.get(QUEUE).bytes().length > released.length));
+            assertArrayEquals(
+                    released,
+                    Arrays.copyOf(keys.get(QUEUE).bytes(), released.length),
+                    "the release's waiter stays first");
+            assertFalse(waiter.isDone());
+
+            keys.delete(LEASE);
+            try (Lease next = waiter.get(TIMEOUT_S, TimeUnit.SECONDS).orElseThrow()) {
+                assertTrue(next.token() > Long.parseLong(Files.readString(recorded.resolve(LEASE + ".token"))));
+                assertTrue(Poll.withinSeconds(TIMEOUT_S, () -> !keys.get(QUEUE).found()), "the dead waiter is removed");
+            }
+        } finally {
+            waiter.cancel(true);
+        }
+    }
+}
