@@ -29,6 +29,14 @@ class CiTest {
     }
 
     @Test
+    void shouldTestWithFourLoopsWhenAllStagesRun() throws IOException {
+        final String ci = Files.readString(Project.file(".ci/run"));
+
+        assertTrue(Pattern.compile("STAGES=\\(.*\\bloops\\b").matcher(ci).find());
+        assertTrue(ci.contains("-XX:ActiveProcessorCount=8"));
+    }
+
+    @Test
     void shouldRunATestSomewhereWhenItHasATag() throws IOException {
         final String ci = Files.readString(Project.file(".ci/run"));
         final List<String> longSuites = classesIn("testing/long-suite");
