@@ -27,6 +27,12 @@ final class Crowd {
     static final long TIMEOUT_NS = EngineConfig.Timing.DEFAULT.requestTimeoutNs();
     private static final long SEED = Long.getLong("quorate.crowd.seed", 1);
 
+    /**
+     * The strict order of a hundred waiters depends on the run's timing: one whose join takes over a second is taken for
+     * dead. Seed 1 shows that with 3 loops.
+     */
+    private static final int LOOPS = Integer.getInteger("quorate.crowd.loops", 0);
+
     final SimulatedWorld world = new SimulatedWorld(SEED, null);
     final SimulatedCluster cluster;
     final List<ClientProcess> clients;
@@ -45,7 +51,8 @@ final class Crowd {
                 .minDelayNs((roundTripNs - jitterNs) / 2)
                 .maxSkewMs(skewMs)
                 .faults(EnumSet.noneOf(FaultClass.class))
-                .build();
+                .build()
+                .withEventLoops(LOOPS);
         cluster = new SimulatedCluster(
                 world, options, List.of(), KeyValuePolicy.original(), EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
         clients = cluster.newCrowd(jitterNs);

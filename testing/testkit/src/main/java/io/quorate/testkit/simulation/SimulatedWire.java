@@ -121,7 +121,7 @@ final class SimulatedWire {
                 continue;
             }
             final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            bytes.writeBytes(head.array());
+            bytes.write(head.array(), head.arrayOffset(), head.limit());
             int count = 1;
             for (; next < messages.size() && count < MAX_JOINED; next++, count++) {
                 final ByteBuffer more = messages.get(next).frame();
@@ -130,7 +130,7 @@ final class SimulatedWire {
                         || !more.slice(0, header).equals(head.slice(0, header))) {
                     break;
                 }
-                bytes.write(more.array(), header, more.limit() - header);
+                bytes.write(more.array(), more.arrayOffset() + header, more.limit() - header);
             }
             final ByteBuffer frame = ByteBuffer.wrap(bytes.toByteArray());
             ReplyFrameWriter.header(
