@@ -56,7 +56,7 @@ class ChainedGetTest {
         // The pool's head has a tag that grows with every change.
         watch = () -> seen.add(List.of(
                 "pool " + field(engine, "slots", "head"),
-                "in flight " + field(engine, "inFlight", "counts"),
+                "in flight " + field(engine, "gate", "counts"),
                 "window " + field(engine, "window", "admitted"),
                 "lingering " + field(engine, "shards", "lingering", "entered"),
                 "inbox is empty " + field(inbox, "isEmpty"),

@@ -3,7 +3,7 @@ package io.quorate.engine.internal.slot;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.transport.ReplicaReply;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.TreeSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -111,7 +111,7 @@ final class Messages {
 
     /** Passes on the starts that are not cancelled here. One for which the taker throws stays. */
     void takeStarts(final LongConsumer taker) {
-        final Set<Long> cancelled = new HashSet<>();
+        final Set<Long> cancelled = new TreeSet<>();
         for (int i = 0; hasCancels && i < size; i++) {
             if (kind(i) == CANCEL) {
                 cancelled.add(id(i));
