@@ -1,10 +1,15 @@
 package io.quorate.node;
 
+import java.util.List;
+import io.quorate.node.internal.memory.Segments;
+import io.quorate.node.internal.memory.PurgedVersions;
+import java.util.ArrayList;
+import io.quorate.node.internal.memory.HashedKey;
+import io.quorate.version.Versions;
+import io.quorate.node.internal.memory.Segment;
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.memory.Capacity;
 import io.quorate.node.internal.memory.KeyBatch;
-import io.quorate.node.internal.memory.KeyTable;
-import io.quorate.node.internal.memory.MemoryEntry;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
@@ -22,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An in-memory {@link StorageEngine} on the heap. Its data is lost when the process ends.
  *
- * <p><b>Threads.</b> Thread-safe. Answers on the calling thread. Reads take no lock; writes of the same key exclude
- * each other while they compare and copy. No method waits for anything longer than the copy of one value.
+ * <p><b>Threads.</b> Thread-safe. Answers on the calling thread. Reads take no lock unless they meet a write. Writes of
+ * nearby keys exclude each other. No wait grows with the size of the store.
  *
- * <p><b>Units.</b> Bytes as {@link #usedBytes()} counts them: the key, the space for its value, and
- * {@value #ENTRY_OVERHEAD_BYTES} of overhead per key.
+ * <p><b>Units.</b> Bytes as {@link #usedBytes()} counts them: keys, values, {@value #ENTRY_OVERHEAD_BYTES} of overhead
+ * per key, and 4 KiB for every few hundred keys. A value that is deleted or shrinks gives its space back at once.
  *
- * <p><b>Allocation.</b> None for reads, or for writes that fit into the space of the key's previous value.
+ * <p><b>Allocation.</b> Only the store's own growth. Records are bytes in large arrays, not objects.
  *
  * <p><b>Errors.</b> A write that would exceed a limit fails as {@link ReplicaListener#OVERLOADED} and changes nothing.
  * Overwrites that need no more space always succeed.
@@ -39,21 +44,19 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Ownership.</b> Copies all bytes.
  */
 public final class MemoryEngine implements StorageEngine {
-    /** Overhead per key, in bytes: its objects and its slots in table and index. */
-    public static final int ENTRY_OVERHEAD_BYTES = MemoryEntry.OVERHEAD_BYTES;
+    /** Overhead per key, in bytes: its header, its padding, and its share of the index. */
+    public static final int ENTRY_OVERHEAD_BYTES = 56;
 
-    /*
-     * Point lookups use striped open-addressing tables. They need no key object, and their hash is keyed with random
-     * bits of this instance, so attackers cannot choose colliding keys. Scans need order, and sorting a snapshot for
-     * each page would make a full scan quadratic. So a skip list orders the same entries. It shares their arrays and
-     * costs one node of about 40 bytes per key, which ENTRY_OVERHEAD_BYTES includes. It changes only when a key is
-     * first seen or dropped, under the monitor of its stripe.
-     */
-    private static final int STRIPES = 64;
+    /** The rest is for requests, scans and the collector. */
+    private static final int DEFAULT_HEAP_PERCENT = 55;
 
-    private final KeyTable[] stripes = new KeyTable[STRIPES];
-    private final ConcurrentNavigableMap<byte[], MemoryEntry> index =
-            new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+    /** What a store under the segment's lock has come to. Answers are sent after the lock is released. */
+    private enum Written {
+        DONE, FULL, TOO_OLD, SPLIT_FIRST
+    }
+
+    private final Segments segments;
+    private final PurgedVersions purged = new PurgedVersions();
     private final Capacity capacity;
     private final KeyHash ringHash;
     private final KeyHash hash;
@@ -63,7 +66,7 @@ public final class MemoryEngine implements StorageEngine {
     private volatile boolean mayHaveAtomicKeys;
 
     /**
-     * Creates an empty store for the default ring, which may use half of the heap.
+     * Creates an empty store for the default ring, which may use {@link #defaultMaxBytes()}.
      *
      * @param env provides random bits for the store's UUID
      */
@@ -72,13 +75,13 @@ public final class MemoryEngine implements StorageEngine {
     }
 
     /**
-     * Creates an empty store that may use half of the heap.
+     * Creates an empty store that may use {@link #defaultMaxBytes()}.
      *
      * @param env provides random bits for the store's UUID
      * @param ringHash the hash that places keys on the ring, which is the order of scans
      */
     public MemoryEngine(final Env env, final KeyHash ringHash) {
-        this(env, ringHash, Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 2);
+        this(env, ringHash, Integer.MAX_VALUE, defaultMaxBytes());
     }
 
     /**
@@ -113,9 +116,12 @@ public final class MemoryEngine implements StorageEngine {
         // key.
         this.incarnationHigh = (hash.hash(new byte[] {1}, 0, 1) & ~0xF000L) | 0x4000L;
         this.incarnationLow = (hash.hash(new byte[] {2}, 0, 1) & ~(0b11L << 62)) | (0b10L << 62);
-        for (int i = 0; i < STRIPES; i++) {
-            stripes[i] = new KeyTable();
-        }
+        this.segments = new Segments(capacity);
+    }
+
+    /** {@return the limit of a store that is given none: 55% of the heap} */
+    public static long defaultMaxBytes() {
+        return Runtime.getRuntime().maxMemory() / 100 * DEFAULT_HEAP_PERCENT;
     }
 
     @Override
@@ -135,38 +141,31 @@ public final class MemoryEngine implements StorageEngine {
 
     @Override
     public void read(final ReplicaRequest request, final NodeReply reply) {
-        final byte[] key = arrayWithKey(request, reply);
-        final int offset = keyOffset(request);
-        final int length = request.keyLength();
-        final long keyHash = hashOf(key, offset, request, reply);
-        final MemoryEntry entry = stripe(keyHash).find(slotHash(keyHash), key, offset, length);
-        if (entry == null) {
-            reply.setHeld(ReplicaReply.ABSENT, 0, 0);
-        } else {
-            entry.read(reply, request.kind() == ReplicaRequest.READ);
-        }
+        read(keyOf(request, reply), request.kind() == ReplicaRequest.READ, reply);
         reply.complete();
     }
 
     @Override
     public void store(final ReplicaRequest request, final NodeReply reply) {
-        final byte[] key = arrayWithKey(request, reply);
-        final int offset = keyOffset(request);
-        final int length = request.keyLength();
-        final long keyHash = hashOf(key, offset, request, reply);
-        final KeyTable stripe = stripe(keyHash);
-        final MemoryEntry present = stripe.find(slotHash(keyHash), key, offset, length);
-        if ((request.flags() & FLAG_FORGET) != 0) {
-            drop(stripe, present, request, reply);
-        } else if (present == null && StorageEngine.refusesLateValue(request.flags(), ReplicaReply.ABSENT, true)) {
-            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
-        } else if (present == null) {
-            if (!mayHaveAtomicKeys && AtomicNames.isReserved(key, offset, length)) {
-                mayHaveAtomicKeys = true;
+        final HashedKey key = keyOf(request, reply);
+        Written written;
+        do {
+            final Segment segment = segments.lockToWrite(key);
+            try {
+                written = store(segment, key, request, reply);
+                if (written == Written.SPLIT_FIRST) {
+                    segments.split(segment);
+                }
+            } finally {
+                segments.endWrite(segment);
             }
-            storeNew(stripe, slotHash(keyHash), request, reply);
+        } while (written == Written.SPLIT_FIRST);
+        if (written == Written.DONE) {
+            reply.complete();
+        } else if (written == Written.FULL) {
+            capacity.refuse(reply);
         } else {
-            overwrite(stripe, present, request, reply);
+            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
         }
     }
 
@@ -187,24 +186,24 @@ public final class MemoryEngine implements StorageEngine {
         }
         final NodeReply shown = new NodeReply();
         int visited = 0;
-        for (final Map.Entry<byte[], MemoryEntry> at :
-                index.tailMap(start, true).entrySet()) {
-            final byte[] place = at.getKey();
-            if (end.length > 0 && Arrays.compareUnsigned(place, end) >= 0) {
-                return null;
+        final HashedKey to = end.length == 0 ? null : HashedKey.ofPlace(end);
+        final List<HashedKey> keys = new ArrayList<>();
+        for (HashedKey from = HashedKey.ofPlace(start); from != null; ) {
+            from = segments.listKeys(from, to, keys);
+            // Without a lock, since the visitor may be slow, or write to this store.
+            for (final HashedKey key : keys) {
+                if (visited == limitCount) {
+                    return key.place();
+                }
+                shown.clear();
+                read(key, wantValues, shown);
+                if (shown.result() != ReplicaReply.ABSENT) {
+                    if (!visitor.visit(key.copyOfKey(), shown)) {
+                        return key.place();
+                    }
+                    visited++;
+                }
             }
-            if (visited == limitCount) {
-                return place.clone();
-            }
-            shown.clear();
-            at.getValue().read(shown, wantValues);
-            if (shown.result() == ReplicaReply.ABSENT) {
-                continue;
-            }
-            if (!visitor.visit(RingPlace.keyOf(place), shown)) {
-                return place.clone();
-            }
-            visited++;
         }
         return null;
     }
@@ -223,112 +222,170 @@ public final class MemoryEngine implements StorageEngine {
     @Override
     public void close() {}
 
-    /**
-     * A lookup is a chain of cache misses: slot, entry, arrays. These short loops take each step for all keys, so that
-     * the misses overlap (group prefetching).
-     */
-    void prefetch(final KeyBatch keys) {
-        final int count = keys.hashAll(hash);
-        int sum = 0;
-        for (int i = 0; i < count; i++) {
-            sum += stripe(keys.hash(i)).prefetchEntry(slotHash(keys.hash(i)));
-        }
-        for (int i = 0; i < count; i++) {
-            sum += stripe(keys.hash(i)).prefetchArrays(slotHash(keys.hash(i)), keys.needsValue(i));
-        }
-        keys.keep(sum);
+    /** What it really holds, gaps and free pages included. For tests. */
+    long heldBytes() {
+        return segments.heldBytes();
     }
 
-    private long hashOf(final byte[] key, final int offset, final ReplicaRequest request, final NodeReply reply) {
+    void prefetch(final KeyBatch keys) {
+        segments.prefetch(keys, keys.hashAll(ringHash, hash));
+    }
+
+    // ---- reads
+
+    private void read(final HashedKey key, final boolean wantValue, final NodeReply reply) {
+        if (!tryReadWithoutLock(key, wantValue, reply)) {
+            reply.clear();
+            final Segment segment = segments.lockToRead(key);
+            try {
+                final int at = segment.find(key);
+                setHeld(segment, at, stateOf(segment, at), reply);
+                setValue(segment, at, key, wantValue ? valueLengthOf(segment, at) : 0, reply);
+            } finally {
+                segment.lock.tryUnlockRead();
+            }
+        }
+    }
+
+    private boolean tryReadWithoutLock(final HashedKey key, final boolean wantValue, final NodeReply reply) {
+        final Segment segment = segments.guess(key);
+        final long stamp = segment.lock.tryOptimisticRead();
+        try {
+            final int at = segment.find(key);
+            final int length = wantValue ? valueLengthOf(segment, at) : 0;
+            setHeld(segment, at, stateOf(segment, at), reply);
+            // Also before the copy, since a wrong length could allocate gigabytes.
+            if (!segment.covers(key) || !segment.lock.validate(stamp)) {
+                return false;
+            }
+            setValue(segment, at, key, length, reply);
+            return segment.lock.validate(stamp);
+        } catch (final IndexOutOfBoundsException metAWriter) {
+            return false;
+        }
+    }
+
+    private static int stateOf(final Segment segment, final int at) {
+        return at == Segment.NOT_FOUND ? ReplicaReply.ABSENT : segment.records.state(at);
+    }
+
+    private static int valueLengthOf(final Segment segment, final int at) {
+        return at == Segment.NOT_FOUND ? 0 : segment.records.valueLength(at);
+    }
+
+    private static void setHeld(final Segment segment, final int at, final int result, final NodeReply reply) {
+        if (at == Segment.NOT_FOUND) {
+            reply.setHeld(result, 0, 0);
+        } else {
+            reply.setHeld(result, segment.records.timestamp(at), segment.records.writerId(at));
+        }
+    }
+
+    private static void setValue(final Segment segment, final int at, final HashedKey key, final int length, final NodeReply reply) {
+        if (length > 0 && !segment.records.trySetValue(at, key, length, reply)) {
+            segment.records.copyValue(at, key, length, reply.spaceForValue(length));
+        }
+    }
+
+    // ---- writes, under the segment's lock
+
+    private Written store(final Segment segment, final HashedKey key, final ReplicaRequest request, final NodeReply reply) {
+        final int flags = request.flags();
+        final int at = segment.find(key);
+        final int held = stateOf(segment, at);
+        setHeld(segment, at, ReplicaReply.KEPT_NEWER, reply);
+        final int order = held == ReplicaReply.ABSENT ? 1 : Versions.compare(request.timestamp(), request.writerId(), reply.timestamp(), reply.writerId());
+        if ((flags & FLAG_FORGET) != 0) {
+            if (order == 0) {
+                capacity.add(-1, -(bytesOf(request, valueLengthOf(segment, at)) + purged.forget(key)));
+                segment.remove(at);
+                reply.setHeld(ReplicaReply.STORED, 0, 0);
+            }
+            return Written.DONE;
+        }
+        if ((flags & ReplicaRequest.FLAG_PURGE) != 0) {
+            return purge(segment, at, order == 0, key, request, reply);
+        }
+        if (StorageEngine.refusesLateValue(flags, held, order > 0)) {
+            return Written.TOO_OLD;
+        }
+        final boolean isTombstone = (flags & ReplicaRequest.FLAG_TOMBSTONE) != 0;
+        final boolean isNewer = order > 0 && !purged.contains(key, request);
+        if (isNewer && (at == Segment.NOT_FOUND || request.valueLength() > valueLengthOf(segment, at)) && segment.isFull()) {
+            return Written.SPLIT_FIRST;
+        }
+        reply.setPrevious(held, reply.timestamp(), reply.writerId());
+        if ((flags & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0) {
+            setValue(segment, at, key, valueLengthOf(segment, at), reply);
+        }
+        if (!isNewer) {
+            setHeld(segment, at, order == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER, reply);
+            return Written.DONE;
+        }
+        reply.setHeld(ReplicaReply.STORED, request.timestamp(), request.writerId());
+        return put(segment, at, key, isTombstone ? ReplicaReply.TOMBSTONE : ReplicaReply.VALUE, request);
+    }
+
+    /** Purges a version, and makes sure that it is never accepted again. */
+    private Written purge(final Segment segment, final int at, final boolean isHeld, final HashedKey key, final ReplicaRequest request, final NodeReply reply) {
+        if (at == Segment.NOT_FOUND && segment.isFull()) {
+            return Written.SPLIT_FIRST;
+        }
+        final boolean isKnown = purged.contains(key, request);
+        final int bytes = isKnown ? 0 : PurgedVersions.BYTES_EACH;
+        if (isHeld) {
+            capacity.add(0, bytes);
+        } else if (!capacity.tryAdd(0, bytes)) {
+            return Written.FULL;
+        }
+        if ((isHeld || at == Segment.NOT_FOUND) && put(segment, at, key, ReplicaReply.ABSENT, request) == Written.FULL) {
+            capacity.add(0, -bytes);
+            return Written.FULL;
+        }
+        if (!isKnown) {
+            purged.add(key, request);
+        }
+        setHeld(segment, at, ReplicaReply.STORED, reply);
+        if (at == Segment.NOT_FOUND) {
+            reply.setPrevious(ReplicaReply.ABSENT, 0, 0);
+        }
+        return Written.DONE;
+    }
+
+    private Written put(final Segment segment, final int at, final HashedKey key, final int state, final ReplicaRequest request) {
+        final int valueLength = state == ReplicaReply.VALUE ? request.valueLength() : 0;
+        final int entries = at == Segment.NOT_FOUND ? 1 : 0;
+        final long bytes = entries == 1 ? bytesOf(request, valueLength) : (long) valueLength - valueLengthOf(segment, at);
+        if (!capacity.tryAdd(entries, bytes)) {
+            return Written.FULL;
+        }
+        if (entries == 1 && !mayHaveAtomicKeys && AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
+            mayHaveAtomicKeys = true;
+        }
+        try {
+            segment.put(at, key, state, valueLength, request);
+            return Written.DONE;
+        } catch (final Throwable fault) {
+            capacity.add(-entries, -bytes);
+            throw fault;
+        }
+    }
+
+    private static long bytesOf(final ReplicaRequest request, final int valueLength) {
+        return (long) ENTRY_OVERHEAD_BYTES + request.keyLength() + valueLength;
+    }
+
+    // ---- keys
+
+    private HashedKey keyOf(final ReplicaRequest request, final NodeReply reply) {
         final NodeFrame frame = reply.openFrame();
         if (frame != null) {
             final int index = frame.keys().advanceTo(request);
             if (index >= 0) {
-                return frame.keys().hash(index);
+                return frame.keys().key(index);
             }
         }
-        return hash.hash(key, offset, request.keyLength());
-    }
-
-    private void drop(
-            final KeyTable stripe,
-            final @Nullable MemoryEntry entry,
-            final ReplicaRequest request,
-            final NodeReply reply) {
-        reply.setHeld(ReplicaReply.KEPT_NEWER, 0, 0);
-        synchronized (stripe) {
-            if (entry != null && entry.drop(request, reply, capacity)) {
-                stripe.remove(entry);
-                index.remove(entry.place());
-            }
-        }
-        reply.complete();
-    }
-
-    private void overwrite(
-            final KeyTable stripe, final MemoryEntry entry, final ReplicaRequest request, final NodeReply reply) {
-        if (entry.store(request, reply, capacity)) {
-            reply.complete();
-        } else if ((request.flags() & FLAG_IF_HELD) != 0) {
-            reply.fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, MAY_BE_DELETED);
-        } else if (entry.isDropped()) {
-            storeNew(stripe, entry.hash(), request, reply);
-        } else {
-            capacity.refuse(reply);
-        }
-    }
-
-    /** Stores a key that was absent when the caller looked. */
-    private void storeNew(
-            final KeyTable stripe, final int slotHash, final ReplicaRequest request, final NodeReply reply) {
-        final byte[] key = copyOfKey(request, reply);
-        final int length = request.keyLength();
-        final byte[] place = RingPlace.of(ringHash.hash(key, 0, length), key, length);
-        final MemoryEntry added = new MemoryEntry(slotHash, place, request);
-        final MemoryEntry present;
-        final boolean fits;
-        synchronized (stripe) {
-            present = stripe.find(slotHash, key, 0, length);
-            fits = present == null && capacity.tryAddEntry(added.usedBytes());
-            if (fits) {
-                add(stripe, added);
-            }
-        }
-        if (present != null) {
-            overwrite(stripe, present, request, reply);
-        } else if (fits) {
-            // Report the request's version, not the entry's: another thread may have overwritten it already.
-            final boolean isPurge = MemoryEntry.isPurge(request);
-            reply.setHeld(ReplicaReply.STORED, isPurge ? 0 : request.timestamp(), isPurge ? 0 : request.writerId());
-            reply.setPrevious(ReplicaReply.ABSENT, 0, 0);
-            reply.complete();
-        } else {
-            capacity.refuse(reply);
-        }
-    }
-
-    /** Adds an entry to both table and index, or to neither if the heap is exhausted. */
-    private void add(final KeyTable stripe, final MemoryEntry added) {
-        boolean done = false;
-        try {
-            stripe.ensureCapacity();
-            index.put(added.place(), added);
-            stripe.add(added);
-            done = true;
-        } finally {
-            if (!done) {
-                capacity.removeEntry(added.usedBytes());
-            }
-        }
-    }
-
-    private KeyTable stripe(final long keyHash) {
-        return stripes[(int) keyHash & (STRIPES - 1)];
-    }
-
-    /** The lower bits choose the stripe, so the upper bits choose the slot in its table. */
-    private static int slotHash(final long keyHash) {
-        return (int) (keyHash >>> Integer.SIZE);
+        return reply.hashedKey().wrap(arrayWithKey(request, reply), keyOffset(request), request.keyLength(), ringHash, hash);
     }
 
     /** The request's own array if it has one. Hashing and comparing then need only one implementation. */

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.memory.HashedKey;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplyFields;
@@ -28,6 +29,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
 
     private ByteBuffer buffer = NO_BYTES;
     private byte[] keyScratch = NO_KEY;
+private final HashedKey hashedKey = new HashedKey();
 
     private @Nullable StorageNode node;
     private @Nullable ReplySink sink;
@@ -151,6 +153,18 @@ public final class NodeReply extends ReplyFields implements Refusals {
         return keyScratch;
     }
 
+    /** Scratch space for the memory engine. */
+    HashedKey hashedKey() {
+        return hashedKey;
+    }
+
+    /** Gives the reply a value of this length, which the caller then copies to the start of the array. */
+    @SuppressWarnings("ByteBufferBackingArray") // its own buffer, without an offset
+    byte[] spaceForValue(final int length) {
+        wrapValue(growTo(length), 0, length);
+        return buffer.array();
+    }
+
     /** Starts a request: clears the last answer, keeps the buffer. */
     void begin(final @Nullable StorageNode owner, final ReplySink receiver, final ReplicaRequest request) {
         if (isOpen) {
@@ -219,6 +233,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
             answerListener.onAnswer(kind, fate, node.nowNs() - startedNs);
         }
         isOpen = false;
+hashedKey.clear();
         if (frame == null) {
             sink = null;
             node = null;

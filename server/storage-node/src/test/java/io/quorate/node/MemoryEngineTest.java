@@ -108,13 +108,13 @@ class MemoryEngineTest {
     }
 
     @Test
-    void shouldGiveRoomBackWhenValueShrinksMuch() {
+    void shouldGiveRoomBackWhenValueShrinks() {
         final MemoryEngine engine = new MemoryEngine(env);
         final Caller caller = caller(engine);
         caller.store("k", "v".repeat(10_000), 1, 1);
 
         caller.store("k", "v".repeat(5_000), 2, 1);
-        assertEquals(OVERHEAD + 1 + 10_000, engine.usedBytes());
+        assertEquals(OVERHEAD + 1 + 5_000, engine.usedBytes());
         caller.store("k", "v".repeat(100), 3, 1);
         assertEquals(OVERHEAD + 1 + 100, engine.usedBytes());
         caller.assertHeld("k", ReplicaReply.VALUE, 3, 1, "v".repeat(100));

@@ -10,6 +10,7 @@ public final class Capacity {
     private final long maxBytes;
     private final AtomicLong entryCount = new AtomicLong();
     private final AtomicLong usedBytes = new AtomicLong();
+private final AtomicLong gapBytes = new AtomicLong();
 
     public Capacity(final long maxEntriesCount, final long maxBytes) {
         if (maxEntriesCount < 1) {
@@ -22,26 +23,35 @@ public final class Capacity {
         this.maxBytes = maxBytes;
     }
 
-    /** Reserves space for a new key; false, with nothing reserved, if there is none. */
-    public boolean tryAddEntry(final long bytes) {
-        if (!tryAdd(entryCount, 1, maxEntriesCount)) {
+    /** Reserves keys and bytes; false, with nothing reserved, beyond a limit. Shrinking always succeeds. */
+    public boolean tryAdd(final int entries, final long bytes) {
+        if (entries != 0 && !tryAdd(entryCount, entries, maxEntriesCount)) {
             return false;
         }
-        if (tryAdd(usedBytes, bytes, maxBytes)) {
+        if (bytes == 0 || tryAdd(usedBytes, bytes, maxBytes)) {
             return true;
         }
-        entryCount.getAndDecrement();
+        entryCount.getAndAdd(-entries);
         return false;
     }
 
-    public void removeEntry(final long bytes) {
-        entryCount.getAndDecrement();
-        usedBytes.getAndAdd(-bytes);
+    /** Without regard to the limits. */
+    public void add(final int entries, final long bytes) {
+        entryCount.getAndAdd(entries);
+        usedBytes.getAndAdd(bytes);
     }
 
-    /** Grows or, if negative, shrinks the space of an existing key. Shrinking always succeeds. */
-    boolean tryResize(final long deltaBytes) {
-        return tryAdd(usedBytes, deltaBytes, maxBytes);
+    void addGaps(final int bytes) {
+        gapBytes.getAndAdd(bytes);
+    }
+
+    /** Gaps refuse no write, but may take only what the records leave of the limit. */
+    boolean needsItsGaps() {
+        return gapBytes.get() > Math.max(0, maxBytes - usedBytes.get());
+    }
+
+    public long maxBytes() {
+        return maxBytes;
     }
 
     public long entryCount() {

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.memory;
 
+import java.util.stream.Stream;
 import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
@@ -18,7 +19,7 @@ public final class KeyBatch {
     private final int[] offsets = new int[CAPACITY];
     private final int[] lengths = new int[CAPACITY];
     private final boolean[] needsValue = new boolean[CAPACITY];
-    private final long[] hashes = new long[CAPACITY];
+    private final HashedKey[] keys = Stream.generate(HashedKey::new).limit(CAPACITY).toArray(HashedKey[]::new);
     private @Nullable ByteBuffer bytes;
     private int count;
     private int hashedCount;
@@ -41,11 +42,11 @@ public final class KeyBatch {
     }
 
     /** Hashes the keys, and returns their number. A single key has nothing to overlap with, and counts as none. */
-    public int hashAll(final KeyHash hash) {
+    public int hashAll(final KeyHash ringHash, final KeyHash secretHash) {
         final ByteBuffer source = bytes;
         if (source != null && count > 1) {
             for (int i = 0; i < count; i++) {
-                hashes[i] = hash.hash(source.array(), source.arrayOffset() + offsets[i], lengths[i]);
+                keys[i].wrap(source.array(), source.arrayOffset() + offsets[i], lengths[i], ringHash, secretHash);
             }
             hashedCount = count;
         }
@@ -57,8 +58,7 @@ public final class KeyBatch {
         loaded = sum;
     }
 
-    public long hash(final int index) {
-        return hashes[index];
+    public HashedKey key(final int index) { return keys[index];
     }
 
     public boolean needsValue(final int index) {

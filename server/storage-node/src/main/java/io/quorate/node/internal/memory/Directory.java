@@ -1,0 +1,88 @@
+package io.quorate.node.internal.memory;
+
+import java.util.Arrays;
+import java.lang.invoke.VarHandle;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+/**
+ * Finds the segment of a key. Segments form a list in the order of the ring. Tokens are spread evenly, so a table by their
+ * highest bits leads to the segment, or to one just before it. Keys that were chosen to share those bits take a tree.
+ *
+ * <p><b>Threads.</b> Thread-safe. A result may be outdated: check {@link Segment#covers} under the segment's lock.
+ */
+final class Directory {
+    private static final int MAX_STEPS = 8;
+    private static final int SHORTCUTS_PER_SEGMENT = 4;
+
+    private final NavigableMap<HashedKey, Segment> byStart = new TreeMap<>();
+    private final Segment first;
+
+    /** For each equal share of the tokens, the last segment that starts below it, or the first of all. */
+    private volatile Segment[] shortcuts;
+
+    Directory(final Segment first) {
+        this.first = first;
+        this.shortcuts = new Segment[] {first, first};
+        byStart.put(first.start, first);
+    }
+
+    Segment find(final HashedKey key) {
+        final Segment[] table = shortcuts;
+        Segment segment = table[shareOf(key.token, table)];
+        VarHandle.acquireFence();
+        for (int step = 0; step < MAX_STEPS; step++) {
+            final Segment next = segment.nextFor(key);
+            if (next == null) {
+                return segment;
+            }
+            segment = next;
+        }
+        synchronized (this) {
+            return byStart.floorEntry(key).getValue();
+        }
+    }
+
+    /** Under the lock of {@code left}. Changes nothing if memory runs out. */
+    synchronized void insertAfter(final Segment left, final Segment added) {
+        if (shortcuts.length < SHORTCUTS_PER_SEGMENT * byStart.size()) {
+            final Segment[] larger = new Segment[2 * shortcuts.length];
+            larger[0] = first;
+            byStart.values().forEach(segment -> pointTo(segment, larger));
+            shortcuts = larger;
+        }
+        byStart.put(added.start, added);
+        link(added, left.next);
+        link(left, added);
+        pointTo(added, shortcuts);
+    }
+
+    /** Under the locks of both. */
+    synchronized void removeAfter(final Segment left, final Segment removed) {
+        byStart.remove(removed.start);
+        removed.isMergedAway = true;
+        link(left, removed.next);
+        pointTo(left, shortcuts);
+    }
+
+    synchronized long indexBytes() {
+        return byStart.values().stream().mapToLong(segment -> (long) segment.index.slotCount() * Long.BYTES).sum();
+    }
+
+    private static void link(final Segment left, final @Nullable Segment right) {
+        left.endToken = right == null ? -1 : right.start.token;
+        left.next = right;
+        if (right != null) {
+            right.previous = left;
+        }
+    }
+
+    private static void pointTo(final Segment segment, final Segment[] table) {
+        VarHandle.releaseFence();
+        Arrays.fill(table, shareOf(segment.start.token, table) + 1, shareOf(segment.endToken, table) + 1, segment);
+    }
+
+    private static int shareOf(final long token, final Segment[] table) {
+        return (int) (token >>> (Long.SIZE - Integer.numberOfTrailingZeros(table.length)));
+    }
+}

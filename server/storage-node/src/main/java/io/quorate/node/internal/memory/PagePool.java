@@ -1,0 +1,116 @@
+package io.quorate.node.internal.memory;
+
+import java.util.List;
+import java.util.BitSet;
+import java.util.Arrays;
+import java.util.ArrayList;
+import org.agrona.collections.IntArrayList;
+
+/**
+ * Hands out pages of large arrays, the slabs. It prefers the first slabs, so that the last ones drain when the store
+ * shrinks, and it leaves empty ones to the collector.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> Only slabs.
+ */
+final class PagePool {
+    static final int PAGE_SHIFT = 12;
+    static final int PAGE_BYTES = 1 << PAGE_SHIFT;
+
+    /** A page's number is that of its slab, followed by so many bits for its position there. */
+    private static final int POSITION_BITS = 13;
+
+    private static final int G1_REGIONS = 2_048;
+    private static final long SMALLEST_G1_REGION_BYTES = 1 << 20;
+
+    /** A new slab adds at most this share to the pool, so a small store stays small. */
+    private static final int GROWTH_SHARE = 8;
+
+    private static final int LIMIT_SHARE = 32;
+    private static final int NONE = -1;
+    private static final byte[] RELEASED = {};
+
+    private final long largestSlabBytes;
+    private final List<IntArrayList> freePages = new ArrayList<>();
+    private final BitSet hasFreePages = new BitSet();
+    private final BitSet exists = new BitSet();
+
+    private volatile byte[][] slabs = {RELEASED};
+    private long slabBytes;
+
+    /** One empty slab is kept, or a store at the border of a slab would allocate it over and over. */
+    private int emptySlab = NONE;
+
+    PagePool(final long maxBytes) {
+        // G1 never copies an array that fills a region, and wastes nothing beside it. This is how it sizes regions.
+        final long regionBytes = Long.highestOneBit(2 * (Runtime.getRuntime().maxMemory() / G1_REGIONS) - 1);
+        this.largestSlabBytes = Math.min(maxBytes / LIMIT_SHARE,
+                Math.min(Math.max(regionBytes, SMALLEST_G1_REGION_BYTES), PAGE_BYTES << POSITION_BITS));
+    }
+
+    /** For a page that is no longer the caller's, this may be another array, or an empty one. */
+    byte[] slabOf(final int page) {
+        return slabs[page >>> POSITION_BITS];
+    }
+
+    static int offsetOf(final int page) {
+        return (page & ((1 << POSITION_BITS) - 1)) << PAGE_SHIFT;
+    }
+
+    synchronized long slabBytes() {
+        return slabBytes;
+    }
+
+    synchronized int take() {
+        final int slab = hasFreePages.isEmpty() ? addSlab() : hasFreePages.nextSetBit(0);
+        final IntArrayList free = freePages.get(slab);
+        hasFreePages.set(slab, free.size() > 1);
+        emptySlab = slab == emptySlab ? NONE : emptySlab;
+        return free.popInt();
+    }
+
+    /** Allocates nothing. */
+    synchronized void give(final int page) {
+        final int slab = page >>> POSITION_BITS;
+        final IntArrayList free = freePages.get(slab);
+        free.pushInt(page);
+        hasFreePages.set(slab);
+        if (free.size() == slabs[slab].length >> PAGE_SHIFT) {
+            if (emptySlab != NONE) {
+                release(Math.max(slab, emptySlab));
+            }
+            emptySlab = emptySlab == NONE ? slab : Math.min(slab, emptySlab);
+        }
+    }
+
+    private void release(final int slab) {
+        slabBytes -= slabs[slab].length;
+        slabs[slab] = RELEASED;
+        freePages.get(slab).clear();
+        hasFreePages.clear(slab);
+        exists.clear(slab);
+    }
+
+    private int addSlab() {
+        final int slab = exists.nextClearBit(0);
+        final long wantedBytes = Long.highestOneBit(Math.min(slabBytes / GROWTH_SHARE, largestSlabBytes));
+        // One page less than a power of two leaves space for the array's header.
+        final int pages = Math.max(1, (int) (wantedBytes >> PAGE_SHIFT) - 1);
+        if (slab == slabs.length) {
+            final byte[][] more = Arrays.copyOf(slabs, 2 * slab);
+            Arrays.fill(more, slab, more.length, RELEASED);
+            slabs = more;
+        }
+        if (slab == freePages.size()) {
+            freePages.add(new IntArrayList(pages, NONE));
+        }
+        freePages.get(slab).ensureCapacity(pages);
+        slabs[slab] = new byte[pages << PAGE_SHIFT];
+        exists.set(slab);
+        hasFreePages.set(slab);
+        slabBytes += slabs[slab].length;
+        for (int position = pages - 1; position >= 0; position--) {
+            freePages.get(slab).pushInt(slab << POSITION_BITS | position);
+        }
+        return slab;
+    }
+}

@@ -1,0 +1,209 @@
+package io.quorate.node.internal.memory;
+
+import java.util.List;
+import java.util.BitSet;
+import java.util.Queue;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+/**
+ * All segments of a store. It locks them, and keeps them small and dense. Writers do that work, a segment at a time, so
+ * there is no thread that could fall behind.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class Segments {
+    /** What a segment costs beside its records: its objects, and the unused rest of its last page. */
+    private static final int SEGMENT_BYTES = PagePool.PAGE_BYTES;
+
+    /** A write at the limit that needs more leaves the rest to the next ones. */
+    private static final int MAX_COMPACTIONS_PER_WRITE = 64;
+
+    private final Capacity capacity;
+    private final PagePool pool;
+    private final Directory directory;
+
+    /** They take turns when the store needs their space. Guarded by itself. */
+    private final Queue<Segment> withGaps = new ArrayDeque<>();
+
+    public Segments(final Capacity capacity) {
+        this.capacity = capacity;
+        this.pool = new PagePool(capacity.maxBytes());
+        this.directory = new Directory(new Segment(new HashedKey(), pool, capacity));
+    }
+
+    /** Probably the key's segment; {@link Segment#covers} tells. */
+    public Segment guess(final HashedKey key) {
+        return directory.find(key);
+    }
+
+    public Segment lockToRead(final HashedKey key) {
+        while (true) {
+            final Segment segment = directory.find(key);
+            final long stamp = segment.lock.readLock();
+            if (segment.covers(key)) {
+                return segment;
+            }
+            segment.lock.unlockRead(stamp);
+        }
+    }
+
+    /** {@link #endWrite} must follow. */
+    public Segment lockToWrite(final HashedKey key) {
+        while (true) {
+            final Segment segment = directory.find(key);
+            final long stamp = segment.lock.writeLock();
+            if (segment.covers(key)) {
+                return segment;
+            }
+            segment.lock.unlockWrite(stamp);
+        }
+    }
+
+    /** Unlocks a segment, and does the upkeep that its change has made due. Never throws. */
+    @SuppressWarnings("EmptyCatch") // the write has succeeded, and a later one does the upkeep
+    public void endWrite(final Segment segment) {
+        try {
+            compactAndUnlock(segment, segment.isWorthCompacting());
+            for (int i = 0; i < MAX_COMPACTIONS_PER_WRITE && capacity.needsItsGaps(); i++) {
+                final Segment queued = takeNext();
+                if (queued == null) {
+                    return;
+                }
+                queued.lock.writeLock();
+                queued.isQueuedForCompaction = false;
+                compactAndUnlock(queued, queued.hasGaps());
+            }
+        } catch (final OutOfMemoryError e) {
+            // No record is affected.
+        }
+    }
+
+    private void compactAndUnlock(final Segment segment, final boolean isDue) {
+        try {
+            if (isDue) {
+                segment.compact();
+                segment.index.shrinkIfSparse();
+            } else if (segment.hasGaps() && !segment.isQueuedForCompaction) {
+                enqueue(segment);
+            }
+        } finally {
+            segment.lock.tryUnlockWrite();
+        }
+        if (isDue) {
+            mergeIfSmall(segment, segment.next);
+            mergeIfSmall(segment.previous, segment);
+        }
+    }
+
+    private void enqueue(final Segment segment) {
+        synchronized (withGaps) {
+            // A store below its limit never takes from the queue, which must not collect the segments that are gone.
+            for (int i = 0; i < 2 && !withGaps.isEmpty(); i++) {
+                final Segment queued = withGaps.remove();
+                if (!queued.isMergedAway) {
+                    withGaps.add(queued);
+                }
+            }
+            withGaps.add(segment);
+        }
+        segment.isQueuedForCompaction = true;
+    }
+
+    private @Nullable Segment takeNext() {
+        synchronized (withGaps) {
+            return withGaps.poll();
+        }
+    }
+
+    /** Under its write lock: gives about half of a segment's records to a new one. */
+    public void split(final Segment left) {
+        final Segment right = new Segment(left.middleKey(), pool, capacity);
+        final BitSet moved = left.copyTo(right, right.start);
+        try {
+            directory.insertAfter(left, right);
+        } catch (final OutOfMemoryError e) {
+            right.records.resize(0);
+            throw e;
+        }
+        capacity.add(0, SEGMENT_BYTES);
+        left.removeAll(moved);
+    }
+
+    private void mergeIfSmall(final @Nullable Segment left, final @Nullable Segment right) {
+        // The first check has no locks, so it is only a hint.
+        if (left == null || right == null || !left.fitsWith(right)) {
+            return;
+        }
+        final long leftStamp = left.lock.writeLock();
+        try {
+            if (!left.isMergedAway && left.next == right) {
+                mergeInto(left, right);
+            }
+        } finally {
+            left.lock.unlockWrite(leftStamp);
+        }
+    }
+
+    private void mergeInto(final Segment left, final Segment right) {
+        final long stamp = right.lock.writeLock();
+        try {
+            if (left.fitsWith(right)) {
+                right.removeAll(right.copyTo(left, right.start));
+                directory.removeAfter(left, right);
+                capacity.add(0, -SEGMENT_BYTES);
+                right.index.shrinkIfSparse();
+            }
+        } finally {
+            right.lock.unlockWrite(stamp);
+        }
+    }
+
+    /**
+     * Lists the keys of a range in order, as far as they lie in its first segment.
+     *
+     * @return where the rest of the range starts, or null
+     */
+    public @Nullable HashedKey listKeys(final HashedKey from, final @Nullable HashedKey to, final List<HashedKey> keys) {
+        keys.clear();
+        final Segment segment = lockToRead(from);
+        final Segment next = segment.next;
+        try {
+            segment.collectKeys(from, to, keys);
+        } finally {
+            segment.lock.tryUnlockRead();
+        }
+        keys.sort(null);
+        return next == null || (to != null && next.start.compareTo(to) >= 0) ? null : next.start;
+    }
+
+    /**
+     * A lookup is a chain of cache misses: slot, header, value. These short loops take each step for all keys, so that
+     * the misses overlap (group prefetching). They take no lock, since what they load means nothing.
+     */
+    @SuppressWarnings("EmptyCatch")
+    public void prefetch(final KeyBatch keys, final int count) {
+        int sum = 0;
+        try {
+            for (int i = 0; i < count; i++) {
+                sum += directory.find(keys.key(i)).index.prefetch(keys.key(i).hash);
+            }
+            for (int i = 0; i < count; i++) {
+                final HashedKey key = keys.key(i);
+                final Segment segment = directory.find(key);
+                final int at = segment.index.find(key, null);
+                if (at != Segment.NOT_FOUND) {
+                    // The record's own size would have to be waited for.
+                    sum += segment.records.prefetch(at, keys.needsValue(i) ? segment.meanRecordBytes() : Records.HEADER_BYTES + key.length);
+                }
+            }
+        } catch (final IndexOutOfBoundsException e) {
+            // A writer has freed a page meanwhile.
+        }
+        keys.keep(sum);
+    }
+
+    /** The size of its slabs and indexes. It visits every segment. */
+    public long heldBytes() {
+        return pool.slabBytes() + directory.indexBytes();
+    }
+}
