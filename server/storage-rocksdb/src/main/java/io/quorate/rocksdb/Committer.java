@@ -66,7 +66,7 @@ final class Committer implements Runnable {
     private boolean hasRaisedFormat;
 
     private final WriteBatch writes = new WriteBatch();
-    private final Lookup lookup;
+    private final Lookup lookup;private final ReadAhead readAhead;
     private final RecentRecords recent = new RecentRecords(RECENT_BYTES);
     private final StoredRecord earlier = new StoredRecord();
     private final StoredRecord sent = new StoredRecord();
@@ -99,7 +99,7 @@ final class Committer implements Runnable {
             final FolderWatch watch,
             final DamageMark mark,
             final StoreIdentity identity,
-            final Consumer<String> onFailure,
+            final Consumer<String> onFailure,final ReadAhead readAhead,
             final IntFunction<ByteBuffer> allocator) {
         this.database = database;
         this.padding = padding;
@@ -111,7 +111,7 @@ final class Committer implements Runnable {
         this.watch = watch;
         this.mark = mark;
         this.identity = identity;
-        this.onFailure = onFailure;
+        this.onFailure = onFailure;this.readAhead = readAhead;
         this.lookup = new Lookup(allocator);
         this.filling = new StoreBatch(maxBatchBytes, allocator);
         this.committing = new StoreBatch(maxBatchBytes, allocator);
@@ -357,7 +357,8 @@ final class Committer implements Runnable {
             treeChanges[store] = 0;
             keys += decide(batch, store);
         }
-        if (keys != before) {
+        readAhead.endBatch();
+if (keys != before) {
             summary.clear();
             summary.putLong(0, bootCount).putLong(Long.BYTES, keys);
             writes.put(summaryPlace.clear(), summary);
@@ -410,9 +411,13 @@ final class Committer implements Runnable {
             throws RocksDBException, DamagedRecordException {
         final StoredRecord cached = batch.findIn(recent, store);
         // A store that writes nothing is acknowledged for the copy on disk, so that must still be readable.
-        return cached != null && compare(batch.record(store, sent), cached) > 0
-                ? cached
-                : batch.aim(lookup, store).read(database.db(), database.everywhere());
+        if (cached != null && compare(batch.record(store, sent), cached) > 0) {
+            return cached;
+        }
+        readAhead.beginLookup();
+        final StoredRecord found = batch.aim(lookup, store).read(database.db(), database.everywhere());
+        readAhead.endLookup(batch, store);
+        return found;
     }
 
     /** Compares the version of a request with the one held. An absent key ranks below every version. */

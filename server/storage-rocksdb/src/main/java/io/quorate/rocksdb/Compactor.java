@@ -1,5 +1,10 @@
 package io.quorate.rocksdb;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.io.File;
 import io.quorate.node.RingPlace;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
@@ -15,6 +20,8 @@ import org.slf4j.LoggerFactory;
  * Gives the space of dropped keys back. RocksDB compacts only as writes come, so a quiet store would keep it for ever.
  *
  * <p>It rewrites the store when a tenth of the keys are gone and no more are going. So a dropped key costs at most nine rewritten ones.
+ *
+ * <p>It also rewrites the files of older releases, whose filters and indexes are not partitioned.
  */
 final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
@@ -31,6 +38,7 @@ final class Compactor {
     private final Damages damages;
     private final LongSupplier spareBytes;
     private final CompactRangeOptions options;
+private final Set<String> oldFiles = new HashSet<>();
 
     Compactor(
             final Database database, final Committer committer, final Damages damages, final LongSupplier spareBytes) {
@@ -45,47 +53,69 @@ final class Compactor {
     }
 
     void run(final CountDownLatch closing) throws InterruptedException {
-        long compacted = -droppedBeforeStart();
+        long compacted = 0;
+        for (final Map.Entry<String, TableProperties> file : filesAtStart().entrySet()) {
+            compacted -= file.getValue().getNumDeletions();
+            if (file.getValue().getIndexPartitions() == 0) {
+                oldFiles.add(nameOf(file.getKey()));
+            }
+        }
         long seen = 0;
+
         long pauseS = QUIET_S;
         while (!closing.await(pauseS, TimeUnit.SECONDS) && !committer.isFailed() && !damages.hasDamagedBlock()) {
             final long dropped = committer.droppedCount();
             pauseS = QUIET_S;
-            if (dropped == seen && (dropped - compacted) * KEPT_PER_DROPPED > committer.keyCount()) {
-                try {
-                    compact();
+            try {
+                if (dropped == seen && (dropped - compacted) * KEPT_PER_DROPPED > committer.keyCount()) {
+                    compact(false);
                     compacted = dropped;
-                } catch (final RocksDBException | IOException e) {
-                    LOG.warn("dropped keys keep their space for now: {}", e.getMessage());
-                    pauseS = AGAIN_S;
+                } else if (!oldFiles.isEmpty()) {
+                    compact(true);
                 }
+                oldFiles.clear();
+            } catch (final RocksDBException | IOException e) {
+                LOG.warn("dropped keys keep their space for now, and files their layout: {}", e.getMessage());
+                pauseS = AGAIN_S;
             }
             seen = dropped;
         }
     }
 
-    private long droppedBeforeStart() {
+    private Map<String, TableProperties> filesAtStart() {
         try {
-            return database.db().getPropertiesOfAllTables().values().stream()
-                    .mapToLong(TableProperties::getNumDeletions)
-                    .sum();
+            return database.db().getPropertiesOfAllTables();
         } catch (final RocksDBException e) {
             LOG.warn("keys that were dropped before the start may keep their space: {}", e.getMessage());
-            return 0;
+            return Map.of();
         }
     }
 
-    private void compact() throws RocksDBException, IOException {
+    private void compact(final boolean onlyOldFiles) throws RocksDBException, IOException {
         final long bytes = database.db().getLongProperty("rocksdb.total-sst-files-size");
         final long slices = 1 + bytes / SLICE_BYTES;
         final long tokens = Long.divideUnsigned(-1, slices);
         final long neededBytes = Math.min(2 * bytes, LARGEST_COMPACTION_BYTES);
         for (long slice = 0; slice < slices; slice++) {
+            final byte[] start = RingPlace.of(slice * tokens);
+            final byte[] end = RingPlace.of((slice + 1) * tokens);
+            if (onlyOldFiles && !hasOldFile(start, end)) {
+                continue;
+            }
             if (spareBytes.getAsLong() < neededBytes) {
                 throw new IOException("the disk needs " + neededBytes + " spare bytes to rewrite their files");
             }
-            database.db().compactRange(null, RingPlace.of(slice * tokens), RingPlace.of((slice + 1) * tokens), options);
+            database.db().compactRange(null, start, end, options);
         }
+    }
+
+    private boolean hasOldFile(final byte[] start, final byte[] end) {
+        return database.db().getLiveFilesMetaData().stream().anyMatch(file -> oldFiles.contains(nameOf(file.fileName()))
+                && Arrays.compareUnsigned(file.smallestKey(), end) <= 0 && Arrays.compareUnsigned(file.largestKey(), start) >= 0);
+    }
+
+    private static String nameOf(final String path) {
+        return new File(path).getName();
     }
 
     /** Ends a compaction that is under way. The database must be open. */

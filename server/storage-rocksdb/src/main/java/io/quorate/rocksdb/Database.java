@@ -11,6 +11,7 @@ import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Logger;
@@ -34,6 +35,14 @@ final class Database implements AutoCloseable {
     private static final long LOG_FILE_BYTES = 1 << 20;
     private static final long LARGEST_WRITE_BUFFER_BYTES = 64L << 20;
     private static final long BYTES_PER_SYNC = 1 << 20;
+    private static final String BUFFER_BYTES = "rocksdb.cur-size-all-mem-tables";
+private static final int DEFAULT_SHARDS = -1;
+
+    /** Filters and indexes may fill this share of the cache before data can push them out. */
+    private static final double HIGH_PRIORITY_SHARE = 0.6;
+
+    /** Of a write buffer. Its filter spares a key that is not there the search of the skip list. */
+    private static final double BUFFER_FILTER_SHARE = 0.02;
 
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
     private final RocksDB db;
@@ -42,6 +51,10 @@ final class Database implements AutoCloseable {
     private final ReadOptions cached;
     private final WriteOptions synced;
     private final WriteOptions unsynced;
+
+/** The filter of a write buffer, which is no data. */
+private final long emptyBufferBytes;
+
     private volatile boolean compacts;
 
     /** What to do with a folder. */
@@ -70,7 +83,8 @@ final class Database implements AutoCloseable {
                     access == Access.READ_ONLY
                             ? RocksDB.openReadOnly(options, folder.toString())
                             : RocksDB.open(options, folder.toString()));
-            ok = true;
+            emptyBufferBytes = db.getLongProperty(BUFFER_BYTES);
+ok = true;
         } finally {
             if (!ok) {
                 close();
@@ -87,11 +101,16 @@ final class Database implements AutoCloseable {
 
     private Options options(final Access access, final long memoryBytes) {
         // The cache is charged for everything, so that memoryBytes bounds the whole.
-        final Cache cache = own(new LRUCache(memoryBytes));
+        final Cache cache = own(new LRUCache(memoryBytes, DEFAULT_SHARDS, false, HIGH_PRIORITY_SHARE));
         final long writeBuffer = Math.min(LARGEST_WRITE_BUFFER_BYTES, memoryBytes / 8);
         final BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                // In partitions of 4 KiB, so that a cache miss does not read the whole filter or index of a file.
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true)
                 .setPinL0FilterAndIndexBlocksInCache(true)
                 .setFilterPolicy(own(new BloomFilter(BLOOM_BITS)));
         final Options options = own(new Options());
@@ -108,6 +127,7 @@ final class Database implements AutoCloseable {
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setWriteBufferManager(own(new WriteBufferManager(memoryBytes / 4, cache)))
                 .setWriteBufferSize(writeBuffer)
+.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 .setTableFormatConfig(table)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setMaxOpenFiles(OPEN_FILES)
@@ -121,6 +141,10 @@ final class Database implements AutoCloseable {
 
     RocksDB db() {
         return db;
+    }
+
+    long usedBytes() throws RocksDBException {
+        return db.getLongProperty("rocksdb.total-sst-files-size") + Math.max(0, db.getLongProperty(BUFFER_BYTES) - emptyBufferBytes);
     }
 
     /** Reads from memory or disk. */

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class RocksEngine implements StorageEngine {
     private static final Logger LOG = LoggerFactory.getLogger(RocksEngine.class);
 
-    private static final int DISK_READERS = 8;
+    private static final int DISK_READERS = 2 * ReadAhead.THREADS;
     private static final int DISK_READS_WAITING = 1 << 12;
     private static final long READER_IDLE_S = 10;
     private static final long CLOSE_TIMEOUT_MS = 30_000;
@@ -76,6 +76,14 @@ final class RocksEngine implements StorageEngine {
         this.watch = new FolderWatch(folder.path(), folder.database());
         folder.identity().guardBy(watch);
         final long reserveBytes = Math.max(SMALLEST_RESERVE_BYTES, options.memoryBytes() / 4);
+        this.diskReaders = new ThreadPoolExecutor(
+                DISK_READERS,
+                DISK_READERS,
+                READER_IDLE_S,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(DISK_READS_WAITING),
+                threads("quorate-disk-read"));
+        diskReaders.allowCoreThreadTimeOut(true);
         this.committer = new Committer(
                 database,
                 new LogPadding(folder.database(), watch, allocator),
@@ -87,18 +95,10 @@ final class RocksEngine implements StorageEngine {
                 watch,
                 folder.damageMark(),
                 folder.identity(),
-                options.onFailure(),
+                options.onFailure(),new ReadAhead(env, diskReaders, this::loadIntoCache),
                 allocator);
         this.lookups = new LookupPool(allocator);
         this.committing = threads("quorate-commit").newThread(this::commit);
-        this.diskReaders = new ThreadPoolExecutor(
-                DISK_READERS,
-                DISK_READERS,
-                READER_IDLE_S,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(DISK_READS_WAITING),
-                threads("quorate-disk-read"));
-        diskReaders.allowCoreThreadTimeOut(true);
         // Two threads, so that a long backup does not delay the periodic sync.
         this.keeper = Executors.newScheduledThreadPool(2, threads("quorate-store"));
         this.compactor = new Compactor(
@@ -204,6 +204,18 @@ final class RocksEngine implements StorageEngine {
         answer(reply, problem);
     }
 
+    private void loadIntoCache(final byte[] place) {
+        if (users.enter()) {
+            try {
+                database.db().get(database.everywhere(), place, new byte[0]);
+            } catch (final RocksDBException e) {
+                LOG.debug("a key cannot be read ahead; its write reports that", e);
+            } finally {
+                users.leave();
+            }
+        }
+    }
+
     private void answer(final NodeReply reply, final @Nullable Exception problem) {
         if (problem == null) {
             reply.complete();
@@ -270,8 +282,7 @@ final class RocksEngine implements StorageEngine {
             return 0;
         }
         try {
-            return database.db().getLongProperty("rocksdb.total-sst-files-size")
-                    + database.db().getLongProperty("rocksdb.cur-size-all-mem-tables");
+            return database.usedBytes();
         } catch (final RocksDBException e) {
             throw new IllegalStateException("RocksDB does not tell its size", e);
         } finally {

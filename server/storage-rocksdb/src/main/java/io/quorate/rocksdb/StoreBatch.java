@@ -125,6 +125,12 @@ final class StoreBatch {
         return place(places, store).equals(place(records, other));
     }
 
+    byte[] copyOfPlace(final int store) {
+        final byte[] copy = new byte[fields[store * FIELDS + PLACE_LENGTH]];
+        bytes.get(fields[store * FIELDS + PLACE_AT], copy);
+        return copy;
+    }
+
     /** Points the lookup at the key of a store. */
     Lookup aim(final Lookup lookup, final int store) {
         return lookup.aimAt(bytes, fields[store * FIELDS + PLACE_AT], fields[store * FIELDS + PLACE_LENGTH]);
