@@ -1,21 +1,20 @@
 package io.quorate.node;
 
-import io.quorate.transport.ReplicaReply;
-import java.nio.ByteBuffer;
-import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.Benchmark;
-import java.util.Objects;
 import io.quorate.bench.ShortOperation;
-import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import io.quorate.time.SystemEnv;
-import java.util.SplittableRandom;
-import org.openjdk.jmh.annotations.Fork;
+import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
-import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.State;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
 
 /**
  * What the memory store costs when keys come and go, within and far beyond the processor's cache.
@@ -51,7 +50,7 @@ public class MemoryStoreBenchmark extends ShortOperation implements ReplySink {
     private byte[] cursor = OPEN;
     private long inserted;
     private long version;
-private @Nullable String refusal;
+    private @Nullable String refusal;
 
     /** Stores every key. */
     @Setup
@@ -74,7 +73,10 @@ private @Nullable String refusal;
     /** A read of a key that exists. */
     @Benchmark
     public int get() {
-        request.begin(ReplicaRequest.READ).keyAndValue(key.clear().putLong(0, random.nextInt(keys)), value.clear().limit(0));
+        request.begin(ReplicaRequest.READ)
+                .keyAndValue(
+                        key.clear().putLong(0, random.nextInt(keys)),
+                        value.clear().limit(0));
         reply.begin(null, this, request);
         engine.read(request, reply);
         return reply.valueLength();
@@ -98,12 +100,16 @@ private @Nullable String refusal;
     @Benchmark
     @OperationsPerInvocation(PAGE)
     public byte[] scan() {
-        cursor = Objects.requireNonNullElse(engine.scan(cursor, OPEN, PAGE, true, (name, entry) -> entry.valueLength() > 0), OPEN);
+        cursor = Objects.requireNonNullElse(
+                engine.scan(cursor, OPEN, PAGE, true, (name, entry) -> entry.valueLength() > 0), OPEN);
         return cursor;
     }
 
     private int store(final long number, final long timestamp, final int length, final int flags) {
-        request.begin(ReplicaRequest.STORE).flags(flags).version(timestamp, 1).keyAndValue(key.clear().putLong(0, number), value.clear().limit(length));
+        request.begin(ReplicaRequest.STORE)
+                .flags(flags)
+                .version(timestamp, 1)
+                .keyAndValue(key.clear().putLong(0, number), value.clear().limit(length));
         reply.begin(null, this, request);
         engine.store(request, reply);
         if (refusal != null || reply.result() != ReplicaReply.STORED) {

@@ -1,15 +1,12 @@
 package io.quorate.node;
 
-import java.util.List;
-import io.quorate.node.internal.memory.Segments;
-import io.quorate.node.internal.memory.PurgedVersions;
-import java.util.ArrayList;
-import io.quorate.node.internal.memory.HashedKey;
-import io.quorate.version.Versions;
-import io.quorate.node.internal.memory.Segment;
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.memory.Capacity;
+import io.quorate.node.internal.memory.HashedKey;
 import io.quorate.node.internal.memory.KeyBatch;
+import io.quorate.node.internal.memory.PurgedVersions;
+import io.quorate.node.internal.memory.Segment;
+import io.quorate.node.internal.memory.Segments;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
@@ -17,11 +14,11 @@ import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.Versions;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +49,10 @@ public final class MemoryEngine implements StorageEngine {
 
     /** What a store under the segment's lock has come to. Answers are sent after the lock is released. */
     private enum Written {
-        DONE, FULL, TOO_OLD, SPLIT_FIRST
+        DONE,
+        FULL,
+        TOO_OLD,
+        SPLIT_FIRST
     }
 
     private final Segments segments;
@@ -153,11 +153,11 @@ public final class MemoryEngine implements StorageEngine {
             final Segment segment = segments.lockToWrite(key);
             try {
                 written = store(segment, key, request, reply);
-                if (written == Written.SPLIT_FIRST) {
-                    segments.split(segment);
+                if (written == Written.SPLIT_FIRST && !segments.trySplit(segment)) {
+                    written = Written.FULL;
                 }
             } finally {
-                segments.endWrite(segment);
+                segments.endWrite(segment, bytesOf(request, request.valueLength()));
             }
         } while (written == Written.SPLIT_FIRST);
         if (written == Written.DONE) {
@@ -189,7 +189,12 @@ public final class MemoryEngine implements StorageEngine {
         final HashedKey to = end.length == 0 ? null : HashedKey.ofPlace(end);
         final List<HashedKey> keys = new ArrayList<>();
         for (HashedKey from = HashedKey.ofPlace(start); from != null; ) {
-            from = segments.listKeys(from, to, keys);
+            if (isOneKey(start, end)) {
+                keys.add(new HashedKey().wrap(start, Long.BYTES, start.length - Long.BYTES, ringHash, hash));
+                from = null;
+            } else {
+                from = segments.listKeys(from, to, keys);
+            }
             // Without a lock, since the visitor may be slow, or write to this store.
             for (final HashedKey key : keys) {
                 if (visited == limitCount) {
@@ -206,6 +211,15 @@ public final class MemoryEngine implements StorageEngine {
             }
         }
         return null;
+    }
+
+    /** Repairs look single keys up by such scans, which need not go through a segment. */
+    private boolean isOneKey(final byte[] start, final byte[] end) {
+        return start.length > Long.BYTES
+                && end.length == start.length + 1
+                && end[start.length] == 0
+                && Arrays.mismatch(start, end) == start.length
+                && RingPlace.tokenOf(start) == ringHash.hash(start, Long.BYTES, start.length - Long.BYTES);
     }
 
     @Override
@@ -281,7 +295,8 @@ public final class MemoryEngine implements StorageEngine {
         }
     }
 
-    private static void setValue(final Segment segment, final int at, final HashedKey key, final int length, final NodeReply reply) {
+    private static void setValue(
+            final Segment segment, final int at, final HashedKey key, final int length, final NodeReply reply) {
         if (length > 0 && !segment.records.trySetValue(at, key, length, reply)) {
             segment.records.copyValue(at, key, length, reply.spaceForValue(length));
         }
@@ -289,12 +304,15 @@ public final class MemoryEngine implements StorageEngine {
 
     // ---- writes, under the segment's lock
 
-    private Written store(final Segment segment, final HashedKey key, final ReplicaRequest request, final NodeReply reply) {
+    private Written store(
+            final Segment segment, final HashedKey key, final ReplicaRequest request, final NodeReply reply) {
         final int flags = request.flags();
         final int at = segment.find(key);
         final int held = stateOf(segment, at);
         setHeld(segment, at, ReplicaReply.KEPT_NEWER, reply);
-        final int order = held == ReplicaReply.ABSENT ? 1 : Versions.compare(request.timestamp(), request.writerId(), reply.timestamp(), reply.writerId());
+        final int order = held == ReplicaReply.ABSENT
+                ? 1
+                : Versions.compare(request.timestamp(), request.writerId(), reply.timestamp(), reply.writerId());
         if ((flags & FLAG_FORGET) != 0) {
             if (order == 0) {
                 capacity.add(-1, -(bytesOf(request, valueLengthOf(segment, at)) + purged.forget(key)));
@@ -311,7 +329,9 @@ public final class MemoryEngine implements StorageEngine {
         }
         final boolean isTombstone = (flags & ReplicaRequest.FLAG_TOMBSTONE) != 0;
         final boolean isNewer = order > 0 && !purged.contains(key, request);
-        if (isNewer && (at == Segment.NOT_FOUND || request.valueLength() > valueLengthOf(segment, at)) && segment.isFull()) {
+        if (isNewer
+                && (at == Segment.NOT_FOUND || request.valueLength() > valueLengthOf(segment, at))
+                && segment.isFull()) {
             return Written.SPLIT_FIRST;
         }
         reply.setPrevious(held, reply.timestamp(), reply.writerId());
@@ -327,39 +347,47 @@ public final class MemoryEngine implements StorageEngine {
     }
 
     /** Purges a version, and makes sure that it is never accepted again. */
-    private Written purge(final Segment segment, final int at, final boolean isHeld, final HashedKey key, final ReplicaRequest request, final NodeReply reply) {
+    private Written purge(
+            final Segment segment,
+            final int at,
+            final boolean isHeld,
+            final HashedKey key,
+            final ReplicaRequest request,
+            final NodeReply reply) {
         if (at == Segment.NOT_FOUND && segment.isFull()) {
             return Written.SPLIT_FIRST;
         }
-        final boolean isKnown = purged.contains(key, request);
-        final int bytes = isKnown ? 0 : PurgedVersions.BYTES_EACH;
-        if (isHeld) {
-            capacity.add(0, bytes);
-        } else if (!capacity.tryAdd(0, bytes)) {
-            return Written.FULL;
-        }
-        if ((isHeld || at == Segment.NOT_FOUND) && put(segment, at, key, ReplicaReply.ABSENT, request) == Written.FULL) {
-            capacity.add(0, -bytes);
-            return Written.FULL;
-        }
-        if (!isKnown) {
-            purged.add(key, request);
-        }
-        setHeld(segment, at, ReplicaReply.STORED, reply);
         if (at == Segment.NOT_FOUND) {
+            // A record without a version makes the key count towards the limits.
             reply.setPrevious(ReplicaReply.ABSENT, 0, 0);
+            if (put(segment, at, key, ReplicaReply.ABSENT, request) == Written.FULL) {
+                return Written.FULL;
+            }
         }
-        return Written.DONE;
+        if (!purged.contains(key, request)) {
+            if (!isHeld && capacity.usedBytes() > capacity.maxBytes() - PurgedVersions.BYTES_EACH) {
+                return Written.FULL;
+            }
+            purged.add(key, request);
+            capacity.add(0, PurgedVersions.BYTES_EACH);
+        }
+        final Written written = isHeld ? put(segment, at, key, ReplicaReply.ABSENT, request) : Written.DONE;
+        setHeld(segment, at, ReplicaReply.STORED, reply);
+        return written;
     }
 
-    private Written put(final Segment segment, final int at, final HashedKey key, final int state, final ReplicaRequest request) {
+    private Written put(
+            final Segment segment, final int at, final HashedKey key, final int state, final ReplicaRequest request) {
         final int valueLength = state == ReplicaReply.VALUE ? request.valueLength() : 0;
         final int entries = at == Segment.NOT_FOUND ? 1 : 0;
-        final long bytes = entries == 1 ? bytesOf(request, valueLength) : (long) valueLength - valueLengthOf(segment, at);
+        final long bytes =
+                entries == 1 ? bytesOf(request, valueLength) : (long) valueLength - valueLengthOf(segment, at);
         if (!capacity.tryAdd(entries, bytes)) {
             return Written.FULL;
         }
-        if (entries == 1 && !mayHaveAtomicKeys && AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
+        if (entries == 1
+                && !mayHaveAtomicKeys
+                && AtomicNames.isReserved(request.bytes(), request.keyOffset(), request.keyLength())) {
             mayHaveAtomicKeys = true;
         }
         try {
@@ -385,7 +413,8 @@ public final class MemoryEngine implements StorageEngine {
                 return frame.keys().key(index);
             }
         }
-        return reply.hashedKey().wrap(arrayWithKey(request, reply), keyOffset(request), request.keyLength(), ringHash, hash);
+        return reply.hashedKey()
+                .wrap(arrayWithKey(request, reply), keyOffset(request), request.keyLength(), ringHash, hash);
     }
 
     /** The request's own array if it has one. Hashing and comparing then need only one implementation. */

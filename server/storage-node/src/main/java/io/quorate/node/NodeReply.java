@@ -29,7 +29,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
 
     private ByteBuffer buffer = NO_BYTES;
     private byte[] keyScratch = NO_KEY;
-private final HashedKey hashedKey = new HashedKey();
+    private final HashedKey hashedKey = new HashedKey();
 
     private @Nullable StorageNode node;
     private @Nullable ReplySink sink;
@@ -233,7 +233,7 @@ private final HashedKey hashedKey = new HashedKey();
             answerListener.onAnswer(kind, fate, node.nowNs() - startedNs);
         }
         isOpen = false;
-hashedKey.clear();
+        hashedKey.clear();
         if (frame == null) {
             sink = null;
             node = null;

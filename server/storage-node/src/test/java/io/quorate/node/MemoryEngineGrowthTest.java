@@ -1,30 +1,33 @@
 package io.quorate.node;
 
-import java.nio.ByteBuffer;
-import java.util.NavigableMap;
-import org.junit.jupiter.api.Test;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.TreeMap;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.SplittableRandom;
-import java.util.Queue;
-import io.quorate.transport.ReplicaReply;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.ArrayDeque;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import io.quorate.ring.AtomicNames;
-import java.util.concurrent.CompletableFuture;
-import io.quorate.transport.ReplicaRequest;
-import io.quorate.ring.RingConfig;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.ring.AtomicNames;
+import io.quorate.ring.RingConfig;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Stores that are large enough for segments to split, be compacted and merge. */
 class MemoryEngineGrowthTest {
     private static final byte[] OPEN = {};
@@ -56,10 +59,14 @@ class MemoryEngineGrowthTest {
     @ValueSource(ints = {0, 9})
     void shouldMatchASortedMapWhenScannedDuringGrowthAndCompaction(final int sharedTokenBits) {
         // A state and its promise share their whole token.
-        final List<byte[]> keys = IntStream.iterate(0, i -> i + 1).mapToObj(MemoryEngineGrowthTest::key)
-                .filter(key -> Long.numberOfLeadingZeros(RingConfig.DEFAULT.hash().hash(key, 0, key.length)) >= sharedTokenBits)
+        final List<byte[]> keys = IntStream.iterate(0, i -> i + 1)
+                .mapToObj(MemoryEngineGrowthTest::key)
+                .filter(key ->
+                        Long.numberOfLeadingZeros(RingConfig.DEFAULT.hash().hash(key, 0, key.length))
+                                >= sharedTokenBits)
                 .limit(4_000)
-                .flatMap(key -> Stream.of(key, AtomicNames.stateOf(key), AtomicNames.promiseOf(key))).toList();
+                .flatMap(key -> Stream.of(key, AtomicNames.stateOf(key), AtomicNames.promiseOf(key)))
+                .toList();
         final Writer writer = new Writer(engine(Long.MAX_VALUE));
         final NavigableMap<byte[], Held> model = new TreeMap<>(Arrays::compareUnsigned);
         byte[] cursor = OPEN;
@@ -99,9 +106,11 @@ class MemoryEngineGrowthTest {
     void shouldShowEveryLastingKeyWholeWhenOtherThreadsReshapeTheStore() {
         final Writer reader = new Writer(engine(Long.MAX_VALUE));
         final Map<ByteBuffer, Held> lasting = new HashMap<>();
-        IntStream.range(0, 300).forEach(i -> lasting.put(ByteBuffer.wrap(key(-1 - i)), reader.put(key(-1 - i), anyLength(random))));
+        IntStream.range(0, 300)
+                .forEach(i -> lasting.put(ByteBuffer.wrap(key(-1 - i)), reader.put(key(-1 - i), anyLength(random))));
         final CompletableFuture<?> writers = CompletableFuture.allOf(IntStream.range(0, 3)
-                .mapToObj(thread -> CompletableFuture.runAsync(() -> growAndShrink(new Writer(reader.engine), thread), task -> new Thread(task).start()))
+                .mapToObj(thread -> CompletableFuture.runAsync(
+                        () -> growAndShrink(new Writer(reader.engine), thread), task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new));
         do {
             lasting.forEach((key, held) -> reader.assertHolds(key.array(), held));
@@ -174,6 +183,36 @@ class MemoryEngineGrowthTest {
         assertTrue(writer.engine.heldBytes() < 1.05 * limit, () -> "held: " + writer.engine.heldBytes());
     }
 
+    @Test
+    void shouldGiveMemoryBackWhenMostValuesAreDeleted() {
+        final Writer writer = new Writer(engine(Long.MAX_VALUE));
+        IntStream.range(0, 2_000).forEach(i -> writer.put(key(i), 20_000));
+        final long fullBytes = writer.engine.heldBytes();
+
+        IntStream.range(0, 2_000).filter(i -> i % 20 != 0).forEach(i -> writer.put(key(i), -1));
+
+        assertTrue(writer.engine.usedBytes() < fullBytes / 10);
+        assertTrue(writer.engine.heldBytes() < 0.75 * fullBytes, () -> "held: " + writer.engine.heldBytes());
+    }
+
+    @Test
+    void shouldFindEveryKeyWhenTheyComeAndGoInTheOrderOfTheRing() {
+        final Writer writer = new Writer(engine(Long.MAX_VALUE));
+        final NavigableMap<byte[], Held> model = new TreeMap<>(Caller.RING_ORDER);
+        IntStream.range(0, 2_000).forEach(i -> model.put(key(i), null));
+        model.replaceAll((key, none) -> writer.put(key, 20_000));
+        model.forEach((key, held) -> {
+            final byte[] place = Caller.place(key);
+            final List<byte[]> seen = new ArrayList<>();
+            assertNull(writer.engine.scan(
+                    place, Arrays.copyOf(place, place.length + 1), 1, false, (found, entry) -> seen.add(found)));
+            assertArrayEquals(new byte[][] {key}, seen.toArray());
+        });
+        model.descendingMap().forEach(writer::forget);
+        model.keySet().forEach(key -> writer.assertHolds(key, null));
+        assertEquals(0, writer.engine.usedBytes());
+    }
+
     private static long bytesOf(final Held held) {
         return (long) MemoryEngine.ENTRY_OVERHEAD_BYTES + Integer.BYTES + held.length();
     }
@@ -216,7 +255,10 @@ class MemoryEngineGrowthTest {
         }
 
         private boolean store(final byte[] key, final Held held, final ByteBuffer value, final int flags) {
-            request.begin(ReplicaRequest.STORE).flags(flags).version(held.version(), held.length()).keyAndValue(ByteBuffer.wrap(key), value);
+            request.begin(ReplicaRequest.STORE)
+                    .flags(flags)
+                    .version(held.version(), held.length())
+                    .keyAndValue(ByteBuffer.wrap(key), value);
             sink.reply.begin(null, sink, request);
             engine.store(request, sink.reply);
             return sink.fate == Caller.ANSWERED && sink.reply.result() == ReplicaReply.STORED;

@@ -66,7 +66,8 @@ final class Committer implements Runnable {
     private boolean hasRaisedFormat;
 
     private final WriteBatch writes = new WriteBatch();
-    private final Lookup lookup;private final ReadAhead readAhead;
+    private final Lookup lookup;
+    private final ReadAhead readAhead;
     private final RecentRecords recent = new RecentRecords(RECENT_BYTES);
     private final StoredRecord earlier = new StoredRecord();
     private final StoredRecord sent = new StoredRecord();
@@ -99,7 +100,8 @@ final class Committer implements Runnable {
             final FolderWatch watch,
             final DamageMark mark,
             final StoreIdentity identity,
-            final Consumer<String> onFailure,final ReadAhead readAhead,
+            final Consumer<String> onFailure,
+            final ReadAhead readAhead,
             final IntFunction<ByteBuffer> allocator) {
         this.database = database;
         this.padding = padding;
@@ -111,7 +113,8 @@ final class Committer implements Runnable {
         this.watch = watch;
         this.mark = mark;
         this.identity = identity;
-        this.onFailure = onFailure;this.readAhead = readAhead;
+        this.onFailure = onFailure;
+        this.readAhead = readAhead;
         this.lookup = new Lookup(allocator);
         this.filling = new StoreBatch(maxBatchBytes, allocator);
         this.committing = new StoreBatch(maxBatchBytes, allocator);
@@ -358,7 +361,7 @@ final class Committer implements Runnable {
             keys += decide(batch, store);
         }
         readAhead.endBatch();
-if (keys != before) {
+        if (keys != before) {
             summary.clear();
             summary.putLong(0, bootCount).putLong(Long.BYTES, keys);
             writes.put(summaryPlace.clear(), summary);

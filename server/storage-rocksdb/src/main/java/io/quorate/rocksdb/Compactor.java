@@ -1,12 +1,12 @@
 package io.quorate.rocksdb;
 
-import java.util.Map;
-import java.util.Set;
+import io.quorate.node.RingPlace;
+import java.io.File;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.io.File;
-import io.quorate.node.RingPlace;
-import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -38,7 +38,7 @@ final class Compactor {
     private final Damages damages;
     private final LongSupplier spareBytes;
     private final CompactRangeOptions options;
-private final Set<String> oldFiles = new HashSet<>();
+    private final Set<String> oldFiles = new HashSet<>();
 
     Compactor(
             final Database database, final Committer committer, final Damages damages, final LongSupplier spareBytes) {
@@ -102,6 +102,9 @@ private final Set<String> oldFiles = new HashSet<>();
             if (onlyOldFiles && !hasOldFile(start, end)) {
                 continue;
             }
+            if (damages.hasDamagedBlock()) {
+                throw new IOException("a rewrite would meet the damaged block");
+            }
             if (spareBytes.getAsLong() < neededBytes) {
                 throw new IOException("the disk needs " + neededBytes + " spare bytes to rewrite their files");
             }
@@ -110,8 +113,10 @@ private final Set<String> oldFiles = new HashSet<>();
     }
 
     private boolean hasOldFile(final byte[] start, final byte[] end) {
-        return database.db().getLiveFilesMetaData().stream().anyMatch(file -> oldFiles.contains(nameOf(file.fileName()))
-                && Arrays.compareUnsigned(file.smallestKey(), end) <= 0 && Arrays.compareUnsigned(file.largestKey(), start) >= 0);
+        return database.db().getLiveFilesMetaData().stream()
+                .anyMatch(file -> oldFiles.contains(nameOf(file.fileName()))
+                        && Arrays.compareUnsigned(file.smallestKey(), end) <= 0
+                        && Arrays.compareUnsigned(file.largestKey(), start) >= 0);
     }
 
     private static String nameOf(final String path) {

@@ -35,8 +35,7 @@ final class Database implements AutoCloseable {
     private static final long LOG_FILE_BYTES = 1 << 20;
     private static final long LARGEST_WRITE_BUFFER_BYTES = 64L << 20;
     private static final long BYTES_PER_SYNC = 1 << 20;
-    private static final String BUFFER_BYTES = "rocksdb.cur-size-all-mem-tables";
-private static final int DEFAULT_SHARDS = -1;
+    private static final int DEFAULT_SHARDS = -1;
 
     /** Filters and indexes may fill this share of the cache before data can push them out. */
     private static final double HIGH_PRIORITY_SHARE = 0.6;
@@ -51,9 +50,6 @@ private static final int DEFAULT_SHARDS = -1;
     private final ReadOptions cached;
     private final WriteOptions synced;
     private final WriteOptions unsynced;
-
-/** The filter of a write buffer, which is no data. */
-private final long emptyBufferBytes;
 
     private volatile boolean compacts;
 
@@ -83,8 +79,8 @@ private final long emptyBufferBytes;
                     access == Access.READ_ONLY
                             ? RocksDB.openReadOnly(options, folder.toString())
                             : RocksDB.open(options, folder.toString()));
-            emptyBufferBytes = db.getLongProperty(BUFFER_BYTES);
-ok = true;
+
+            ok = true;
         } finally {
             if (!ok) {
                 close();
@@ -127,7 +123,8 @@ ok = true;
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setWriteBufferManager(own(new WriteBufferManager(memoryBytes / 4, cache)))
                 .setWriteBufferSize(writeBuffer)
-.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
+                .setMemtableWholeKeyFiltering(true)
+                .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 .setTableFormatConfig(table)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setMaxOpenFiles(OPEN_FILES)
@@ -143,8 +140,20 @@ ok = true;
         return db;
     }
 
-    long usedBytes() throws RocksDBException {
-        return db.getLongProperty("rocksdb.total-sst-files-size") + Math.max(0, db.getLongProperty(BUFFER_BYTES) - emptyBufferBytes);
+    long fileBytes() {
+        return size("rocksdb.total-sst-files-size");
+    }
+
+    long writeBufferBytes() {
+        return size("rocksdb.cur-size-all-mem-tables");
+    }
+
+    private long size(final String property) {
+        try {
+            return db.getLongProperty(property);
+        } catch (final RocksDBException e) {
+            throw new IllegalStateException("RocksDB does not tell its size", e);
+        }
     }
 
     /** Reads from memory or disk. */

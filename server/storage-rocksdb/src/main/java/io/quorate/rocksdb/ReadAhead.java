@@ -1,11 +1,12 @@
 package io.quorate.rocksdb;
 
-import java.util.concurrent.ConcurrentLinkedQueue;
 import io.quorate.time.Env;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+
 /**
  * Lets the lookups of a batch's cold keys overlap. The {@link Committer} reads what each key holds, one by one. Once it
  * has waited for the disk a few times, other threads read the rest of the batch, only to bring its blocks into the
@@ -29,7 +30,9 @@ final class ReadAhead {
     private final Executor readers;
     private final Consumer<byte[]> read;
 
-    private final Queue<byte[]> places = new ConcurrentLinkedQueue<>();
+    /** Each batch has its own, so that the readers of one end with it. */
+    private Queue<byte[]> places = new ConcurrentLinkedQueue<>();
+
     private boolean hasBegun;
     private int lookups;
     private int slowLookups;
@@ -50,6 +53,7 @@ final class ReadAhead {
         slowLookups += env.nowNs() - beganNs > SLOW_NS ? 1 : 0;
         if (!hasBegun && slowLookups >= SLOW_LOOKUPS && slowLookups * SLOW_SHARE >= lookups) {
             hasBegun = true;
+            places = new ConcurrentLinkedQueue<>();
             // From the end, so that they do not read the very block that the committer waits for.
             for (int later = batch.count() - 1; later > store + 1; later--) {
                 places.add(batch.copyOfPlace(later));
@@ -59,10 +63,11 @@ final class ReadAhead {
     }
 
     private void startReaders(final int count) {
+        final Queue<byte[]> own = places;
         try {
             for (int i = 0; i < count; i++) {
                 readers.execute(() -> {
-                    for (byte[] place = places.poll(); place != null; place = places.poll()) {
+                    for (byte[] place = own.poll(); place != null; place = own.poll()) {
                         read.accept(place);
                     }
                 });

@@ -57,6 +57,9 @@ final class RocksEngine implements StorageEngine {
     private final Compactor compactor;
     private final CountDownLatch closing = new CountDownLatch(1);
 
+    /** A write buffer's filter and first block, which are no data. */
+    private final long emptyBufferBytes;
+
     /** Takes over an accepted folder and its open database, and closes both in the end. */
     @SuppressWarnings("FutureReturnValueIgnored") // repeated tasks report their failures themselves
     RocksEngine(
@@ -71,6 +74,7 @@ final class RocksEngine implements StorageEngine {
         this.folder = folder;
         this.database = database;
         this.ringHash = ringHash;
+        this.emptyBufferBytes = database.writeBufferBytes();
         this.users = new Users(this::closeNatives);
         this.damages = new Damages(database, folder.damageMark());
         this.watch = new FolderWatch(folder.path(), folder.database());
@@ -95,7 +99,8 @@ final class RocksEngine implements StorageEngine {
                 watch,
                 folder.damageMark(),
                 folder.identity(),
-                options.onFailure(),new ReadAhead(env, diskReaders, this::loadIntoCache),
+                options.onFailure(),
+                new ReadAhead(env, diskReaders, this::loadIntoCache),
                 allocator);
         this.lookups = new LookupPool(allocator);
         this.committing = threads("quorate-commit").newThread(this::commit);
@@ -282,9 +287,7 @@ final class RocksEngine implements StorageEngine {
             return 0;
         }
         try {
-            return database.usedBytes();
-        } catch (final RocksDBException e) {
-            throw new IllegalStateException("RocksDB does not tell its size", e);
+            return database.fileBytes() + Math.max(0, database.writeBufferBytes() - emptyBufferBytes);
         } finally {
             users.leave();
         }

@@ -1,28 +1,29 @@
 package io.quorate.rocksdb;
 
-import io.quorate.version.Version;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.ByteBuffer;
-import java.util.stream.Collectors;
-import io.quorate.testkit.TestRequest;
-import java.util.ArrayList;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.quorate.testkit.internal.Poll;
-import io.quorate.node.RingPlace;
-import java.nio.file.Files;
-import org.rocksdb.RocksDBException;
-import java.util.Set;
-import io.quorate.testkit.FakeEnv;
-import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.RocksDB;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.quorate.node.NodeReply;
+import io.quorate.node.RingPlace;
+import io.quorate.testkit.FakeEnv;
+import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
+import io.quorate.version.Version;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /** A store that is larger than its cache. */
 class ColdKeysTest {
@@ -33,7 +34,8 @@ class ColdKeysTest {
         }
         try (Options options = new Options();
                 RocksDB db = RocksDB.open(options, folder.resolve("db").toString());
-                CompactRangeOptions all = new CompactRangeOptions().setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)) {
+                CompactRangeOptions all = new CompactRangeOptions()
+                        .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)) {
             db.compactRange(null, null, null, all);
         }
         assertEquals(Set.of(false), arePartitioned(folder));
@@ -70,7 +72,9 @@ class ColdKeysTest {
 
     private static Set<Boolean> arePartitioned(final Path folder) throws RocksDBException {
         try (RocksDB db = RocksDB.openReadOnly(folder.resolve("db").toString())) {
-            return db.getPropertiesOfAllTables().values().stream().map(file -> file.getIndexPartitions() > 0).collect(Collectors.toSet());
+            return db.getPropertiesOfAllTables().values().stream()
+                    .map(file -> file.getIndexPartitions() > 0)
+                    .collect(Collectors.toSet());
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.quorate.node;
 
+import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
+
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.JCStressTest;
-import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;

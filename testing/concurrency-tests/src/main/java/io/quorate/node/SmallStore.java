@@ -1,10 +1,11 @@
 package io.quorate.node;
 
-import io.quorate.time.Env;
 import io.quorate.engine.internal.slot.StillEnv;
-import org.jspecify.annotations.Nullable;
-import java.util.Arrays;
+import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 /** A memory store for races. Each byte of a value is its version. */
 final class SmallStore implements ReplySink {
     private static final Env ENV = new StillEnv(() -> {});
@@ -22,7 +23,11 @@ final class SmallStore implements ReplySink {
     private SmallStore store(final int key, final int version, final int length, final int flags) {
         final byte[] value = new byte[length];
         Arrays.fill(value, (byte) version);
-        final NodeRequest request = new NodeRequest().begin(ReplicaRequest.STORE).flags(flags).version(version, length).keyAndValue(new byte[] {(byte) key}, value);
+        final NodeRequest request = new NodeRequest()
+                .begin(ReplicaRequest.STORE)
+                .flags(flags)
+                .version(version, length)
+                .keyAndValue(new byte[] {(byte) key}, value);
         engine.store(request, replyTo(request));
         return this;
     }

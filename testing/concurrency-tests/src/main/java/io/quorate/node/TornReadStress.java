@@ -1,15 +1,19 @@
 package io.quorate.node;
 
+import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
+
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.JCStressTest;
-import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
 /** A value is overwritten in place, and then by a longer one: a read sees one whole version. */
 @JCStressTest
-@Outcome(id = {"1, [123]", "2, [23]", "3, 3"}, expect = ACCEPTABLE, desc = "Whole versions, in order.")
+@Outcome(
+        id = {"1, [123]", "2, [23]", "3, 3"},
+        expect = ACCEPTABLE,
+        desc = "Whole versions, in order.")
 @State
 public class TornReadStress {
     private final SmallStore store = new SmallStore().put(1, 1, 200);

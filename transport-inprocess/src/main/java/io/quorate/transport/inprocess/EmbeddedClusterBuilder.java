@@ -111,7 +111,7 @@ public final class EmbeddedClusterBuilder {
     }
 
     /**
-     * Limits the memory of each node. By default all nodes together may fill half of the heap.
+     * Limits the memory of each node. By default all nodes together may fill 55% of the heap.
      *
      * @param maxEntriesCount keys, tombstones included, 1 or more
      * @param maxStoreBytes bytes, as {@link MemoryEngine} counts them, 1 or more
@@ -208,7 +208,7 @@ public final class EmbeddedClusterBuilder {
      * @throws IllegalArgumentException if options contradict each other
      */
     public EmbeddedCluster start() {
-        final long shareBytes = Math.max(1, Runtime.getRuntime().maxMemory() / 2 / members.size());
+        final long shareBytes = Math.max(1, MemoryEngine.defaultMaxBytes() / members.size());
         final EmbeddedClusterConfig config = new EmbeddedClusterConfig(
                 members,
                 epoch,

@@ -10,7 +10,7 @@ public final class Capacity {
     private final long maxBytes;
     private final AtomicLong entryCount = new AtomicLong();
     private final AtomicLong usedBytes = new AtomicLong();
-private final AtomicLong gapBytes = new AtomicLong();
+    private final AtomicLong gapBytes = new AtomicLong();
 
     public Capacity(final long maxEntriesCount, final long maxBytes) {
         if (maxEntriesCount < 1) {

@@ -1,10 +1,11 @@
 package io.quorate.node.internal.memory;
 
-import java.util.Arrays;
 import java.lang.invoke.VarHandle;
+import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Finds the segment of a key. Segments form a list in the order of the ring. Tokens are spread evenly, so a table by their
  * highest bits leads to the segment, or to one just before it. Keys that were chosen to share those bits take a tree.
@@ -15,10 +16,13 @@ final class Directory {
     private static final int MAX_STEPS = 8;
     private static final int SHORTCUTS_PER_SEGMENT = 4;
 
+    /** A rebuild adds keys in the order of the ring, so its last segment spans most of the table at every split. */
+    private static final int MAX_UPDATED_SHORTCUTS = 64;
+
     private final NavigableMap<HashedKey, Segment> byStart = new TreeMap<>();
     private final Segment first;
 
-    /** For each equal share of the tokens, the last segment that starts below it, or the first of all. */
+    /** For each equal share of the tokens, a segment that starts below it, or the first of all. Usually the last such one. */
     private volatile Segment[] shortcuts;
 
     Directory(final Segment first) {
@@ -31,30 +35,39 @@ final class Directory {
         final Segment[] table = shortcuts;
         Segment segment = table[shareOf(key.token, table)];
         VarHandle.acquireFence();
-        for (int step = 0; step < MAX_STEPS; step++) {
+        for (int step = 0; step < MAX_STEPS && !segment.isMergedAway; step++) {
             final Segment next = segment.nextFor(key);
             if (next == null) {
                 return segment;
             }
             segment = next;
         }
-        synchronized (this) {
-            return byStart.floorEntry(key).getValue();
+        return findInTree(key);
+    }
+
+    /** Also mends the shortcut, if that is outdated. */
+    private synchronized Segment findInTree(final HashedKey key) {
+        final Segment found = byStart.floorEntry(key).getValue();
+        final int share = shareOf(key.token, shortcuts);
+        if (shareOf(found.start.token, shortcuts) < share) {
+            VarHandle.releaseFence();
+            shortcuts[share] = found;
         }
+        return found;
     }
 
     /** Under the lock of {@code left}. Changes nothing if memory runs out. */
     synchronized void insertAfter(final Segment left, final Segment added) {
         if (shortcuts.length < SHORTCUTS_PER_SEGMENT * byStart.size()) {
             final Segment[] larger = new Segment[2 * shortcuts.length];
-            larger[0] = first;
-            byStart.values().forEach(segment -> pointTo(segment, larger));
+            Arrays.fill(larger, first);
+            byStart.values().forEach(segment -> pointTo(segment, segment, larger));
             shortcuts = larger;
         }
         byStart.put(added.start, added);
         link(added, left.next);
         link(left, added);
-        pointTo(added, shortcuts);
+        pointTo(added, added, shortcuts);
     }
 
     /** Under the locks of both. */
@@ -62,11 +75,16 @@ final class Directory {
         byStart.remove(removed.start);
         removed.isMergedAway = true;
         link(left, removed.next);
-        pointTo(left, shortcuts);
+        // An outdated shortcut may keep it, but must not keep a chain of others.
+        removed.next = null;
+        removed.previous = null;
+        pointTo(left, removed, shortcuts);
     }
 
     synchronized long indexBytes() {
-        return byStart.values().stream().mapToLong(segment -> (long) segment.index.slotCount() * Long.BYTES).sum();
+        return byStart.values().stream()
+                .mapToLong(segment -> (long) segment.index.slotCount() * Long.BYTES)
+                .sum();
     }
 
     private static void link(final Segment left, final @Nullable Segment right) {
@@ -77,9 +95,11 @@ final class Directory {
         }
     }
 
-    private static void pointTo(final Segment segment, final Segment[] table) {
+    /** Updates the shortcuts within the range of a segment. */
+    private static void pointTo(final Segment target, final Segment range, final Segment[] table) {
+        final int from = shareOf(range.start.token, table) + 1;
         VarHandle.releaseFence();
-        Arrays.fill(table, shareOf(segment.start.token, table) + 1, shareOf(segment.endToken, table) + 1, segment);
+        Arrays.fill(table, from, Math.min(shareOf(range.endToken, table) + 1, from + MAX_UPDATED_SHORTCUTS), target);
     }
 
     private static int shareOf(final long token, final Segment[] table) {

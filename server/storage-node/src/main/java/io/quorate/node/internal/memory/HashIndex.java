@@ -1,6 +1,7 @@
 package io.quorate.node.internal.memory;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * Finds the records of one segment: open addressing with linear probing. An entry is a key's hash and its record's
  * position. Agrona's maps cannot serve here, since equal hashes need entries of their own, and readers take no lock.

@@ -1,8 +1,9 @@
 package io.quorate.node.internal.memory;
 
-import java.util.Arrays;
-import io.quorate.ring.KeyHash;
 import io.quorate.node.RingPlace;
+import io.quorate.ring.KeyHash;
+import java.util.Arrays;
+
 /** A key with its two hashes, in the order of the ring. A flyweight, which does not copy the key. Not thread-safe. */
 public final class HashedKey implements Comparable<HashedKey> {
     private static final byte[] NO_BYTES = {};
@@ -17,11 +18,13 @@ public final class HashedKey implements Comparable<HashedKey> {
     /** By the store's secret hash. It chooses the slot within the segment. */
     int hash;
 
-    public HashedKey wrap(final byte[] key, final int from, final int count, final KeyHash ringHash, final KeyHash secretHash) {
+    public HashedKey wrap(
+            final byte[] key, final int from, final int count, final KeyHash ringHash, final KeyHash secretHash) {
         return wrap(key, from, count, ringHash.hash(key, from, count), (int) secretHash.hash(key, from, count));
     }
 
-    HashedKey wrap(final byte[] newBytes, final int newOffset, final int newLength, final long newToken, final int newHash) {
+    HashedKey wrap(
+            final byte[] newBytes, final int newOffset, final int newLength, final long newToken, final int newHash) {
         // Within a frame it is the same array, and a reference write can cost a memory fence.
         if (bytes != newBytes) {
             bytes = newBytes;
@@ -34,11 +37,11 @@ public final class HashedKey implements Comparable<HashedKey> {
     }
 
     /** Lets go of the array, which may also hold a large value. */
-public void clear() {
-bytes = NO_BYTES;
-}
+    public void clear() {
+        bytes = NO_BYTES;
+    }
 
-/** The bound of a scan, which may be shorter than a token. It has no secret hash. */
+    /** The bound of a scan, which may be shorter than a token. It has no secret hash. */
     public static HashedKey ofPlace(final byte[] place) {
         final byte[] whole = Arrays.copyOf(place, Math.max(place.length, Long.BYTES));
         return new HashedKey().wrap(whole, Long.BYTES, whole.length - Long.BYTES, RingPlace.tokenOf(whole), 0);
@@ -54,7 +57,9 @@ bytes = NO_BYTES;
 
     @Override
     public int compareTo(final HashedKey other) {
-        return token != other.token ? Long.compareUnsigned(token, other.token)
-                : Arrays.compareUnsigned(bytes, offset, offset + length, other.bytes, other.offset, other.offset + other.length);
+        return token != other.token
+                ? Long.compareUnsigned(token, other.token)
+                : Arrays.compareUnsigned(
+                        bytes, offset, offset + length, other.bytes, other.offset, other.offset + other.length);
     }
 }

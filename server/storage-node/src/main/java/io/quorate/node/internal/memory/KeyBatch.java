@@ -1,9 +1,9 @@
 package io.quorate.node.internal.memory;
 
-import java.util.stream.Stream;
 import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +19,26 @@ public final class KeyBatch {
     private final int[] offsets = new int[CAPACITY];
     private final int[] lengths = new int[CAPACITY];
     private final boolean[] needsValue = new boolean[CAPACITY];
-    private final HashedKey[] keys = Stream.generate(HashedKey::new).limit(CAPACITY).toArray(HashedKey[]::new);
+    private final HashedKey[] keys =
+            Stream.generate(HashedKey::new).limit(CAPACITY).toArray(HashedKey[]::new);
     private @Nullable ByteBuffer bytes;
     private int count;
     private int hashedCount;
+
+    /** So many keys may refer to an array, which an idle connection must not keep. */
+    private int wrappedCount;
+
     private int next;
 
     @SuppressWarnings("UnusedVariable") // see keep
     private int loaded;
 
     public void reset(final @Nullable ByteBuffer newBytes) {
+        if (newBytes == null) {
+            for (; wrappedCount > 0; wrappedCount--) {
+                keys[wrappedCount - 1].clear();
+            }
+        }
         bytes = newBytes;
         count = 0;
         hashedCount = 0;
@@ -49,6 +59,7 @@ public final class KeyBatch {
                 keys[i].wrap(source.array(), source.arrayOffset() + offsets[i], lengths[i], ringHash, secretHash);
             }
             hashedCount = count;
+            wrappedCount = Math.max(wrappedCount, count);
         }
         return hashedCount;
     }
@@ -58,7 +69,8 @@ public final class KeyBatch {
         loaded = sum;
     }
 
-    public HashedKey key(final int index) { return keys[index];
+    public HashedKey key(final int index) {
+        return keys[index];
     }
 
     public boolean needsValue(final int index) {

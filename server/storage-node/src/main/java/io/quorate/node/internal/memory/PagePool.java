@@ -1,9 +1,9 @@
 package io.quorate.node.internal.memory;
 
-import java.util.List;
-import java.util.BitSet;
-import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
 import org.agrona.collections.IntArrayList;
 
 /**
@@ -32,10 +32,10 @@ final class PagePool {
     private final long largestSlabBytes;
     private final List<IntArrayList> freePages = new ArrayList<>();
     private final BitSet hasFreePages = new BitSet();
-    private final BitSet exists = new BitSet();
 
     private volatile byte[][] slabs = {RELEASED};
-    private long slabBytes;
+    private volatile long slabBytes;
+    private volatile long takenBytes;
 
     /** One empty slab is kept, or a store at the border of a slab would allocate it over and over. */
     private int emptySlab = NONE;
@@ -43,7 +43,8 @@ final class PagePool {
     PagePool(final long maxBytes) {
         // G1 never copies an array that fills a region, and wastes nothing beside it. This is how it sizes regions.
         final long regionBytes = Long.highestOneBit(2 * (Runtime.getRuntime().maxMemory() / G1_REGIONS) - 1);
-        this.largestSlabBytes = Math.min(maxBytes / LIMIT_SHARE,
+        this.largestSlabBytes = Math.min(
+                maxBytes / LIMIT_SHARE,
                 Math.min(Math.max(regionBytes, SMALLEST_G1_REGION_BYTES), PAGE_BYTES << POSITION_BITS));
     }
 
@@ -56,7 +57,7 @@ final class PagePool {
         return (page & ((1 << POSITION_BITS) - 1)) << PAGE_SHIFT;
     }
 
-    synchronized long slabBytes() {
+    long slabBytes() {
         return slabBytes;
     }
 
@@ -65,6 +66,7 @@ final class PagePool {
         final IntArrayList free = freePages.get(slab);
         hasFreePages.set(slab, free.size() > 1);
         emptySlab = slab == emptySlab ? NONE : emptySlab;
+        takenBytes += PAGE_BYTES;
         return free.popInt();
     }
 
@@ -73,6 +75,7 @@ final class PagePool {
         final int slab = page >>> POSITION_BITS;
         final IntArrayList free = freePages.get(slab);
         free.pushInt(page);
+        takenBytes -= PAGE_BYTES;
         hasFreePages.set(slab);
         if (free.size() == slabs[slab].length >> PAGE_SHIFT) {
             if (emptySlab != NONE) {
@@ -82,16 +85,33 @@ final class PagePool {
         }
     }
 
+    boolean isSparse() {
+        return takenBytes < slabBytes / 4 * 3;
+    }
+
+    /** Swaps a page for one with the same content in an earlier slab, if one is free. Allocates nothing. */
+    synchronized int moveDown(final int page) {
+        if (hasFreePages.isEmpty() || hasFreePages.nextSetBit(0) >= page >>> POSITION_BITS) {
+            return page;
+        }
+        final int lower = take();
+        System.arraycopy(slabOf(page), offsetOf(page), slabOf(lower), offsetOf(lower), PAGE_BYTES);
+        give(page);
+        return lower;
+    }
+
     private void release(final int slab) {
         slabBytes -= slabs[slab].length;
         slabs[slab] = RELEASED;
         freePages.get(slab).clear();
         hasFreePages.clear(slab);
-        exists.clear(slab);
     }
 
     private int addSlab() {
-        final int slab = exists.nextClearBit(0);
+        int slab = 0;
+        while (slab < slabs.length && slabs[slab].length > 0) {
+            slab++;
+        }
         final long wantedBytes = Long.highestOneBit(Math.min(slabBytes / GROWTH_SHARE, largestSlabBytes));
         // One page less than a power of two leaves space for the array's header.
         final int pages = Math.max(1, (int) (wantedBytes >> PAGE_SHIFT) - 1);
@@ -104,9 +124,9 @@ final class PagePool {
             freePages.add(new IntArrayList(pages, NONE));
         }
         freePages.get(slab).ensureCapacity(pages);
-        slabs[slab] = new byte[pages << PAGE_SHIFT];
-        exists.set(slab);
+        final byte[] added = new byte[pages << PAGE_SHIFT];
         hasFreePages.set(slab);
+        slabs[slab] = added;
         slabBytes += slabs[slab].length;
         for (int position = pages - 1; position >= 0; position--) {
             freePages.get(slab).pushInt(slab << POSITION_BITS | position);

@@ -1,12 +1,13 @@
 package io.quorate.node.internal.memory;
 
-import java.util.Arrays;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
-import java.lang.invoke.MethodHandles;
 import static io.quorate.node.internal.memory.PagePool.PAGE_BYTES;
 import static io.quorate.node.internal.memory.PagePool.PAGE_SHIFT;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * A growing array of bytes that is made of pages. Longs lie at multiples of 8, so they never cross a border.
@@ -43,6 +44,13 @@ class PagedBytes {
             while (pageCount > kept) {
                 pool.give(pages[--pageCount]);
             }
+        }
+    }
+
+    /** Moves to the pool's first slabs while much of it is free, or a few pages would keep every slab alive. */
+    final void leaveSparseSlabs() {
+        for (int i = 0; i < pageCount && pool.isSparse(); i++) {
+            pages[i] = pool.moveDown(pages[i]);
         }
     }
 
@@ -100,7 +108,12 @@ class PagedBytes {
     final void copy(final int from, final PagedBytes target, final int to, final int length) {
         for (int done = 0; done < length; ) {
             final int piece = Math.min(length - done, Math.min(restOfPage(from + done), restOfPage(to + done)));
-            System.arraycopy(arrayAt(from + done), offsetAt(from + done), target.arrayAt(to + done), target.offsetAt(to + done), piece);
+            System.arraycopy(
+                    arrayAt(from + done),
+                    offsetAt(from + done),
+                    target.arrayAt(to + done),
+                    target.offsetAt(to + done),
+                    piece);
             done += piece;
         }
     }

@@ -1,11 +1,11 @@
 package io.quorate.node.internal.memory;
 
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.List;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The versions that were purged, by key. Without them, a write-back in flight could bring one back. Only operators purge,
@@ -25,7 +25,8 @@ public final class PurgedVersions {
     }
 
     public void add(final HashedKey key, final ReplicaRequest request) {
-        byKey.computeIfAbsent(HashedKey.ofPlace(key.place()), added -> new ArrayList<>(1)).add(new Version(request.timestamp(), request.writerId()));
+        byKey.computeIfAbsent(HashedKey.ofPlace(key.place()), added -> new ArrayList<>(1))
+                .add(new Version(request.timestamp(), request.writerId()));
     }
 
     /** Returns the bytes that this frees. */

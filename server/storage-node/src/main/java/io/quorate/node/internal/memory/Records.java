@@ -1,9 +1,10 @@
 package io.quorate.node.internal.memory;
 
-import java.util.Objects;
 import io.quorate.node.NodeReply;
-import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import java.util.Objects;
+
 /**
  * The layout of a segment's records. Each is known by its position, a multiple of 8.
  *
@@ -39,7 +40,8 @@ public final class Records extends PagedBytes {
     }
 
     static int sizeFor(final int keyLength, final int valueLength) {
-        return Math.addExact(HEADER_BYTES + Long.BYTES - 1 + Objects.checkIndex(keyLength, MAX_KEY_BYTES), valueLength) & -Long.BYTES;
+        return Math.addExact(HEADER_BYTES + Long.BYTES - 1 + Objects.checkIndex(keyLength, MAX_KEY_BYTES), valueLength)
+                & -Long.BYTES;
     }
 
     /** {@link ReplicaReply#VALUE} or {@link ReplicaReply#TOMBSTONE}; {@link ReplicaReply#ABSENT} after a purge. */
@@ -109,7 +111,8 @@ public final class Records extends PagedBytes {
         put(at + HEADER_BYTES, request.bytes(), request.keyOffset(), key.length);
     }
 
-    void putVersion(final int at, final HashedKey key, final int state, final int valueLength, final ReplicaRequest request) {
+    void putVersion(
+            final int at, final HashedKey key, final int state, final int valueLength, final ReplicaRequest request) {
         final long home = key.hash & (HashIndex.MAX_SLOTS - 1);
         putLong(at, (long) valueLength << VALUE_SHIFT | (long) key.length << KEY_SHIFT | home << HOME_SHIFT | state);
         putLong(at + TIMESTAMP, state == ReplicaReply.ABSENT ? 0 : request.timestamp());
@@ -126,7 +129,9 @@ public final class Records extends PagedBytes {
         final byte[] array = arrayAt(at);
         final int first = offsetAt(at);
         int sum = array[first];
-        for (int i = first + Math.min(Math.min(length, PREFETCHED_BYTES), restOfPage(at)) - 1; i > first; i -= CACHE_LINE_BYTES) {
+        for (int i = first + Math.min(Math.min(length, PREFETCHED_BYTES), restOfPage(at)) - 1;
+                i > first;
+                i -= CACHE_LINE_BYTES) {
             sum += array[i];
         }
         return sum;

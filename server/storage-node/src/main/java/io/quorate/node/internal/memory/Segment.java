@@ -1,11 +1,12 @@
 package io.quorate.node.internal.memory;
 
-import java.util.List;
-import java.util.BitSet;
-import java.util.Arrays;
 import io.quorate.transport.ReplicaRequest;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
 import java.util.concurrent.locks.StampedLock;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The records from one place of the ring up to the start of the next segment. New records are appended. One that is
  * removed, shrinks or moves leaves a gap until the next {@link #compact}.
@@ -56,7 +57,8 @@ public final class Segment {
     }
 
     /** The next segment, if the key lies there or beyond. */
-    @Nullable Segment nextFor(final HashedKey key) {
+    @Nullable
+    Segment nextFor(final HashedKey key) {
         final Segment after = Long.compareUnsigned(key.token, endToken) < 0 ? null : next;
         return after != null && key.compareTo(after.start) >= 0 ? after : null;
     }
@@ -67,7 +69,8 @@ public final class Segment {
     }
 
     /** Writes a key's record, in the place of the one at {@code held} if there is one. Needs no memory unless it grows. */
-    public void put(final int held, final HashedKey key, final int state, final int valueLength, final ReplicaRequest request) {
+    public void put(
+            final int held, final HashedKey key, final int state, final int valueLength, final ReplicaRequest request) {
         final int size = Records.sizeFor(key.length, valueLength);
         final int heldSize = held == NOT_FOUND ? 0 : records.size(held);
         if (size <= heldSize) {
@@ -115,11 +118,11 @@ public final class Segment {
     }
 
     int meanRecordBytes() {
-return liveBytes() / Math.max(1, index.count());
-}
+        return liveBytes() / Math.max(1, index.count());
+    }
 
-boolean hasGaps() {
-        return gapBytes > 0;
+    int gapBytes() {
+        return gapBytes;
     }
 
     boolean isWorthCompacting() {
@@ -133,8 +136,10 @@ boolean hasGaps() {
 
     /** Whether two neighbours would be at most half full together, so that the next writes do not split them. */
     boolean fitsWith(final Segment other) {
-        return index.count() == 0 || other.index.count() == 0
-                || (index.count() + other.index.count() <= HashIndex.MAX_ENTRIES / 2 && (long) liveBytes() + other.liveBytes() <= MAX_BYTES / 2);
+        return index.count() == 0
+                || other.index.count() == 0
+                || (index.count() + other.index.count() <= HashIndex.MAX_ENTRIES / 2
+                        && (long) liveBytes() + other.liveBytes() <= MAX_BYTES / 2);
     }
 
     /** Slides the records over the gaps, and frees the pages at the end. Needs no memory. */
@@ -196,7 +201,8 @@ boolean hasGaps() {
 
     /** Needs no memory. */
     void removeAll(final BitSet slots) {
-        // A removal moves only later entries of its chain. So going backwards from an empty slot, the rest stay in place.
+        // A removal moves only later entries of its chain. So going backwards from an empty slot, the rest stay in
+        // place.
         int empty = 0;
         while (index.positionIn(empty) != NOT_FOUND) {
             empty++;
@@ -222,6 +228,9 @@ boolean hasGaps() {
 
     private boolean isBelow(final int at, final HashedKey bound) {
         final long token = records.token(at);
-        return (token == bound.token ? records.copyOfKey(at, 0).compareTo(bound) : Long.compareUnsigned(token, bound.token)) < 0;
+        return (token == bound.token
+                        ? records.copyOfKey(at, 0).compareTo(bound)
+                        : Long.compareUnsigned(token, bound.token))
+                < 0;
     }
 }

@@ -1,10 +1,11 @@
 package io.quorate.node.internal.memory;
 
-import java.util.List;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Queue;
-import java.util.ArrayDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
+
 /**
  * All segments of a store. It locks them, and keeps them small and dense. Writers do that work, a segment at a time, so
  * there is no thread that could fall behind.
@@ -15,15 +16,12 @@ public final class Segments {
     /** What a segment costs beside its records: its objects, and the unused rest of its last page. */
     private static final int SEGMENT_BYTES = PagePool.PAGE_BYTES;
 
-    /** A write at the limit that needs more leaves the rest to the next ones. */
-    private static final int MAX_COMPACTIONS_PER_WRITE = 64;
-
     private final Capacity capacity;
     private final PagePool pool;
     private final Directory directory;
 
-    /** They take turns when the store needs their space. Guarded by itself. */
-    private final Queue<Segment> withGaps = new ArrayDeque<>();
+    /** They take turns when the store needs their space.  */
+    private final Queue<Segment> withGaps = new ConcurrentLinkedQueue<>();
 
     public Segments(final Capacity capacity) {
         this.capacity = capacity;
@@ -59,19 +57,23 @@ public final class Segments {
         }
     }
 
-    /** Unlocks a segment, and does the upkeep that its change has made due. Never throws. */
+    /**
+     * Unlocks a segment, and does the upkeep that its change has made due. Never throws. At the limit, a write
+     * closes about as many gaps as it has taken space.
+     */
     @SuppressWarnings("EmptyCatch") // the write has succeeded, and a later one does the upkeep
-    public void endWrite(final Segment segment) {
+    public void endWrite(final Segment segment, final long writtenBytes) {
         try {
             compactAndUnlock(segment, segment.isWorthCompacting());
-            for (int i = 0; i < MAX_COMPACTIONS_PER_WRITE && capacity.needsItsGaps(); i++) {
-                final Segment queued = takeNext();
+            for (long freed = 0; freed < writtenBytes + SEGMENT_BYTES && capacity.needsItsGaps(); ) {
+                final Segment queued = withGaps.poll();
                 if (queued == null) {
                     return;
                 }
                 queued.lock.writeLock();
                 queued.isQueuedForCompaction = false;
-                compactAndUnlock(queued, queued.hasGaps());
+                freed += queued.gapBytes();
+                compactAndUnlock(queued, queued.gapBytes() > 0);
             }
         } catch (final OutOfMemoryError e) {
             // No record is affected.
@@ -82,51 +84,54 @@ public final class Segments {
         try {
             if (isDue) {
                 segment.compact();
+                segment.records.leaveSparseSlabs();
                 segment.index.shrinkIfSparse();
-            } else if (segment.hasGaps() && !segment.isQueuedForCompaction) {
+            } else if (segment.gapBytes() > 0 && !segment.isQueuedForCompaction) {
                 enqueue(segment);
             }
         } finally {
             segment.lock.tryUnlockWrite();
         }
         if (isDue) {
-            mergeIfSmall(segment, segment.next);
+            // To the left first, which copies only this small segment.
             mergeIfSmall(segment.previous, segment);
+            mergeIfSmall(segment, segment.next);
         }
     }
 
     private void enqueue(final Segment segment) {
-        synchronized (withGaps) {
-            // A store below its limit never takes from the queue, which must not collect the segments that are gone.
-            for (int i = 0; i < 2 && !withGaps.isEmpty(); i++) {
-                final Segment queued = withGaps.remove();
-                if (!queued.isMergedAway) {
-                    withGaps.add(queued);
-                }
-            }
-            withGaps.add(segment);
-        }
+        withGaps.add(segment);
         segment.isQueuedForCompaction = true;
-    }
-
-    private @Nullable Segment takeNext() {
-        synchronized (withGaps) {
-            return withGaps.poll();
+        // A store below its limit never takes from the queue, which must not collect the segments that are gone.
+        for (int i = 0; i < 2; i++) {
+            final Segment queued = withGaps.poll();
+            if (queued != null && !queued.isMergedAway) {
+                withGaps.add(queued);
+            }
         }
     }
 
-    /** Under its write lock: gives about half of a segment's records to a new one. */
-    public void split(final Segment left) {
+    /** Under its write lock: gives about half of a segment's records to a new one. False if the store is full. */
+    public boolean trySplit(final Segment left) {
         final Segment right = new Segment(left.middleKey(), pool, capacity);
-        final BitSet moved = left.copyTo(right, right.start);
+        if (!capacity.tryAdd(0, bytesOf(right))) {
+            return false;
+        }
+        final BitSet moved;
         try {
+            moved = left.copyTo(right, right.start);
             directory.insertAfter(left, right);
         } catch (final OutOfMemoryError e) {
             right.records.resize(0);
+            capacity.add(0, -bytesOf(right));
             throw e;
         }
-        capacity.add(0, SEGMENT_BYTES);
         left.removeAll(moved);
+        return true;
+    }
+
+    private static int bytesOf(final Segment segment) {
+        return SEGMENT_BYTES + segment.start.length;
     }
 
     private void mergeIfSmall(final @Nullable Segment left, final @Nullable Segment right) {
@@ -150,7 +155,7 @@ public final class Segments {
             if (left.fitsWith(right)) {
                 right.removeAll(right.copyTo(left, right.start));
                 directory.removeAfter(left, right);
-                capacity.add(0, -SEGMENT_BYTES);
+                capacity.add(0, -bytesOf(right));
                 right.index.shrinkIfSparse();
             }
         } finally {
@@ -163,7 +168,8 @@ public final class Segments {
      *
      * @return where the rest of the range starts, or null
      */
-    public @Nullable HashedKey listKeys(final HashedKey from, final @Nullable HashedKey to, final List<HashedKey> keys) {
+    public @Nullable HashedKey listKeys(
+            final HashedKey from, final @Nullable HashedKey to, final List<HashedKey> keys) {
         keys.clear();
         final Segment segment = lockToRead(from);
         final Segment next = segment.next;
@@ -193,7 +199,8 @@ public final class Segments {
                 final int at = segment.index.find(key, null);
                 if (at != Segment.NOT_FOUND) {
                     // The record's own size would have to be waited for.
-                    sum += segment.records.prefetch(at, keys.needsValue(i) ? segment.meanRecordBytes() : Records.HEADER_BYTES + key.length);
+                    sum += segment.records.prefetch(
+                            at, keys.needsValue(i) ? segment.meanRecordBytes() : Records.HEADER_BYTES + key.length);
                 }
             }
         } catch (final IndexOutOfBoundsException e) {
