@@ -4,7 +4,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +30,13 @@ record Form(Kind kind, String advice, List<String> choices) {
 
     static final Form FLAG = of(Kind.FLAG, "true or false");
     static final Form COUNT = of(Kind.COUNT, "a whole number of at most 9 digits");
-    static final Form SIZE = of(Kind.SIZE, "a whole number of bytes, KiB, MiB or GiB, for example 64MiB");
-    static final Form SMALL_SIZE =
-            of(Kind.SMALL_SIZE, "a whole number of bytes, KiB or MiB below 2GiB, for example 4KiB");
+    static final Form SIZE = of(Kind.SIZE, SizeText.ADVICE);
+    static final Form SMALL_SIZE = of(Kind.SMALL_SIZE, SizeText.ADVICE + ", below 2GiB");
     static final Form DURATION = of(Kind.DURATION, "a number followed by us, ms, s, m or h, for example 500ms or 2s");
     static final Form TEXT = of(Kind.TEXT, "text that is not empty");
     static final Form FILE = of(Kind.FILE, "the name of a file");
 
     private static final Pattern DIGITS = Pattern.compile("[0-9]{1,9}");
-    private static final Pattern BYTES = Pattern.compile("([0-9]{1,18})(|KiB|MiB|GiB)");
-    private static final List<String> BYTE_UNITS = List.of("", "KiB", "MiB", "GiB");
-    private static final int BITS_PER_UNIT = 10;
 
     private static Form of(final Kind kind, final String advice) {
         return new Form(kind, advice, List.of());
@@ -58,23 +53,13 @@ record Form(Kind kind, String advice, List<String> choices) {
         return switch (kind) {
             case FLAG -> (lower.equals("true") || lower.equals("false")) ? Boolean.valueOf(lower) : null;
             case COUNT -> DIGITS.matcher(text).matches() ? Integer.valueOf(text) : null;
-            case SIZE -> size(text);
-            case SMALL_SIZE -> small(size(text));
+            case SIZE -> SizeText.parse(text);
+            case SMALL_SIZE -> small(SizeText.parse(text));
             case DURATION -> DurationText.parse(text);
             case TEXT -> text.isEmpty() ? null : text;
             case FILE -> text.isEmpty() ? null : file(text);
             case CHOICE -> choices.contains(lower) ? lower : null;
         };
-    }
-
-    private static @Nullable Long size(final String text) {
-        final Matcher form = BYTES.matcher(text);
-        if (!form.matches()) {
-            return null;
-        }
-        final long number = Long.parseLong(form.group(1));
-        final int shift = BITS_PER_UNIT * BYTE_UNITS.indexOf(form.group(2));
-        return shift < Long.numberOfLeadingZeros(number) ? number << shift : null;
     }
 
     private static @Nullable Integer small(final @Nullable Long size) {

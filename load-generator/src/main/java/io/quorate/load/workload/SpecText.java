@@ -2,6 +2,7 @@ package io.quorate.load.workload;
 
 import io.quorate.internal.files.Units;
 import io.quorate.url.internal.DurationText;
+import io.quorate.url.internal.SizeText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -41,6 +42,12 @@ record SpecText(String option, String text, String fix) {
             throw wrong(what + ", " + plain(number) + ", must be " + min + " to " + max);
         }
         return number.intValueExact();
+    }
+
+    /** A number of bytes within a range, perhaps with a unit such as KiB. */
+    int bytes(final String what, final String size, final int min, final int max) {
+        final Long bytes = NUMBER.matcher(size.strip()).matches() ? null : SizeText.parse(size.strip());
+        return whole(what, bytes == null ? size : bytes.toString(), min, max);
     }
 
     /** A time in nanoseconds. */

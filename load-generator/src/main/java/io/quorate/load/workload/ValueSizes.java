@@ -77,11 +77,11 @@ public final class ValueSizes {
         final int colon = text.indexOf(':');
         final String rest = text.substring(colon + 1);
         if (colon < 0) {
-            return fixed(spec.whole("the length", rest, 0, maxBytes));
+            return fixed(spec.bytes("the length", rest, 0, maxBytes));
         }
         final String name = text.substring(0, colon);
         return switch (name) {
-            case "fixed" -> fixed(spec.whole("the length", rest, 0, maxBytes));
+            case "fixed" -> fixed(spec.bytes("the length", rest, 0, maxBytes));
             case "uniform" -> uniform(spec, rest, maxBytes);
             case "lognormal" -> lognormal(spec, rest, maxBytes);
             case "list" -> list(spec, rest, maxBytes);
@@ -94,8 +94,8 @@ public final class ValueSizes {
         if (parts.length != 2) {
             throw spec.wrong("\"" + rest + "\" is not two lengths with a hyphen between them");
         }
-        final int from = spec.whole("the least length", parts[0], 0, maxBytes);
-        final int to = spec.whole("the greatest length", parts[1], 0, maxBytes);
+        final int from = spec.bytes("the least length", parts[0], 0, maxBytes);
+        final int to = spec.bytes("the greatest length", parts[1], 0, maxBytes);
         if (from > to) {
             throw spec.wrong("the least length, " + from + ", must not be above the greatest, " + to);
         }
@@ -113,11 +113,11 @@ public final class ValueSizes {
             throw spec.wrong("\"" + rest
                     + "\" is not a median, a 99th percentile and perhaps a limit, with commas between them");
         }
-        final int median = spec.whole("the median", parts[0], 1, maxBytes);
-        final int p99 = spec.whole("the 99th percentile", parts[1], 1, maxBytes);
+        final int median = spec.bytes("the median", parts[0], 1, maxBytes);
+        final int p99 = spec.bytes("the 99th percentile", parts[1], 1, maxBytes);
         final int limit = parts.length == 2
                 ? Math.min(maxBytes, USUAL_LOGNORMAL_LIMIT)
-                : spec.whole("the limit", parts[2], 1, maxBytes);
+                : spec.bytes("the limit", parts[2], 1, maxBytes);
         if (median > p99 || p99 > limit) {
             throw spec.wrong("the median, " + median + ", must not be above the 99th percentile, " + p99
                     + ", nor that above the limit, " + limit
@@ -163,7 +163,7 @@ public final class ValueSizes {
             if (star < 0) {
                 throw spec.wrong("\"" + parts[i] + "\" has no weight");
             }
-            lengths[i] = spec.whole("a length", parts[i].substring(0, star), 0, maxBytes);
+            lengths[i] = spec.bytes("a length", parts[i].substring(0, star), 0, maxBytes);
             final int weight = spec.whole("a weight", parts[i].substring(star + 1), 1, MAX_WEIGHT);
             sum += weight;
             upTo[i] = sum;

@@ -179,7 +179,11 @@ public final class NodeServer implements AutoCloseable {
     private StorageEngine openEngine(final NodeConfig config) throws NodeStartException {
         final Path folder = settings.data();
         if (folder == null) {
-            return new MemoryEngine(env, config.placement().hash());
+            return new MemoryEngine(
+                    env,
+                    config.placement().hash(),
+                    Integer.MAX_VALUE,
+                    Objects.requireNonNullElse(settings.maxMemoryBytes(), MemoryEngine.defaultMaxBytes()));
         }
         final DiskOptions disk = new DiskOptions(settings.sync(), settings.dataMemoryBytes(), problem -> {
             diskFailure = problem;

@@ -36,6 +36,7 @@ public final class NodeServerBuilder {
     private @Nullable Path data;
     private SyncMode sync = SyncMode.ALWAYS;
     private long dataMemoryBytes = DiskOptions.DEFAULT_MEMORY_BYTES;
+    private @Nullable Long maxMemoryBytes;
     private int maxKeyBytes = NodeConfig.DEFAULT_MAX_KEY_BYTES;
     private int maxValueBytes = NodeConfig.DEFAULT_MAX_VALUE_BYTES;
     private boolean allowDataLoss;
@@ -168,6 +169,17 @@ public final class NodeServerBuilder {
      */
     public NodeServerBuilder dataMemoryBytes(final long value) {
         dataMemoryBytes = value;
+        return this;
+    }
+
+    /**
+     * Limits the store of a node without {@link #data}: keys, values and index. Default: 55% of the heap.
+     *
+     * @param value bytes, from 1 MiB to two thirds of the heap; less on heaps below 144 MiB
+     * @return this builder
+     */
+    public NodeServerBuilder maxMemoryBytes(final long value) {
+        maxMemoryBytes = value;
         return this;
     }
 
@@ -336,6 +348,7 @@ public final class NodeServerBuilder {
                 data,
                 sync,
                 dataMemoryBytes,
+                maxMemoryBytes,
                 maxKeyBytes,
                 maxValueBytes,
                 allowDataLoss,

@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.node.DiskOptions;
+import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
@@ -39,6 +40,7 @@ record NodeSettings(
         @Nullable Path data,
         SyncMode sync,
         long dataMemoryBytes,
+        @Nullable Long maxMemoryBytes,
         int maxKeyBytes,
         int maxValueBytes,
         boolean allowDataLoss,
@@ -50,6 +52,8 @@ record NodeSettings(
         @Nullable String metricsListen,
         Consumer<String> onWaiting,
         Consumer<String> onDiskFailure) {
+
+    private static final long MIB = 1 << 20;
 
     private static final Duration DEFAULT_GRACE = Duration.ofDays(10);
     private static final Duration LONGEST_WARMUP = Duration.ofMinutes(1);
@@ -71,6 +75,9 @@ record NodeSettings(
             throw new IllegalArgumentException("dataMemoryBytes(" + dataMemoryBytes + ") must be "
                     + DiskOptions.LEAST_MEMORY_BYTES + " or more, which is 8 MiB");
         }
+        if (maxMemoryBytes != null) {
+            checkMaxMemory(maxMemoryBytes);
+        }
         checkRange("maxKeyBytes", maxKeyBytes, 1, NodeConfig.LARGEST_KEY_BYTES);
         checkRange("maxValueBytes", maxValueBytes, 0, NodeConfig.LARGEST_VALUE_BYTES);
         if (atomicKeys && !sync.equals(SyncMode.ALWAYS)) {
@@ -91,6 +98,23 @@ record NodeSettings(
                     + " the node needs a lasting name: choose a port, or set advertise()");
         }
         return this;
+    }
+
+    private void checkMaxMemory(final long bytes) {
+        final String option = "maxMemoryBytes(" + bytes + ")";
+        if (data != null) {
+            throw new IllegalArgumentException(option + " is only for nodes without data(): leave it out");
+        }
+        if (bytes < MIB) {
+            throw new IllegalArgumentException(option + " must be " + MIB + " or more, which is 1 MiB");
+        }
+        // The rest is for requests and the collector, or the JVM would run out before the store says that it is full.
+        final long heap = Runtime.getRuntime().maxMemory();
+        final long most = Math.max(MemoryEngine.defaultMaxBytes(), heap - Math.max(heap / 3, 48 * MIB));
+        if (bytes > most) {
+            throw new IllegalArgumentException(option + " must be at most " + most + " in a heap of " + heap / MIB
+                    + " MiB: lower it, or start Java with -Xmx" + Math.max(64, 2 * (bytes / MIB + 1)) + "m");
+        }
     }
 
     private static void checkRange(final String option, final int value, final int least, final int most) {

@@ -270,6 +270,15 @@ class NodeServerTest {
     @Test
     void shouldRefuseOptionsWhenTheyCouldLoseOrExposeData() {
         assertRefused("dataMemoryBytes(256) must be", NodeServer.builder().dataMemoryBytes(256));
+        assertRefused(
+                "maxMemoryBytes(2) must be 1048576 or more",
+                NodeServer.builder().maxMemoryBytes(2));
+        assertRefused(
+                "maxMemoryBytes(2) is only for nodes without",
+                NodeServer.builder()
+                        .listen("127.0.0.1:1")
+                        .data(Path.of("unused"))
+                        .maxMemoryBytes(2));
         assertRefused("data() needs listen()", NodeServer.builder().data(temp));
         assertRefused(
                 "sync(interval:50ms) can lose acknowledged writes",

@@ -35,6 +35,7 @@ public final class RingProcesses implements AutoCloseable {
     private final List<String> names;
     private final Map<Integer, Program> nodes = new TreeMap<>();
     private final List<Program> started = new ArrayList<>();
+    private boolean isOnDisk = true;
 
     /** With the members in a file. */
     public RingProcesses(final Path folder, final Map<String, String> environment) throws IOException {
@@ -55,6 +56,11 @@ public final class RingProcesses implements AutoCloseable {
                 .toList();
     }
 
+    /** Nodes that start from now on get no folder. */
+    public void keepDataInMemory() {
+        isOnDisk = false;
+    }
+
     /** Creates a linearizable cluster of the first nodes, and waits until they vote. */
     public void init(final int count, final String... nodeOptions) throws IOException, InterruptedException {
         succeed("init", "--linearizable-puts", "--members", String.join(",", names.subList(0, count)));
@@ -72,8 +78,10 @@ public final class RingProcesses implements AutoCloseable {
                 "--ring=" + ring,
                 "--linearizable-puts",
                 "--listen=" + name(number),
-                "--data=" + data(number),
                 "--metrics-listen=127.0.0.1:0"));
+        if (isOnDisk) {
+            args.add("--data=" + data(number));
+        }
         args.addAll(List.of(options));
         nodes.put(number, Program.start(folder, environment, args.toArray(String[]::new)));
         started.add(node(number));

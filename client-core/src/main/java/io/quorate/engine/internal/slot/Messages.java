@@ -3,9 +3,9 @@ package io.quorate.engine.internal.slot;
 import io.quorate.engine.internal.node.Node;
 import io.quorate.transport.ReplicaReply;
 import java.util.Arrays;
-import java.util.TreeSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -54,7 +54,7 @@ public final class DataOptions {
     @Option(
             names = "--data-memory",
             paramLabel = "BYTES",
-            converter = Numbers.Real.class,
+            converter = Numbers.Bytes.class,
             description = "Memory for caches and write buffers, outside the Java heap (default: 268M).")
     private @Nullable Double memory;
 

@@ -1,6 +1,7 @@
 package io.quorate.load.cli.option;
 
 import io.quorate.internal.files.Units;
+import io.quorate.url.internal.SizeText;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +23,26 @@ public final class Numbers {
                     + "\" is not a number: use digits, optionally followed by k (thousands) or M (millions)");
         }
         return Units.number(matcher);
+    }
+
+    /** A size; a plain number may also be negative, so that its option can name the limits. */
+    private static BigDecimal readBytes(final String text) {
+        if (FORM.matcher(text).matches()) {
+            return read(text);
+        }
+        final Long bytes = SizeText.parse(text);
+        if (bytes == null) {
+            throw new TypeConversionException("\"" + text + "\" is not a size: write " + SizeText.ADVICE);
+        }
+        return BigDecimal.valueOf(bytes);
+    }
+
+    private static int whole(final String text, final BigDecimal number) {
+        try {
+            return number.intValueExact();
+        } catch (final ArithmeticException e) {
+            throw new TypeConversionException("\"" + text + "\" is not a whole number up to " + Integer.MAX_VALUE);
+        }
     }
 
     /** {@return a count with its noun, for example 1 byte, 2 bytes} */
@@ -48,11 +69,23 @@ public final class Numbers {
     public static final class Whole implements ITypeConverter<Integer> {
         @Override
         public Integer convert(final String text) {
-            try {
-                return read(text).intValueExact();
-            } catch (final ArithmeticException e) {
-                throw new TypeConversionException("\"" + text + "\" is not a whole number up to " + Integer.MAX_VALUE);
-            }
+            return whole(text, read(text));
+        }
+    }
+
+    /** A size, such as {@code 2G}, {@code 2GB} or {@code 2GiB}. */
+    public static final class Bytes implements ITypeConverter<Double> {
+        @Override
+        public Double convert(final String text) {
+            return readBytes(text).doubleValue();
+        }
+    }
+
+    /** A size below 2 GiB. */
+    public static final class SmallBytes implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(final String text) {
+            return whole(text, readBytes(text));
         }
     }
 }

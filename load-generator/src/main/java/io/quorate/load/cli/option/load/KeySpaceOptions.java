@@ -54,7 +54,7 @@ public final class KeySpaceOptions {
             names = "--key-size",
             paramLabel = "BYTES",
             defaultValue = "15",
-            converter = Numbers.Whole.class,
+            converter = Numbers.SmallBytes.class,
             description = "Key length in bytes (default: ${DEFAULT-VALUE}).")
     private int keySize;
 

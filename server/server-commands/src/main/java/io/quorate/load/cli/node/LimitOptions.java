@@ -1,12 +1,21 @@
 package io.quorate.load.cli.node;
 
+import io.quorate.load.cli.option.Numbers;
 import io.quorate.server.NodeServerBuilder;
 import io.quorate.transport.grpc.GrpcNodeServerOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The limits of a node on connections, keys and values. */
+/** The limits of a node on memory, connections, keys and values. */
 final class LimitOptions {
+
+    @Option(
+            names = "--max-memory",
+            paramLabel = "BYTES",
+            converter = Numbers.Bytes.class,
+            description = "Without --data: most memory for the keys, their values and their index, for example 2GiB."
+                    + " A full node refuses writes that need more (default: 55%% of the Java heap).")
+    private @Nullable Double maxMemory;
 
     @Option(
             names = "--max-connections",
@@ -25,6 +34,7 @@ final class LimitOptions {
     @Option(
             names = "--max-key-bytes",
             paramLabel = "BYTES",
+            converter = Numbers.SmallBytes.class,
             description = "Longest key; use the same on all nodes, and as max-key-bytes in the URL of clients"
                     + " (default: 256).")
     private @Nullable Integer maxKeyBytes;
@@ -32,11 +42,15 @@ final class LimitOptions {
     @Option(
             names = "--max-value-bytes",
             paramLabel = "BYTES",
+            converter = Numbers.SmallBytes.class,
             description = "Longest value; use the same on all nodes, and as max-value-bytes in the URL of clients"
                     + " (default: 1048576).")
     private @Nullable Integer maxValueBytes;
 
     void apply(final NodeServerBuilder builder) {
+        if (maxMemory != null) {
+            builder.maxMemoryBytes(maxMemory.longValue());
+        }
         if (maxKeyBytes != null) {
             builder.maxKeyBytes(maxKeyBytes);
         }

@@ -20,6 +20,7 @@ final class NodeFlags {
             Map.entry("linearizablePuts", "--linearizable-puts"),
             Map.entry("listen", "--listen"),
             Map.entry("maxKeyBytes", "--max-key-bytes"),
+            Map.entry("maxMemoryBytes", "--max-memory"),
             Map.entry("maxValueBytes", "--max-value-bytes"),
             Map.entry("metricsListen", "--metrics-listen"),
             Map.entry("peerCa", "--tls-peer-ca"),
@@ -43,6 +44,7 @@ final class NodeFlags {
         // A node's CA is the one for its clients.
         final String text = OptionNames.in(message)
                 .replace("--tls-ca=", "--tls-client-ca=")
+                .replace("start Java with -Xmx", "set QUORATE_JAVA_OPTS=-Xmx")
                 .replace("maxConnections=", "--max-connections=")
                 .replace("maxConnectionsPerClient=", "--max-connections-per-client=");
         return OPTION.matcher(SERVER_OPTION.matcher(text).replaceFirst("--")).replaceAll(NodeFlags::flag);

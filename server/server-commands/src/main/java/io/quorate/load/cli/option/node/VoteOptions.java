@@ -42,7 +42,7 @@ public final class VoteOptions {
     @Option(
             names = "--pull-rate",
             paramLabel = "BYTES",
-            converter = Numbers.Real.class,
+            converter = Numbers.Bytes.class,
             description =
                     "Most bytes per second that the node pulls from the others (default: 2M for each processor after the first, at least 2M, at most 64M).")
     private @Nullable Double pullRate;

@@ -1,0 +1,91 @@
+package io.quorate.system.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.system.NumberedKeys;
+import io.quorate.system.RingProcesses;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Times a cluster beside one with a tenth of its keys, and prints the rows of docs/performance.md. {@code testing/long-suite growth} runs it. */
+@Tag("idle")
+@Timeout(3_600)
+class GrowthIT {
+    private static final int KEYS = Integer.getInteger("quorate.growth.keys", 10_000_000);
+    private static final int GETS = 500_000;
+
+    /** A step that is quadratic would cost ten times as much per key. */
+    private static final double MOST_COST_PER_KEY = 3;
+
+    /** The pull's rate limit would hide what the store costs. */
+    private static final String[] OPTIONS = {"--repair-every=0s", "--pull-rate=1G"};
+
+    @TempDir
+    private Path temp;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"memory", "disk"})
+    void shouldCostLittleMorePerKeyWhenThereAreTenTimesAsMany(final String store) throws Throwable {
+        final Map<String, Double> few = measure(store, KEYS / 10);
+        final Map<String, Double> many = measure(store, KEYS);
+        few.forEach((step, us) ->
+                System.out.printf(Locale.ROOT, "| %s | %s | %.1f | %.1f |%n", store, step, us, many.get(step)));
+        few.forEach((step, us) -> assertTrue(many.get(step) <= MOST_COST_PER_KEY * us, step));
+    }
+
+    /** Microseconds per key, by step. */
+    private Map<String, Double> measure(final String store, final int keys) throws Throwable {
+        final Map<String, Double> costs = new LinkedHashMap<>();
+        final Path folder = Files.createDirectory(temp.resolve(store + keys));
+        try (RingProcesses cluster =
+                new RingProcesses(folder, Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4 -Xmx4g"))) {
+            if (store.equals("memory")) {
+                cluster.keepDataInMemory();
+            }
+            cluster.init(3, OPTIONS);
+            try (QuorateClient client = QuorateClient.connect("quorate://" + cluster.name(0) + "?timeout=30s")) {
+                costs.put("load", microsEach(keys, () -> NumberedKeys.put(client, keys)));
+                costs.put(
+                        "random get",
+                        microsEach(
+                                GETS,
+                                () -> NumberedKeys.forEach(GETS, i -> {
+                                    final int number = new SplittableRandom(i).nextInt(keys);
+                                    return client.async()
+                                            .get(NumberedKeys.key(number))
+                                            .thenAccept(
+                                                    found -> assertEquals(NumberedKeys.value(number), found.text()));
+                                })));
+            }
+            costs.put("repair", microsEach(keys, () -> cluster.succeed("repair", cluster.name(2))));
+            cluster.node(2).kill();
+            if (Files.exists(cluster.data(2))) {
+                Files.move(cluster.data(2), folder.resolve("lost"));
+            }
+            costs.put("rebuild", microsEach(keys, () -> {
+                cluster.start(2, OPTIONS);
+                cluster.awaitVote(2);
+            }));
+            assertEquals(keys, cluster.keyCount(2));
+        }
+        return costs;
+    }
+
+    private static double microsEach(final int count, final Executable step) throws Throwable {
+        final long startNs = System.nanoTime();
+        step.execute();
+        return (System.nanoTime() - startNs) / 1e3 / count;
+    }
+}
