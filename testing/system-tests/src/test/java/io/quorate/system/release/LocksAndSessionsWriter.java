@@ -33,7 +33,9 @@ final class LocksAndSessionsWriter {
         final QuorateClient client = QuorateClient.connect(args[0]);
         final Path folder = Path.of(args[1]);
 
-        new QuorateLockProvider(client).lock(job()).orElseThrow();
+        if (new QuorateLockProvider(client).lock(job()).isEmpty()) {
+            throw new IllegalStateException("the lock is taken: use a new cluster");
+        }
 
         final QuorateSessionRepository sessions = sessions(client);
         final Session session = sessions.createSession();
@@ -47,7 +49,7 @@ final class LocksAndSessionsWriter {
         final AtomicKeys keys = client.atomic();
         final Lease held = keys.acquire(LEASE, DAY, Duration.ZERO).orElseThrow();
         Files.writeString(folder.resolve(LEASE + ".token"), Long.toString(held.token()));
-        new Thread(() -> keys.acquire(LEASE, DAY, DAY).orElseThrow()).start();
+        new Thread(() -> keys.acquire(LEASE, DAY, DAY)).start();
         byte[] queue = null;
         while (queue == null) {
             queue = keys.get(QUEUE).bytes();
