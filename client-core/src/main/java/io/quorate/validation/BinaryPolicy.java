@@ -11,12 +11,22 @@ record BinaryPolicy(int maxKeyBytes, int maxValueBytes) implements KeyValuePolic
 
     @Override
     public @Nullable String validateKey(final byte[] bytes, final int offset, final int length) {
-        return SizeRules.keySize(bytes, offset, length, maxKeyBytes, "raise maxKeyBytes");
+        return SizeRules.keySize(
+                bytes,
+                offset,
+                length,
+                maxKeyBytes,
+                "raise maxKeyBytes (max-key-bytes in a URL), and --max-key-bytes on the nodes");
     }
 
     @Override
     public @Nullable String validateValue(final byte[] bytes, final int offset, final int length) {
-        return SizeRules.valueSize(bytes, offset, length, maxValueBytes, "raise maxValueBytes");
+        return SizeRules.valueSize(
+                bytes,
+                offset,
+                length,
+                maxValueBytes,
+                "raise maxValueBytes (max-value-bytes in a URL), and --max-value-bytes on the nodes");
     }
 
     @Override

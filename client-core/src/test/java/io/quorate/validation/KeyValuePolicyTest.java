@@ -186,10 +186,10 @@ class KeyValuePolicyTest {
         assertEquals(0, policy.maxValueBytes());
         assertEquals("key is empty: a key has 1 to 2 bytes", policy.validateKey(new byte[0], 0, 0));
         assertEquals(
-                "key \\x00\\x01\\x02 has 3 bytes, limit 2: shorten it or raise maxKeyBytes",
+                "key \\x00\\x01\\x02 has 3 bytes, limit 2: shorten it or raise maxKeyBytes (max-key-bytes in a URL), and --max-key-bytes on the nodes",
                 policy.validateKey(new byte[] {0, 1, 2}, 0, 3));
         assertEquals(
-                "value has 1 bytes, limit 0: shorten it or raise maxValueBytes",
+                "value has 1 bytes, limit 0: shorten it or raise maxValueBytes (max-value-bytes in a URL), and --max-value-bytes on the nodes",
                 policy.validateValue(new byte[1], 0, 1));
     }
 

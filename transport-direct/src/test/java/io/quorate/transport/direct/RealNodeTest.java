@@ -82,7 +82,7 @@ class RealNodeTest {
                             tight.post(Caller.store("k", new byte[100_000], 2)),
                             ReplicaListener.REFUSED,
                             ReplicaListener.CODE_TOO_LARGE)
-                    .endsWith("maxMessageBytes allow 65536"));
+                    .contains("maxMessageBytes allow 65536; raise"));
             tight.assertFails(
                     tight.post(Caller.store("k", new byte[1], 2).withFlags(ReplicaRequest.FLAG_WANT_PREVIOUS)),
                     ReplicaListener.MAYBE_APPLIED,

@@ -169,7 +169,8 @@ public final class Calls {
         return frameBytes <= limits.maxFrameBytes()
                 ? null
                 : tooLarge("request too large: " + frameBytes + " bytes, where the node's largest value and"
-                        + " maxMessageBytes allow " + limits.maxFrameBytes());
+                        + " maxMessageBytes allow " + limits.maxFrameBytes()
+                        + "; raise --max-value-bytes on the nodes, and max-value-bytes in the URL");
     }
 
     private static Failure tooLarge(final String detail) {

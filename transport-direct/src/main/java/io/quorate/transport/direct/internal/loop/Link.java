@@ -314,8 +314,8 @@ final class Link {
     private void onLarge(final PacketReader packet) {
         pieces.onLarge(packet);
         if (pieces.length() > options.maxMessageBytes()) {
-            throw new FrameFormatException(
-                    "a large frame of " + pieces.length() + " bytes: maxMessageBytes is " + options.maxMessageBytes());
+            throw new FrameFormatException("a large frame of " + pieces.length() + " bytes: maxMessageBytes is "
+                    + options.maxMessageBytes() + "; raise it, or max-value-bytes in the URL");
         }
         if (pieces.length() > 0) {
             pieces.collectIn(loop.buffers().take(pieces.length()));
