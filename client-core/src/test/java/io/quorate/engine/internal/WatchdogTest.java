@@ -20,6 +20,7 @@ import io.quorate.ring.RingState;
 import io.quorate.transport.Capabilities;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -143,6 +144,19 @@ class WatchdogTest {
         check(1);
         assertEquals(0, rig.gauges().stuckThreads());
         assertTrue(rig.engine().ringHealth().healthy());
+    }
+
+    @Test
+    void shouldLogOnceWhenAThreadStaysStuck() {
+        rig.start();
+        blockOwner(() -> {}, () -> {});
+        final StuckThreads report = new StuckThreads();
+        final List<Runnable> lines = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            check(1);
+            report.update(rig.engine().shards().stuck().watches(), lines::add);
+        }
+        assertEquals(1, lines.size());
     }
 
     private long put() {
