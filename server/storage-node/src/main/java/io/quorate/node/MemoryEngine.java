@@ -4,6 +4,7 @@ import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.memory.Capacity;
 import io.quorate.node.internal.memory.HashedKey;
 import io.quorate.node.internal.memory.KeyBatch;
+import io.quorate.node.internal.memory.Lookup;
 import io.quorate.node.internal.memory.PurgedVersions;
 import io.quorate.node.internal.memory.Segment;
 import io.quorate.node.internal.memory.Segments;
@@ -147,7 +148,7 @@ public final class MemoryEngine implements StorageEngine {
 
     @Override
     public void store(final ReplicaRequest request, final NodeReply reply) {
-        final HashedKey key = keyOf(request, reply);
+        final Lookup key = keyOf(request, reply);
         Written written;
         do {
             final Segment segment = segments.lockToWrite(key);
@@ -190,7 +191,7 @@ public final class MemoryEngine implements StorageEngine {
         final List<HashedKey> keys = new ArrayList<>();
         for (HashedKey from = HashedKey.ofPlace(start); from != null; ) {
             if (isOneKey(start, end)) {
-                keys.add(new HashedKey().wrap(start, Long.BYTES, start.length - Long.BYTES, ringHash, hash));
+                keys.add(new Lookup().aimAt(start, Long.BYTES, start.length - Long.BYTES, ringHash, hash));
                 from = null;
             } else {
                 from = segments.listKeys(from, to, keys);
@@ -201,7 +202,7 @@ public final class MemoryEngine implements StorageEngine {
                     return key.place();
                 }
                 shown.clear();
-                read(key, wantValues, shown);
+                read(shown.lookup().aimAt(key), wantValues, shown);
                 if (shown.result() != ReplicaReply.ABSENT) {
                     if (!visitor.visit(key.copyOfKey(), shown)) {
                         return key.place();
@@ -247,120 +248,102 @@ public final class MemoryEngine implements StorageEngine {
 
     // ---- reads
 
-    private void read(final HashedKey key, final boolean wantValue, final NodeReply reply) {
+    private void read(final Lookup key, final boolean wantValue, final NodeReply reply) {
         if (!tryReadWithoutLock(key, wantValue, reply)) {
             reply.clear();
             final Segment segment = segments.lockToRead(key);
             try {
-                final int at = segment.find(key);
-                setHeld(segment, at, stateOf(segment, at), reply);
-                setValue(segment, at, key, wantValue ? valueLengthOf(segment, at) : 0, reply);
+                segment.find(key);
+                setValue(segment, key, wantValue, reply);
             } finally {
                 segment.lock.tryUnlockRead();
             }
         }
+        setHeld(key, key.state(), reply);
     }
 
-    private boolean tryReadWithoutLock(final HashedKey key, final boolean wantValue, final NodeReply reply) {
+    private boolean tryReadWithoutLock(final Lookup key, final boolean wantValue, final NodeReply reply) {
         final Segment segment = segments.guess(key);
         final long stamp = segment.lock.tryOptimisticRead();
         try {
-            final int at = segment.find(key);
-            final int length = wantValue ? valueLengthOf(segment, at) : 0;
-            setHeld(segment, at, stateOf(segment, at), reply);
+            segment.find(key);
             // Also before the copy, since a wrong length could allocate gigabytes.
             if (!segment.covers(key) || !segment.lock.validate(stamp)) {
                 return false;
             }
-            setValue(segment, at, key, length, reply);
+            setValue(segment, key, wantValue, reply);
             return segment.lock.validate(stamp);
         } catch (final IndexOutOfBoundsException metAWriter) {
             return false;
         }
     }
 
-    private static int stateOf(final Segment segment, final int at) {
-        return at == Segment.NOT_FOUND ? ReplicaReply.ABSENT : segment.records.state(at);
-    }
-
-    private static int valueLengthOf(final Segment segment, final int at) {
-        return at == Segment.NOT_FOUND ? 0 : segment.records.valueLength(at);
-    }
-
-    private static void setHeld(final Segment segment, final int at, final int result, final NodeReply reply) {
-        if (at == Segment.NOT_FOUND) {
-            reply.setHeld(result, 0, 0);
-        } else {
-            reply.setHeld(result, segment.records.timestamp(at), segment.records.writerId(at));
-        }
+    private static void setHeld(final Lookup key, final int result, final NodeReply reply) {
+        reply.setHeld(result, key.timestamp(), key.writerId());
     }
 
     private static void setValue(
-            final Segment segment, final int at, final HashedKey key, final int length, final NodeReply reply) {
-        if (length > 0 && !segment.records.trySetValue(at, key, length, reply)) {
-            segment.records.copyValue(at, key, length, reply.spaceForValue(length));
+            final Segment segment, final Lookup key, final boolean isWanted, final NodeReply reply) {
+        if (isWanted && key.valueLength() > 0 && !segment.records.trySetValue(key, reply)) {
+            segment.records.copyValue(key, reply.spaceForValue(key.valueLength()));
         }
     }
 
     // ---- writes, under the segment's lock
 
     private Written store(
-            final Segment segment, final HashedKey key, final ReplicaRequest request, final NodeReply reply) {
+            final Segment segment, final Lookup key, final ReplicaRequest request, final NodeReply reply) {
         final int flags = request.flags();
-        final int at = segment.find(key);
-        final int held = stateOf(segment, at);
-        setHeld(segment, at, ReplicaReply.KEPT_NEWER, reply);
+        segment.find(key);
+        final int held = key.state();
+
         final int order = held == ReplicaReply.ABSENT
                 ? 1
-                : Versions.compare(request.timestamp(), request.writerId(), reply.timestamp(), reply.writerId());
+                : Versions.compare(request.timestamp(), request.writerId(), key.timestamp(), key.writerId());
         if ((flags & FLAG_FORGET) != 0) {
+            setHeld(key, ReplicaReply.KEPT_NEWER, reply);
             if (order == 0) {
-                capacity.add(-1, -(bytesOf(request, valueLengthOf(segment, at)) + purged.forget(key)));
-                segment.remove(at);
+                capacity.add(-1, -(bytesOf(request, key.valueLength()) + purged.forget(key)));
+                segment.remove(key);
                 reply.setHeld(ReplicaReply.STORED, 0, 0);
             }
             return Written.DONE;
         }
         if ((flags & ReplicaRequest.FLAG_PURGE) != 0) {
-            return purge(segment, at, order == 0, key, request, reply);
+            return purge(segment, order == 0, key, request, reply);
         }
         if (StorageEngine.refusesLateValue(flags, held, order > 0)) {
             return Written.TOO_OLD;
         }
         final boolean isTombstone = (flags & ReplicaRequest.FLAG_TOMBSTONE) != 0;
         final boolean isNewer = order > 0 && !purged.contains(key, request);
-        if (isNewer
-                && (at == Segment.NOT_FOUND || request.valueLength() > valueLengthOf(segment, at))
-                && segment.isFull()) {
+        if (isNewer && (!key.hasRecord() || request.valueLength() > key.valueLength()) && segment.isFull()) {
             return Written.SPLIT_FIRST;
         }
-        reply.setPrevious(held, reply.timestamp(), reply.writerId());
-        if ((flags & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0) {
-            setValue(segment, at, key, valueLengthOf(segment, at), reply);
-        }
+        reply.setPrevious(held, key.timestamp(), key.writerId());
+        setValue(segment, key, (flags & ReplicaRequest.FLAG_WANT_PREVIOUS) != 0, reply);
         if (!isNewer) {
-            setHeld(segment, at, order == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER, reply);
+            setHeld(key, order == 0 ? ReplicaReply.EQUAL : ReplicaReply.KEPT_NEWER, reply);
             return Written.DONE;
         }
         reply.setHeld(ReplicaReply.STORED, request.timestamp(), request.writerId());
-        return put(segment, at, key, isTombstone ? ReplicaReply.TOMBSTONE : ReplicaReply.VALUE, request);
+        return put(segment, key, isTombstone ? ReplicaReply.TOMBSTONE : ReplicaReply.VALUE, request);
     }
 
     /** Purges a version, and makes sure that it is never accepted again. */
     private Written purge(
             final Segment segment,
-            final int at,
             final boolean isHeld,
-            final HashedKey key,
+            final Lookup key,
             final ReplicaRequest request,
             final NodeReply reply) {
-        if (at == Segment.NOT_FOUND && segment.isFull()) {
+        if (!key.hasRecord() && segment.isFull()) {
             return Written.SPLIT_FIRST;
         }
-        if (at == Segment.NOT_FOUND) {
+        if (!key.hasRecord()) {
             // A record without a version makes the key count towards the limits.
             reply.setPrevious(ReplicaReply.ABSENT, 0, 0);
-            if (put(segment, at, key, ReplicaReply.ABSENT, request) == Written.FULL) {
+            if (put(segment, key, ReplicaReply.ABSENT, request) == Written.FULL) {
                 return Written.FULL;
             }
         }
@@ -371,17 +354,16 @@ public final class MemoryEngine implements StorageEngine {
             purged.add(key, request);
             capacity.add(0, PurgedVersions.BYTES_EACH);
         }
-        final Written written = isHeld ? put(segment, at, key, ReplicaReply.ABSENT, request) : Written.DONE;
-        setHeld(segment, at, ReplicaReply.STORED, reply);
+        final Written written = isHeld ? put(segment, key, ReplicaReply.ABSENT, request) : Written.DONE;
+        segment.find(key);
+        setHeld(key, ReplicaReply.STORED, reply);
         return written;
     }
 
-    private Written put(
-            final Segment segment, final int at, final HashedKey key, final int state, final ReplicaRequest request) {
+    private Written put(final Segment segment, final Lookup key, final int state, final ReplicaRequest request) {
         final int valueLength = state == ReplicaReply.VALUE ? request.valueLength() : 0;
-        final int entries = at == Segment.NOT_FOUND ? 1 : 0;
-        final long bytes =
-                entries == 1 ? bytesOf(request, valueLength) : (long) valueLength - valueLengthOf(segment, at);
+        final int entries = key.hasRecord() ? 0 : 1;
+        final long bytes = entries == 1 ? bytesOf(request, valueLength) : (long) valueLength - key.valueLength();
         if (!capacity.tryAdd(entries, bytes)) {
             return Written.FULL;
         }
@@ -391,7 +373,7 @@ public final class MemoryEngine implements StorageEngine {
             mayHaveAtomicKeys = true;
         }
         try {
-            segment.put(at, key, state, valueLength, request);
+            segment.put(key, state, valueLength, request);
             return Written.DONE;
         } catch (final Throwable fault) {
             capacity.add(-entries, -bytes);
@@ -405,7 +387,7 @@ public final class MemoryEngine implements StorageEngine {
 
     // ---- keys
 
-    private HashedKey keyOf(final ReplicaRequest request, final NodeReply reply) {
+    private Lookup keyOf(final ReplicaRequest request, final NodeReply reply) {
         final NodeFrame frame = reply.openFrame();
         if (frame != null) {
             final int index = frame.keys().advanceTo(request);
@@ -413,8 +395,8 @@ public final class MemoryEngine implements StorageEngine {
                 return frame.keys().key(index);
             }
         }
-        return reply.hashedKey()
-                .wrap(arrayWithKey(request, reply), keyOffset(request), request.keyLength(), ringHash, hash);
+        return reply.lookup()
+                .aimAt(arrayWithKey(request, reply), keyOffset(request), request.keyLength(), ringHash, hash);
     }
 
     /** The request's own array if it has one. Hashing and comparing then need only one implementation. */

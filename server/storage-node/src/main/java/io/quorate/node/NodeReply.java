@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.memory.HashedKey;
+import io.quorate.node.internal.memory.Lookup;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.transport.ReplyFields;
@@ -29,7 +29,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
 
     private ByteBuffer buffer = NO_BYTES;
     private byte[] keyScratch = NO_KEY;
-    private final HashedKey hashedKey = new HashedKey();
+    private @Nullable Lookup lookup;
 
     private @Nullable StorageNode node;
     private @Nullable ReplySink sink;
@@ -134,6 +134,9 @@ public final class NodeReply extends ReplyFields implements Refusals {
      * @param maxBytes the largest buffer to keep
      */
     public void trim(final int maxBytes) {
+        if (lookup != null) {
+            lookup.clear();
+        }
         if (buffer.capacity() > maxBytes) {
             buffer = NO_BYTES;
             wrapValue(buffer, 0, 0);
@@ -154,8 +157,11 @@ public final class NodeReply extends ReplyFields implements Refusals {
     }
 
     /** Scratch space for the memory engine. */
-    HashedKey hashedKey() {
-        return hashedKey;
+    Lookup lookup() {
+        if (lookup == null) {
+            lookup = new Lookup();
+        }
+        return lookup;
     }
 
     /** Gives the reply a value of this length, which the caller then copies to the start of the array. */
@@ -233,7 +239,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
             answerListener.onAnswer(kind, fate, node.nowNs() - startedNs);
         }
         isOpen = false;
-        hashedKey.clear();
+
         if (frame == null) {
             sink = null;
             node = null;

@@ -16,6 +16,9 @@ final class Directory {
     private static final int MAX_STEPS = 8;
     private static final int SHORTCUTS_PER_SEGMENT = 4;
 
+    /** A table of this size stays in the processor's cache, so it may be finer, which saves mispredicted steps. */
+    private static final int CHEAP_SHORTCUTS = 1 << 9;
+
     /** A rebuild adds keys in the order of the ring, so its last segment spans most of the table at every split. */
     private static final int MAX_UPDATED_SHORTCUTS = 64;
 
@@ -33,8 +36,24 @@ final class Directory {
 
     Segment find(final HashedKey key) {
         final Segment[] table = shortcuts;
-        Segment segment = table[shareOf(key.token, table)];
+        final Segment segment = table[shareOf(key.token, table)];
         VarHandle.acquireFence();
+        return Long.compareUnsigned(key.token, segment.endToken) < 0 && !segment.isMergedAway
+                ? segment
+                : walk(segment, key);
+    }
+
+    /** For a prefetch: usually the segment of a token, and otherwise one before it. */
+    Segment near(final long token) {
+        final Segment[] table = shortcuts;
+        final Segment segment = table[shareOf(token, table)];
+        VarHandle.acquireFence();
+        final Segment next = Long.compareUnsigned(token, segment.endToken) < 0 ? null : segment.next;
+        return next == null ? segment : next;
+    }
+
+    private Segment walk(final Segment from, final HashedKey key) {
+        Segment segment = from;
         for (int step = 0; step < MAX_STEPS && !segment.isMergedAway; step++) {
             final Segment next = segment.nextFor(key);
             if (next == null) {
@@ -58,7 +77,9 @@ final class Directory {
 
     /** Under the lock of {@code left}. Changes nothing if memory runs out. */
     synchronized void insertAfter(final Segment left, final Segment added) {
-        if (shortcuts.length < SHORTCUTS_PER_SEGMENT * byStart.size()) {
+        if (shortcuts.length < SHORTCUTS_PER_SEGMENT * byStart.size()
+                || (shortcuts.length < CHEAP_SHORTCUTS
+                        && shortcuts.length < MAX_UPDATED_SHORTCUTS / 2 * byStart.size())) {
             final Segment[] larger = new Segment[2 * shortcuts.length];
             Arrays.fill(larger, first);
             byStart.values().forEach(segment -> pointTo(segment, segment, larger));

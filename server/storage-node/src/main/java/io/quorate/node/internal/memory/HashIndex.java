@@ -1,7 +1,5 @@
 package io.quorate.node.internal.memory;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Finds the records of one segment: open addressing with linear probing. An entry is a key's hash and its record's
  * position. Agrona's maps cannot serve here, since equal hashes need entries of their own, and readers take no lock.
@@ -29,19 +27,39 @@ final class HashIndex {
         return slots.length;
     }
 
-    /** The position of a key's record. Without {@code records}, that of the first record with its hash. */
-    int find(final HashedKey key, final @Nullable Records records) {
+    /** Returns whether the key has a record, whose header is then in the lookup. */
+    boolean find(final Lookup key, final Records records) {
         final long[] table = slots;
+        final long likely = table[key.likelySlot & (table.length - 1)];
+        return (likely != EMPTY && hashOf(likely) == key.hash && records.load(positionOf(likely), key))
+                || search(table, key, records);
+    }
+
+    private static boolean search(final long[] table, final Lookup key, final Records records) {
         for (int probe = 0; probe < table.length; probe++) {
             final long entry = table[(key.hash + probe) & (table.length - 1)];
             if (entry == EMPTY) {
                 break;
             }
-            if (hashOf(entry) == key.hash && (records == null || records.hasKey(positionOf(entry), key))) {
-                return positionOf(entry);
+            if (hashOf(entry) == key.hash && records.load(positionOf(entry), key)) {
+                return true;
             }
         }
-        return Segment.NOT_FOUND;
+        return false;
+    }
+
+    /** The first slot with this hash, or the empty one at which the search ends. */
+    int likelySlot(final int hash) {
+        final long[] table = slots;
+        final int home = hash & (table.length - 1);
+        int slot = home;
+        while (table[slot] != EMPTY && hashOf(table[slot]) != hash) {
+            slot = (slot + 1) & (table.length - 1);
+            if (slot == home) {
+                break;
+            }
+        }
+        return slot;
     }
 
     int prefetch(final int hash) {

@@ -1,11 +1,10 @@
 package io.quorate.node.internal.memory;
 
 import io.quorate.node.RingPlace;
-import io.quorate.ring.KeyHash;
 import java.util.Arrays;
 
 /** A key with its two hashes, in the order of the ring. A flyweight, which does not copy the key. Not thread-safe. */
-public final class HashedKey implements Comparable<HashedKey> {
+public sealed class HashedKey implements Comparable<HashedKey> permits Lookup {
     private static final byte[] NO_BYTES = {};
 
     byte[] bytes = NO_BYTES;
@@ -17,11 +16,6 @@ public final class HashedKey implements Comparable<HashedKey> {
 
     /** By the store's secret hash. It chooses the slot within the segment. */
     int hash;
-
-    public HashedKey wrap(
-            final byte[] key, final int from, final int count, final KeyHash ringHash, final KeyHash secretHash) {
-        return wrap(key, from, count, ringHash.hash(key, from, count), (int) secretHash.hash(key, from, count));
-    }
 
     HashedKey wrap(
             final byte[] newBytes, final int newOffset, final int newLength, final long newToken, final int newHash) {
@@ -38,7 +32,7 @@ public final class HashedKey implements Comparable<HashedKey> {
 
     /** Lets go of the array, which may also hold a large value. */
     public void clear() {
-        bytes = NO_BYTES;
+        wrap(NO_BYTES, 0, 0, 0, 0);
     }
 
     /** The bound of a scan, which may be shorter than a token. It has no secret hash. */

@@ -3,7 +3,6 @@ package io.quorate.node.internal.memory;
 import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,25 +18,30 @@ public final class KeyBatch {
     private final int[] offsets = new int[CAPACITY];
     private final int[] lengths = new int[CAPACITY];
     private final boolean[] needsValue = new boolean[CAPACITY];
-    private final HashedKey[] keys =
-            Stream.generate(HashedKey::new).limit(CAPACITY).toArray(HashedKey[]::new);
+    final long[] tokens = new long[CAPACITY];
+    final int[] hashes = new int[CAPACITY];
+
+    // What a prefetch has found. They are numbers, since a reference write can cost a memory fence.
+    final int[] slots = new int[CAPACITY];
+    final int[] pages = new int[CAPACITY];
+    final int[] positions = new int[CAPACITY];
+    final int[] sizes = new int[CAPACITY];
+
+    private final Lookup lookup = new Lookup();
+
     private @Nullable ByteBuffer bytes;
     private int count;
     private int hashedCount;
 
-    /** So many keys may refer to an array, which an idle connection must not keep. */
-    private int wrappedCount;
-
     private int next;
+    private int arrayOffset;
 
     @SuppressWarnings("UnusedVariable") // see keep
     private int loaded;
 
     public void reset(final @Nullable ByteBuffer newBytes) {
         if (newBytes == null) {
-            for (; wrappedCount > 0; wrappedCount--) {
-                keys[wrappedCount - 1].clear();
-            }
+            lookup.clear();
         }
         bytes = newBytes;
         count = 0;
@@ -56,10 +60,12 @@ public final class KeyBatch {
         final ByteBuffer source = bytes;
         if (source != null && count > 1) {
             for (int i = 0; i < count; i++) {
-                keys[i].wrap(source.array(), source.arrayOffset() + offsets[i], lengths[i], ringHash, secretHash);
+                tokens[i] = ringHash.hash(source.array(), source.arrayOffset() + offsets[i], lengths[i]);
+                hashes[i] = (int) secretHash.hash(source.array(), source.arrayOffset() + offsets[i], lengths[i]);
             }
             hashedCount = count;
-            wrappedCount = Math.max(wrappedCount, count);
+            lookup.bytes = source.array();
+            arrayOffset = source.arrayOffset();
         }
         return hashedCount;
     }
@@ -69,8 +75,11 @@ public final class KeyBatch {
         loaded = sum;
     }
 
-    public HashedKey key(final int index) {
-        return keys[index];
+    /** Valid until the next call. */
+    public Lookup key(final int index) {
+        lookup.wrap(lookup.bytes, arrayOffset + offsets[index], lengths[index], tokens[index], hashes[index]);
+        lookup.likelySlot = slots[index];
+        return lookup;
     }
 
     public boolean needsValue(final int index) {

@@ -25,6 +25,10 @@ final class PagePool {
     /** A new slab adds at most this share to the pool, so a small store stays small. */
     private static final int GROWTH_SHARE = 8;
 
+    /** Beyond that, the processor sees by itself that an array is being read. */
+    private static final int PREFETCHED_BYTES = 1 << 10;
+
+    private static final int CACHE_LINE_BYTES = 64;
     private static final int LIMIT_SHARE = 32;
     private static final int NONE = -1;
     private static final byte[] RELEASED = {};
@@ -55,6 +59,22 @@ final class PagePool {
 
     static int offsetOf(final int page) {
         return (page & ((1 << POSITION_BITS) - 1)) << PAGE_SHIFT;
+    }
+
+    /** Loads a byte of each cache line of some bytes of a page, and returns their sum, which means nothing. */
+    int prefetch(final int page, final int at, final int length) {
+        final byte[] slab = slabOf(page);
+        final int first = offsetOf(page) + (at & (PAGE_BYTES - 1));
+        final int last = Math.min(first + Math.min(length, PREFETCHED_BYTES), slab.length) - 1;
+        // No loop for a small record: the fewer instructions, the more keys the processor works on at once.
+        int sum = slab[first]
+                + slab[last]
+                + slab[Math.max(first, last - CACHE_LINE_BYTES)]
+                + slab[Math.max(first, last - 2 * CACHE_LINE_BYTES)];
+        for (int i = last - 3 * CACHE_LINE_BYTES; i > first; i -= CACHE_LINE_BYTES) {
+            sum += slab[i];
+        }
+        return sum;
     }
 
     long slabBytes() {

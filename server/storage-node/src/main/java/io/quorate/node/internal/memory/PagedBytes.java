@@ -15,7 +15,7 @@ import java.util.Arrays;
  * <p><b>Threads.</b> Not thread-safe. A read that overlaps a change gets wrong bytes, or an {@link IndexOutOfBoundsException}.
  */
 class PagedBytes {
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     /** A usual segment needs no more. */
     private static final int FIRST_PAGES = 48;
@@ -62,6 +62,10 @@ class PagedBytes {
     /** Where that byte lies in the array. */
     final int offsetAt(final int at) {
         return PagePool.offsetOf(pages[at >>> PAGE_SHIFT]) + (at & (PAGE_BYTES - 1));
+    }
+
+    final int pageAt(final int at) {
+        return pages[at >>> PAGE_SHIFT];
     }
 
     static int restOfPage(final int at) {

@@ -3,6 +3,7 @@ package io.quorate.node.internal.memory;
 import io.quorate.node.NodeReply;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
+import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -30,10 +31,6 @@ public final class Records extends PagedBytes {
     private static final int KEY_SHIFT = 12;
     private static final int VALUE_SHIFT = 33;
     private static final int MAX_KEY_BYTES = (1 << (VALUE_SHIFT - KEY_SHIFT)) - 1;
-    private static final int CACHE_LINE_BYTES = 64;
-
-    /** Beyond that, the processor sees by itself that an array is being read. */
-    private static final int PREFETCHED_BYTES = 1 << 10;
 
     Records(final PagePool pool) {
         super(pool);
@@ -44,29 +41,24 @@ public final class Records extends PagedBytes {
                 & -Long.BYTES;
     }
 
-    /** {@link ReplicaReply#VALUE} or {@link ReplicaReply#TOMBSTONE}; {@link ReplicaReply#ABSENT} after a purge. */
-    public int state(final int at) {
-        return (int) getLong(at) & STATE_MASK;
+    static int stateOf(final long shape) {
+        return (int) shape & STATE_MASK;
     }
 
-    public long timestamp(final int at) {
-        return getLong(at + TIMESTAMP);
+    static int valueLengthOf(final long shape) {
+        return (int) (shape >>> VALUE_SHIFT);
     }
 
-    public long writerId(final int at) {
-        return getLong(at + WRITER);
+    private static int keyLengthOf(final long shape) {
+        return (int) (shape >>> KEY_SHIFT) & MAX_KEY_BYTES;
     }
 
-    public int valueLength(final int at) {
-        return (int) (getLong(at) >>> VALUE_SHIFT);
+    static int sizeOf(final long shape) {
+        return stateOf(shape) == GAP ? valueLengthOf(shape) : sizeFor(keyLengthOf(shape), valueLengthOf(shape));
     }
 
     long token(final int at) {
         return getLong(at + TOKEN);
-    }
-
-    int keyLength(final int at) {
-        return (int) (getLong(at) >>> KEY_SHIFT) & MAX_KEY_BYTES;
     }
 
     /** Enough of the key's hash to find its slot in the index. */
@@ -75,26 +67,39 @@ public final class Records extends PagedBytes {
     }
 
     boolean isGap(final int at) {
-        return state(at) == GAP;
+        return stateOf(getLong(at)) == GAP;
     }
 
     int size(final int at) {
-        return isGap(at) ? valueLength(at) : sizeFor(keyLength(at), valueLength(at));
+        return sizeOf(getLong(at));
     }
 
-    boolean hasKey(final int at, final HashedKey key) {
-        return keyLength(at) == key.length && matches(at + HEADER_BYTES, key.bytes, key.offset, key.length);
+    /** Reads a record's header into the lookup, and returns whether the record is that of its key. */
+    boolean load(final int at, final Lookup key) {
+        if (HEADER_BYTES + key.length > restOfPage(at)) {
+            key.found(at, getLong(at), getLong(at + TIMESTAMP), getLong(at + WRITER));
+            return keyLengthOf(key.shape) == key.length
+                    && matches(at + HEADER_BYTES, key.bytes, key.offset, key.length);
+        }
+        final byte[] array = arrayAt(at);
+        final int first = offsetAt(at);
+        key.found(at, (long) LONGS.get(array, first), (long) LONGS.get(array, first + TIMESTAMP), (long)
+                LONGS.get(array, first + WRITER));
+        final int keyAt = first + HEADER_BYTES;
+        return keyLengthOf(key.shape) == key.length
+                && Arrays.equals(array, keyAt, keyAt + key.length, key.bytes, key.offset, key.offset + key.length);
     }
 
     HashedKey copyOfKey(final int at, final int hash) {
-        final byte[] key = new byte[keyLength(at)];
+        final byte[] key = new byte[keyLengthOf(getLong(at))];
         get(at + HEADER_BYTES, key, key.length);
         return new HashedKey().wrap(key, 0, key.length, token(at), hash);
     }
 
     /** Gives a reply the value with one copy, if it lies within one page. The length must not be 0. */
-    public boolean trySetValue(final int at, final HashedKey key, final int length, final NodeReply reply) {
-        final int valueAt = at + HEADER_BYTES + key.length;
+    public boolean trySetValue(final Lookup key, final NodeReply reply) {
+        final int length = key.valueLength();
+        final int valueAt = key.position + HEADER_BYTES + key.length;
         if (length > restOfPage(valueAt)) {
             return false;
         }
@@ -102,8 +107,8 @@ public final class Records extends PagedBytes {
         return true;
     }
 
-    public void copyValue(final int at, final HashedKey key, final int length, final byte[] target) {
-        get(at + HEADER_BYTES + key.length, target, length);
+    public void copyValue(final Lookup key, final byte[] target) {
+        get(key.position + HEADER_BYTES + key.length, target, key.valueLength());
     }
 
     void putKey(final int at, final HashedKey key, final ReplicaRequest request) {
@@ -114,26 +119,26 @@ public final class Records extends PagedBytes {
     void putVersion(
             final int at, final HashedKey key, final int state, final int valueLength, final ReplicaRequest request) {
         final long home = key.hash & (HashIndex.MAX_SLOTS - 1);
-        putLong(at, (long) valueLength << VALUE_SHIFT | (long) key.length << KEY_SHIFT | home << HOME_SHIFT | state);
-        putLong(at + TIMESTAMP, state == ReplicaReply.ABSENT ? 0 : request.timestamp());
-        putLong(at + WRITER, state == ReplicaReply.ABSENT ? 0 : request.writerId());
-        put(at + HEADER_BYTES + key.length, request.bytes(), request.valueOffset(), valueLength);
+        final long shape =
+                (long) valueLength << VALUE_SHIFT | (long) key.length << KEY_SHIFT | home << HOME_SHIFT | state;
+        final long timestamp = state == ReplicaReply.ABSENT ? 0 : request.timestamp();
+        final long writerId = state == ReplicaReply.ABSENT ? 0 : request.writerId();
+        if (valueLength > 0 && HEADER_BYTES + key.length + valueLength <= restOfPage(at)) {
+            final byte[] array = arrayAt(at);
+            final int first = offsetAt(at);
+            LONGS.set(array, first, shape);
+            LONGS.set(array, first + TIMESTAMP, timestamp);
+            LONGS.set(array, first + WRITER, writerId);
+            request.bytes().get(request.valueOffset(), array, first + HEADER_BYTES + key.length, valueLength);
+        } else {
+            putLong(at, shape);
+            putLong(at + TIMESTAMP, timestamp);
+            putLong(at + WRITER, writerId);
+            put(at + HEADER_BYTES + key.length, request.bytes(), request.valueOffset(), valueLength);
+        }
     }
 
     void putGap(final int at, final int size) {
         putLong(at, (long) size << VALUE_SHIFT | GAP);
-    }
-
-    /** Loads a byte of each cache line of a record's start, and returns their sum, which means nothing. */
-    int prefetch(final int at, final int length) {
-        final byte[] array = arrayAt(at);
-        final int first = offsetAt(at);
-        int sum = array[first];
-        for (int i = first + Math.min(Math.min(length, PREFETCHED_BYTES), restOfPage(at)) - 1;
-                i > first;
-                i -= CACHE_LINE_BYTES) {
-            sum += array[i];
-        }
-        return sum;
     }
 }

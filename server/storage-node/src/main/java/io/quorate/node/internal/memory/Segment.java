@@ -1,5 +1,6 @@
 package io.quorate.node.internal.memory;
 
+import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <b>Errors.</b> A change that runs out of memory has changed no record.
  */
 public final class Segment {
-    public static final int NOT_FOUND = -1;
+    static final int NOT_FOUND = -1;
 
     /** Bounds what a split or a compaction copies, apart from one large value. */
     private static final int MAX_BYTES = 256 << 10;
@@ -63,16 +64,18 @@ public final class Segment {
         return after != null && key.compareTo(after.start) >= 0 ? after : null;
     }
 
-    /** The position of a key's record, or {@link #NOT_FOUND}. */
-    public int find(final HashedKey key) {
-        return index.find(key, records);
+    /** Fills the lookup with what its key holds. */
+    public void find(final Lookup key) {
+        if (!index.find(key, records)) {
+            key.found(NOT_FOUND, ReplicaReply.ABSENT, 0, 0);
+        }
     }
 
-    /** Writes a key's record, in the place of the one at {@code held} if there is one. Needs no memory unless it grows. */
-    public void put(
-            final int held, final HashedKey key, final int state, final int valueLength, final ReplicaRequest request) {
+    /** Writes a key's record, in the place of the one that was found. Needs no memory unless it grows. */
+    public void put(final Lookup key, final int state, final int valueLength, final ReplicaRequest request) {
+        final int held = key.position;
         final int size = Records.sizeFor(key.length, valueLength);
-        final int heldSize = held == NOT_FOUND ? 0 : records.size(held);
+        final int heldSize = held == NOT_FOUND ? 0 : Records.sizeOf(key.shape);
         if (size <= heldSize) {
             records.putVersion(held, key, state, valueLength, request);
             addGap(held + size, heldSize - size);
@@ -94,7 +97,11 @@ public final class Segment {
         }
     }
 
-    public void remove(final int at) {
+    public void remove(final Lookup key) {
+        remove(key.position);
+    }
+
+    private void remove(final int at) {
         index.remove(slotOf(at));
         addGap(at, records.size(at));
     }
@@ -115,6 +122,11 @@ public final class Segment {
 
     private int liveBytes() {
         return length - gapBytes;
+    }
+
+    /** Loads what a lookup needs before the record, and returns a sum that means nothing. */
+    int prefetch(final int hash) {
+        return index.prefetch(hash) + records.pageAt(0) + (int) lock.tryOptimisticRead();
     }
 
     int meanRecordBytes() {

@@ -188,25 +188,44 @@ public final class Segments {
      */
     @SuppressWarnings("EmptyCatch")
     public void prefetch(final KeyBatch keys, final int count) {
-        int sum = 0;
         try {
-            for (int i = 0; i < count; i++) {
-                sum += directory.find(keys.key(i)).index.prefetch(keys.key(i).hash);
-            }
-            for (int i = 0; i < count; i++) {
-                final HashedKey key = keys.key(i);
-                final Segment segment = directory.find(key);
-                final int at = segment.index.find(key, null);
-                if (at != Segment.NOT_FOUND) {
-                    // The record's own size would have to be waited for.
-                    sum += segment.records.prefetch(
-                            at, keys.needsValue(i) ? segment.meanRecordBytes() : Records.HEADER_BYTES + key.length);
-                }
-            }
+            keys.keep(prefetchSlots(keys, count) + prefetchRecords(keys, locateRecords(keys, count)));
         } catch (final IndexOutOfBoundsException e) {
             // A writer has freed a page meanwhile.
         }
-        keys.keep(sum);
+    }
+
+    private int prefetchSlots(final KeyBatch keys, final int count) {
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += directory.near(keys.tokens[i]).prefetch(keys.hashes[i]);
+        }
+        return sum;
+    }
+
+    /** Returns how many it has found. */
+    private int locateRecords(final KeyBatch keys, final int count) {
+        int found = 0;
+        for (int i = 0; i < count; i++) {
+            final Segment segment = directory.near(keys.tokens[i]);
+            keys.slots[i] = segment.index.likelySlot(keys.hashes[i]);
+            final int at = segment.index.positionIn(keys.slots[i]);
+            if (at != Segment.NOT_FOUND) {
+                keys.pages[found] = segment.records.pageAt(at);
+                keys.positions[found] = at;
+                // The record's own size would have to be waited for.
+                keys.sizes[found++] = keys.needsValue(i) ? segment.meanRecordBytes() : 2 * Records.HEADER_BYTES;
+            }
+        }
+        return found;
+    }
+
+    private int prefetchRecords(final KeyBatch keys, final int count) {
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += pool.prefetch(keys.pages[i], keys.positions[i], keys.sizes[i]);
+        }
+        return sum;
     }
 
     /** The size of its slabs and indexes. It visits every segment. */
