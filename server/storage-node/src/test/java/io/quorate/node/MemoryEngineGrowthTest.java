@@ -113,7 +113,7 @@ class MemoryEngineGrowthTest {
                         () -> growAndShrink(new Writer(reader.engine), thread), task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new));
         do {
-            lasting.forEach((key, held) -> reader.assertHolds(key.array(), held));
+            lasting.forEach((key, held) -> reader.assertHolds(key(key.getInt(0)), held));
             final List<byte[]> seen = new ArrayList<>();
             reader.engine.scan(OPEN, OPEN, Integer.MAX_VALUE, true, (key, entry) -> {
                 new Held(entry.timestamp(), (int) entry.writerId()).assertIn(entry);

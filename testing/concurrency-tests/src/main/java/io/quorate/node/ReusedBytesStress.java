@@ -21,7 +21,11 @@ public class ReusedBytesStress {
         store.forget(1, 1).put(3, 3, 2_100);
     }
 
-    /** Reports the versions of two reads. */
+    /**
+     * Reads twice.
+     *
+     * @param r the two versions
+     */
     @Actor
     public void read(final II_Result r) {
         r.r1 = store.read(1);

@@ -24,7 +24,11 @@ public class TornReadStress {
         store.put(1, 2, 200).put(1, 3, 300);
     }
 
-    /** Reports the versions of two reads. */
+    /**
+     * Reads twice.
+     *
+     * @param r the two versions
+     */
     @Actor
     public void read(final II_Result r) {
         r.r1 = store.read(1);

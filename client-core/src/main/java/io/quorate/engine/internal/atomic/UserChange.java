@@ -21,8 +21,8 @@ final class UserChange implements Change {
             @Nullable Edit edit,
             @Nullable Throwable fault) {
         boolean isFor(final @Nullable Entry present) {
-            return input == null || present == null
-                    ? input == null && present == null
+            return (input == null || present == null)
+                    ? (input == null && present == null)
                     : Arrays.equals(input.value(), present.value());
         }
     }

@@ -162,6 +162,7 @@ class UserCodeIT {
     }
 
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // the burst only fills the window
     void shouldServeOnAFreeLoopWhenAStuckOneHoldsTheSendWindow() throws Exception {
         try (QuorateClient client =
                 direct(2).requestTimeout(Duration.ofSeconds(30)).connect()) {

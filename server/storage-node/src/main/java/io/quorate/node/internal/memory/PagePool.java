@@ -120,14 +120,14 @@ final class PagePool {
         return lower;
     }
 
-    private void release(final int slab) {
+    private synchronized void release(final int slab) {
         slabBytes -= slabs[slab].length;
         slabs[slab] = RELEASED;
         freePages.get(slab).clear();
         hasFreePages.clear(slab);
     }
 
-    private int addSlab() {
+    private synchronized int addSlab() {
         int slab = 0;
         while (slab < slabs.length && slabs[slab].length > 0) {
             slab++;
