@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import com.dynatrace.hash4j.hashing.Hasher64;
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.quorate.node.StorageEngine.Visitor;
 import io.quorate.node.internal.memory.Capacity;
 import io.quorate.node.internal.memory.HashedKey;
@@ -60,7 +62,7 @@ public final class MemoryEngine implements StorageEngine {
     private final PurgedVersions purged = new PurgedVersions();
     private final Capacity capacity;
     private final KeyHash ringHash;
-    private final KeyHash hash;
+    private final Hasher64 hash;
     private final StoreFacts facts = new MemoryFacts();
     private final long incarnationHigh;
     private final long incarnationLow;
@@ -109,14 +111,16 @@ public final class MemoryEngine implements StorageEngine {
     public MemoryEngine(final Env env, final KeyHash ringHash, final long maxEntriesCount, final long maxBytes) {
         this.ringHash = ringHash;
         this.capacity = new Capacity(maxEntriesCount, maxBytes);
-        this.hash = KeyHash.keyed(ByteBuffer.allocate(KeyHash.KEY_BYTES)
+        final KeyHash secret = KeyHash.keyed(ByteBuffer.allocate(KeyHash.KEY_BYTES)
                 .putLong(env.random())
                 .putLong(env.random())
                 .array());
         // Clients see the incarnation. It is derived from the hash key by a one-way hash, so it does not reveal the
         // key.
-        this.incarnationHigh = (hash.hash(new byte[] {1}, 0, 1) & ~0xF000L) | 0x4000L;
-        this.incarnationLow = (hash.hash(new byte[] {2}, 0, 1) & ~(0b11L << 62)) | (0b10L << 62);
+        this.incarnationHigh = (secret.hash(new byte[] {1}, 0, 1) & ~0xF000L) | 0x4000L;
+        this.incarnationLow = (secret.hash(new byte[] {2}, 0, 1) & ~(0b11L << 62)) | (0b10L << 62);
+        // A universal hash: nobody who lacks its seeds can choose keys that collide. It is faster than SipHash.
+        this.hash = Hashing.polymurHash2_0(0, secret.hash(new byte[] {3}, 0, 1), secret.hash(new byte[] {4}, 0, 1));
         this.segments = new Segments(capacity);
     }
 

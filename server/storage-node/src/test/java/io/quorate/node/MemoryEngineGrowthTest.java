@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.AtomicNames;
+import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingConfig;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -211,6 +212,38 @@ class MemoryEngineGrowthTest {
         model.descendingMap().forEach(writer::forget);
         model.keySet().forEach(key -> writer.assertHolds(key, null));
         assertEquals(0, writer.engine.usedBytes());
+    }
+
+    @Test
+    void shouldReadThePresentRecordWhenTheStoreChangesAfterAPrefetch() {
+        final Writer writer = new Writer(engine(Long.MAX_VALUE));
+        final StorageNode node = new StorageNode(
+                NodeConfig.of("a:1", List.of(NodeDescriptor.of("a:1"))), writer.engine, new TestEnv(SEED));
+        final NodeFrame frame = new NodeFrame(node, (reply, isStore, source, offset, length) -> false);
+        final Writer reader = new Writer(writer.engine);
+        frame.include(reader.sink.reply);
+        final Held[] model = new Held[40];
+        for (int step = 0; step < 5_000; step++) {
+            final int read = random.nextInt(model.length);
+            frame.begin();
+            frame.announceFrom(
+                    reader.request.begin(ReplicaRequest.READ).key(key(read)).bytes());
+            // A single request is not prefetched.
+            frame.announce(reader.request);
+            frame.announce(reader.request);
+            frame.prefetch();
+            for (int left = random.nextInt(6); left > 0; left--) {
+                final int changed = random.nextInt(model.length);
+                if (model[changed] != null && random.nextBoolean()) {
+                    writer.forget(key(changed), model[changed]);
+                    model[changed] = null;
+                } else {
+                    model[changed] = writer.put(key(changed), random.nextInt(random.nextInt(4) == 0 ? 200_000 : 30));
+                }
+            }
+            reader.assertHolds(key(read), model[read]);
+            frame.end();
+        }
     }
 
     private static long bytesOf(final Held held) {

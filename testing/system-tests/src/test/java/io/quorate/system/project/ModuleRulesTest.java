@@ -95,7 +95,7 @@ class ModuleRulesTest {
     @ArchTest
     static final ArchRule STORAGE_NODE_KNOWS_VERSION_RING_AND_SPI = onlyKnow(
             new String[] {"io.quorate.node.."},
-            join(NODE_VIEW_OF_CORE, "org.agrona..", "org.jspecify..", "org.slf4j.."));
+            join(NODE_VIEW_OF_CORE, "org.agrona..", "com.dynatrace.hash4j..", "org.jspecify..", "org.slf4j.."));
 
     @ArchTest
     static final ArchRule THE_NODE_DOES_NOT_KNOW_ITS_SYNC = noClasses()

@@ -17,7 +17,7 @@ final class Directory {
     private static final int SHORTCUTS_PER_SEGMENT = 4;
 
     /** A table of this size stays in the processor's cache, so it may be finer, which saves mispredicted steps. */
-    private static final int CHEAP_SHORTCUTS = 1 << 9;
+    private static final int CHEAP_SHORTCUTS = 1 << 10;
 
     /** A rebuild adds keys in the order of the ring, so its last segment spans most of the table at every split. */
     private static final int MAX_UPDATED_SHORTCUTS = 64;
@@ -49,7 +49,7 @@ final class Directory {
         final Segment segment = table[shareOf(token, table)];
         VarHandle.acquireFence();
         final Segment next = Long.compareUnsigned(token, segment.endToken) < 0 ? null : segment.next;
-        return next == null ? segment : next;
+        return next != null && Long.compareUnsigned(next.start.token, token) < 0 ? next : segment;
     }
 
     private Segment walk(final Segment from, final HashedKey key) {

@@ -1,8 +1,8 @@
 package io.quorate.node.internal.memory;
 
 /**
- * Finds the records of one segment: open addressing with linear probing. An entry is a key's hash and its record's
- * position. Agrona's maps cannot serve here, since equal hashes need entries of their own, and readers take no lock.
+ * Finds the records of one segment: open addressing with linear probing. An entry is a key's hash, and its record's
+ * position and rough size. Agrona's maps cannot serve here, since equal hashes need entries of their own, and readers take no lock.
  *
  * <p><b>Threads.</b> Not thread-safe. A lookup that overlaps a change still ends, with any result.
  */
@@ -15,6 +15,15 @@ final class HashIndex {
 
     /** Positions are multiples of 8, so this bit is free to tell an entry from an empty slot. */
     private static final long USED = 1;
+
+    /** The bits of an entry above these hold the size, so that a prefetch need not wait for the record's header. */
+    private static final int HASH_BITS = 25;
+
+    private static final int HASH_MASK = (1 << HASH_BITS) - 1;
+    private static final int SIZE_SHIFT = Integer.SIZE + HASH_BITS;
+
+    /** Beyond that, the processor sees by itself that an array is being read. */
+    private static final int LARGEST_SIZE = ((1 << (Long.SIZE - SIZE_SHIFT)) - 1) * Long.BYTES;
 
     private long[] slots = new long[MIN_SLOTS];
     private int count;
@@ -30,18 +39,12 @@ final class HashIndex {
     /** Returns whether the key has a record, whose header is then in the lookup. */
     boolean find(final Lookup key, final Records records) {
         final long[] table = slots;
-        final long likely = table[key.likelySlot & (table.length - 1)];
-        return (likely != EMPTY && hashOf(likely) == key.hash && records.load(positionOf(likely), key))
-                || search(table, key, records);
-    }
-
-    private static boolean search(final long[] table, final Lookup key, final Records records) {
         for (int probe = 0; probe < table.length; probe++) {
             final long entry = table[(key.hash + probe) & (table.length - 1)];
             if (entry == EMPTY) {
                 break;
             }
-            if (hashOf(entry) == key.hash && records.load(positionOf(entry), key)) {
+            if (hasHash(entry, key.hash) && records.load(positionOf(entry), records.pageAt(positionOf(entry)), key)) {
                 return true;
             }
         }
@@ -53,7 +56,7 @@ final class HashIndex {
         final long[] table = slots;
         final int home = hash & (table.length - 1);
         int slot = home;
-        while (table[slot] != EMPTY && hashOf(table[slot]) != hash) {
+        while (table[slot] != EMPTY && !hasHash(table[slot], hash)) {
             slot = (slot + 1) & (table.length - 1);
             if (slot == home) {
                 break;
@@ -70,6 +73,11 @@ final class HashIndex {
     /** Negative for an empty slot. */
     int positionIn(final int slot) {
         return slots[slot] == EMPTY ? Segment.NOT_FOUND : positionOf(slots[slot]);
+    }
+
+    /** How much of a record is worth prefetching. */
+    int roughSizeIn(final int slot) {
+        return (int) (slots[slot] >>> SIZE_SHIFT) * Long.BYTES;
     }
 
     int hashIn(final int slot) {
@@ -108,13 +116,13 @@ final class HashIndex {
         slots = table;
     }
 
-    void add(final int hash, final int position) {
-        place(slots, entryOf(hash, position));
+    void add(final int hash, final int position, final int size) {
+        place(slots, entryOf(hash, position, size));
         count++;
     }
 
-    void move(final int slot, final int position) {
-        slots[slot] = entryOf(hashIn(slot), position);
+    void move(final int slot, final int position, final int size) {
+        slots[slot] = entryOf(hashIn(slot), position, size);
     }
 
     /** Moves later entries of the chain back, so that removals leave no marks that slow lookups down. */
@@ -139,12 +147,19 @@ final class HashIndex {
         table[slot] = entry;
     }
 
-    private static long entryOf(final int hash, final int position) {
-        return (long) hash << Integer.SIZE | position | USED;
+    private static long entryOf(final int hash, final int position, final int size) {
+        return (long) (Math.min(size, LARGEST_SIZE) / Long.BYTES) << SIZE_SHIFT
+                | (long) (hash & HASH_MASK) << Integer.SIZE
+                | position
+                | USED;
+    }
+
+    private static boolean hasHash(final long entry, final int hash) {
+        return hashOf(entry) == (hash & HASH_MASK);
     }
 
     private static int hashOf(final long entry) {
-        return (int) (entry >>> Integer.SIZE);
+        return (int) (entry >>> Integer.SIZE) & HASH_MASK;
     }
 
     private static int positionOf(final long entry) {

@@ -1,12 +1,13 @@
 package io.quorate.node.internal.memory;
 
+import com.dynatrace.hash4j.hashing.Hasher64;
 import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of the next few requests, with their hashes. It keeps no entries: each request looks its key up when it is
+ * The keys of the next few requests, with their hashes. It keeps no values: each request reads its record when it is
  * handled, and so sees every write before it.
  *
  * <p><b>Threads.</b> Not thread-safe. <b>Allocation.</b> None.
@@ -22,7 +23,7 @@ public final class KeyBatch {
     final int[] hashes = new int[CAPACITY];
 
     // What a prefetch has found. They are numbers, since a reference write can cost a memory fence.
-    final int[] slots = new int[CAPACITY];
+    final long[] layouts = new long[CAPACITY];
     final int[] pages = new int[CAPACITY];
     final int[] positions = new int[CAPACITY];
     final int[] sizes = new int[CAPACITY];
@@ -56,16 +57,18 @@ public final class KeyBatch {
     }
 
     /** Hashes the keys, and returns their number. A single key has nothing to overlap with, and counts as none. */
-    public int hashAll(final KeyHash ringHash, final KeyHash secretHash) {
+    public int hashAll(final KeyHash ringHash, final Hasher64 secretHash) {
         final ByteBuffer source = bytes;
         if (source != null && count > 1) {
+            final byte[] array = source.array();
+            arrayOffset = source.arrayOffset();
             for (int i = 0; i < count; i++) {
-                tokens[i] = ringHash.hash(source.array(), source.arrayOffset() + offsets[i], lengths[i]);
-                hashes[i] = (int) secretHash.hash(source.array(), source.arrayOffset() + offsets[i], lengths[i]);
+                layouts[i] = Segment.NO_LAYOUT;
+                tokens[i] = ringHash.hash(array, arrayOffset + offsets[i], lengths[i]);
+                hashes[i] = secretHash.hashBytesToInt(array, arrayOffset + offsets[i], lengths[i]);
             }
             hashedCount = count;
-            lookup.bytes = source.array();
-            arrayOffset = source.arrayOffset();
+            lookup.bytes = array;
         }
         return hashedCount;
     }
@@ -78,7 +81,9 @@ public final class KeyBatch {
     /** Valid until the next call. */
     public Lookup key(final int index) {
         lookup.wrap(lookup.bytes, arrayOffset + offsets[index], lengths[index], tokens[index], hashes[index]);
-        lookup.likelySlot = slots[index];
+        lookup.layout = layouts[index];
+        lookup.position = positions[index];
+        lookup.page = pages[index];
         return lookup;
     }
 

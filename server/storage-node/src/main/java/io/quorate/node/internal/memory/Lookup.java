@@ -1,28 +1,33 @@
 package io.quorate.node.internal.memory;
 
+import com.dynatrace.hash4j.hashing.Hasher64;
 import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaReply;
 
 /** A key, and what {@link Segment#find} has found for it. A flyweight, so that a record's header is read once. Not thread-safe. */
 public final class Lookup extends HashedKey {
-    /** Where a prefetch has seen the key's hash. Any number is safe. */
-    int likelySlot;
+    /** The {@link Segment#layout} for which a prefetch has set position and page. */
+    long layout;
 
     int position;
+
+    /** The page on which the record starts. */
+    int page;
+
     long shape;
     long timestamp;
     long writerId;
 
     public Lookup aimAt(final HashedKey key) {
         wrap(key.bytes, key.offset, key.length, key.token, key.hash);
-        likelySlot = hash;
+        layout = Segment.NO_LAYOUT;
         return this;
     }
 
     public Lookup aimAt(
-            final byte[] key, final int from, final int count, final KeyHash ringHash, final KeyHash secretHash) {
-        wrap(key, from, count, ringHash.hash(key, from, count), (int) secretHash.hash(key, from, count));
-        likelySlot = hash;
+            final byte[] key, final int from, final int count, final KeyHash ringHash, final Hasher64 secretHash) {
+        wrap(key, from, count, ringHash.hash(key, from, count), secretHash.hashBytesToInt(key, from, count));
+        layout = Segment.NO_LAYOUT;
         return this;
     }
 

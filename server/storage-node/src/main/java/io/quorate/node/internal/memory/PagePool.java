@@ -23,10 +23,7 @@ final class PagePool {
     private static final long SMALLEST_G1_REGION_BYTES = 1 << 20;
 
     /** A new slab adds at most this share to the pool, so a small store stays small. */
-    private static final int GROWTH_SHARE = 8;
-
-    /** Beyond that, the processor sees by itself that an array is being read. */
-    private static final int PREFETCHED_BYTES = 1 << 10;
+    private static final int GROWTH_SHARE = 2;
 
     private static final int CACHE_LINE_BYTES = 64;
     private static final int LIMIT_SHARE = 32;
@@ -65,7 +62,7 @@ final class PagePool {
     int prefetch(final int page, final int at, final int length) {
         final byte[] slab = slabOf(page);
         final int first = offsetOf(page) + (at & (PAGE_BYTES - 1));
-        final int last = Math.min(first + Math.min(length, PREFETCHED_BYTES), slab.length) - 1;
+        final int last = Math.min(first + length, slab.length) - 1;
         // No loop for a small record: the fewer instructions, the more keys the processor works on at once.
         int sum = slab[first]
                 + slab[last]

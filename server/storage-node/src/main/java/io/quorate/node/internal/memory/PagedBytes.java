@@ -20,7 +20,7 @@ class PagedBytes {
     /** A usual segment needs no more. */
     private static final int FIRST_PAGES = 48;
 
-    private final PagePool pool;
+    final PagePool pool;
     private int[] pages = new int[FIRST_PAGES];
     private int pageCount;
 
@@ -61,7 +61,11 @@ class PagedBytes {
 
     /** Where that byte lies in the array. */
     final int offsetAt(final int at) {
-        return PagePool.offsetOf(pages[at >>> PAGE_SHIFT]) + (at & (PAGE_BYTES - 1));
+        return offsetAt(pageAt(at), at);
+    }
+
+    static int offsetAt(final int page, final int at) {
+        return PagePool.offsetOf(page) + (at & (PAGE_BYTES - 1));
     }
 
     final int pageAt(final int at) {

@@ -75,19 +75,35 @@ public final class Records extends PagedBytes {
     }
 
     /** Reads a record's header into the lookup, and returns whether the record is that of its key. */
-    boolean load(final int at, final Lookup key) {
+    boolean load(final int at, final int page, final Lookup key) {
+        key.page = page;
         if (HEADER_BYTES + key.length > restOfPage(at)) {
             key.found(at, getLong(at), getLong(at + TIMESTAMP), getLong(at + WRITER));
             return keyLengthOf(key.shape) == key.length
                     && matches(at + HEADER_BYTES, key.bytes, key.offset, key.length);
         }
-        final byte[] array = arrayAt(at);
-        final int first = offsetAt(at);
+        final byte[] array = pool.slabOf(key.page);
+        final int first = offsetAt(key.page, at);
         key.found(at, (long) LONGS.get(array, first), (long) LONGS.get(array, first + TIMESTAMP), (long)
                 LONGS.get(array, first + WRITER));
         final int keyAt = first + HEADER_BYTES;
-        return keyLengthOf(key.shape) == key.length
-                && Arrays.equals(array, keyAt, keyAt + key.length, key.bytes, key.offset, key.offset + key.length);
+        return keyLengthOf(key.shape) == key.length && isKeyAt(array, keyAt, key);
+    }
+
+    /** For most keys, a few words are compared sooner than {@link Arrays#equals} has checked its ranges. */
+    private static boolean isKeyAt(final byte[] array, final int at, final HashedKey key) {
+        final int last = key.length - Long.BYTES;
+        if (last < 0 || last > 3 * Long.BYTES) {
+            return Arrays.equals(array, at, at + key.length, key.bytes, key.offset, key.offset + key.length);
+        }
+        return isSameWord(array, at, key, 0)
+                && isSameWord(array, at, key, last)
+                && (last <= Long.BYTES
+                        || (isSameWord(array, at, key, Long.BYTES) && isSameWord(array, at, key, last - Long.BYTES)));
+    }
+
+    private static boolean isSameWord(final byte[] array, final int at, final HashedKey key, final int index) {
+        return (long) LONGS.get(array, at + index) == (long) LONGS.get(key.bytes, key.offset + index);
     }
 
     HashedKey copyOfKey(final int at, final int hash) {
@@ -96,14 +112,14 @@ public final class Records extends PagedBytes {
         return new HashedKey().wrap(key, 0, key.length, token(at), hash);
     }
 
-    /** Gives a reply the value with one copy, if it lies within one page. The length must not be 0. */
+    /** Gives a reply the value with one copy, if its record lies within one page. The length must not be 0. */
     public boolean trySetValue(final Lookup key, final NodeReply reply) {
         final int length = key.valueLength();
-        final int valueAt = key.position + HEADER_BYTES + key.length;
-        if (length > restOfPage(valueAt)) {
+        final int skipped = HEADER_BYTES + key.length;
+        if (skipped + length > restOfPage(key.position)) {
             return false;
         }
-        reply.setValue(arrayAt(valueAt), offsetAt(valueAt), length);
+        reply.setValue(pool.slabOf(key.page), offsetAt(key.page, key.position) + skipped, length);
         return true;
     }
 
@@ -117,15 +133,20 @@ public final class Records extends PagedBytes {
     }
 
     void putVersion(
-            final int at, final HashedKey key, final int state, final int valueLength, final ReplicaRequest request) {
+            final int at,
+            final int page,
+            final HashedKey key,
+            final int state,
+            final int valueLength,
+            final ReplicaRequest request) {
         final long home = key.hash & (HashIndex.MAX_SLOTS - 1);
         final long shape =
                 (long) valueLength << VALUE_SHIFT | (long) key.length << KEY_SHIFT | home << HOME_SHIFT | state;
         final long timestamp = state == ReplicaReply.ABSENT ? 0 : request.timestamp();
         final long writerId = state == ReplicaReply.ABSENT ? 0 : request.writerId();
         if (valueLength > 0 && HEADER_BYTES + key.length + valueLength <= restOfPage(at)) {
-            final byte[] array = arrayAt(at);
-            final int first = offsetAt(at);
+            final byte[] array = pool.slabOf(page);
+            final int first = offsetAt(page, at);
             LONGS.set(array, first, shape);
             LONGS.set(array, first + TIMESTAMP, timestamp);
             LONGS.set(array, first + WRITER, writerId);

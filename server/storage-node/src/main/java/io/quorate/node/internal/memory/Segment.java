@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Segment {
     static final int NOT_FOUND = -1;
+    static final long NO_LAYOUT = 0;
 
     /** Bounds what a split or a compaction copies, apart from one large value. */
     private static final int MAX_BYTES = 256 << 10;
@@ -38,6 +39,12 @@ public final class Segment {
 
     /** The first token of the next segment, which spares most lookups a visit there. */
     long endToken = -1;
+
+    /**
+     * Rises whenever a record leaves its place, also across splits and merges. So while the segment of a key has the same
+     * layout, a record is still where a prefetch has seen it.
+     */
+    long layout = NO_LAYOUT + 1;
 
     boolean isMergedAway;
     boolean isQueuedForCompaction;
@@ -66,7 +73,9 @@ public final class Segment {
 
     /** Fills the lookup with what its key holds. */
     public void find(final Lookup key) {
-        if (!index.find(key, records)) {
+        final boolean isLocated = key.layout == layout;
+        key.layout = NO_LAYOUT;
+        if (!(isLocated && records.load(key.position, key.page, key)) && !index.find(key, records)) {
             key.found(NOT_FOUND, ReplicaReply.ABSENT, 0, 0);
         }
     }
@@ -77,7 +86,7 @@ public final class Segment {
         final int size = Records.sizeFor(key.length, valueLength);
         final int heldSize = held == NOT_FOUND ? 0 : Records.sizeOf(key.shape);
         if (size <= heldSize) {
-            records.putVersion(held, key, state, valueLength, request);
+            records.putVersion(held, key.page, key, state, valueLength, request);
             addGap(held + size, heldSize - size);
             return;
         }
@@ -87,12 +96,12 @@ public final class Segment {
         final int at = length;
         records.resize(Math.addExact(at, size));
         records.putKey(at, key, request);
-        records.putVersion(at, key, state, valueLength, request);
+        records.putVersion(at, records.pageAt(at), key, state, valueLength, request);
         length += size;
         if (held == NOT_FOUND) {
-            index.add(key.hash, at);
+            index.add(key.hash, at, size);
         } else {
-            index.move(slotOf(held), at);
+            index.move(slotOf(held), at, size);
             addGap(held, heldSize);
         }
     }
@@ -112,6 +121,7 @@ public final class Segment {
 
     private void addGap(final int at, final int size) {
         if (size > 0) {
+            layout++;
             records.putGap(at, size);
             gapBytes += size;
             capacity.addGaps(size);
@@ -129,8 +139,18 @@ public final class Segment {
         return index.prefetch(hash) + records.pageAt(0) + (int) lock.tryOptimisticRead();
     }
 
-    int meanRecordBytes() {
-        return liveBytes() / Math.max(1, index.count());
+    /** Without a lock: notes where the record of a batch's key probably is. The segment must start below the key. */
+    void locate(final KeyBatch keys, final int i) {
+        final long stamp = lock.tryOptimisticRead();
+        final int slot = index.likelySlot(keys.hashes[i]);
+        final int at = index.positionIn(slot);
+        if (at != NOT_FOUND && Long.compareUnsigned(keys.tokens[i], endToken) < 0) {
+            keys.pages[i] = records.pageAt(at);
+            keys.positions[i] = at;
+            keys.sizes[i] = keys.needsValue(i) ? index.roughSizeIn(slot) : 2 * Records.HEADER_BYTES;
+            final long seen = layout;
+            keys.layouts[i] = lock.validate(stamp) ? seen : NO_LAYOUT;
+        }
     }
 
     int gapBytes() {
@@ -156,12 +176,13 @@ public final class Segment {
 
     /** Slides the records over the gaps, and frees the pages at the end. Needs no memory. */
     void compact() {
+        layout++;
         int to = 0;
         for (int from = 0; from < length; ) {
             final int runStart = from;
             for (; from < length && !records.isGap(from); from += records.size(from)) {
                 if (to != runStart) {
-                    index.move(slotOf(from), to + from - runStart);
+                    index.move(slotOf(from), to + from - runStart, records.size(from));
                 }
             }
             if (to != runStart) {
@@ -205,9 +226,10 @@ public final class Segment {
         for (int slot = chosen.nextSetBit(0); slot >= 0; slot = chosen.nextSetBit(slot + 1)) {
             final int size = records.size(index.positionIn(slot));
             records.copy(index.positionIn(slot), target.records, target.length, size);
-            target.index.add(index.hashIn(slot), target.length);
+            target.index.add(index.hashIn(slot), target.length, size);
             target.length += size;
         }
+        target.layout = Math.max(target.layout, layout) + 1;
         return chosen;
     }
 

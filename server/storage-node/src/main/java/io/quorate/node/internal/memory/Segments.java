@@ -184,12 +184,16 @@ public final class Segments {
 
     /**
      * A lookup is a chain of cache misses: slot, header, value. These short loops take each step for all keys, so that
-     * the misses overlap (group prefetching). They take no lock, since what they load means nothing.
+     * the misses overlap (group prefetching). They take no lock.
      */
     @SuppressWarnings("EmptyCatch")
     public void prefetch(final KeyBatch keys, final int count) {
         try {
-            keys.keep(prefetchSlots(keys, count) + prefetchRecords(keys, locateRecords(keys, count)));
+            final int sum = prefetchSlots(keys, count);
+            for (int i = 0; i < count; i++) {
+                directory.near(keys.tokens[i]).locate(keys, i);
+            }
+            keys.keep(sum + prefetchRecords(keys, count));
         } catch (final IndexOutOfBoundsException e) {
             // A writer has freed a page meanwhile.
         }
@@ -203,27 +207,12 @@ public final class Segments {
         return sum;
     }
 
-    /** Returns how many it has found. */
-    private int locateRecords(final KeyBatch keys, final int count) {
-        int found = 0;
-        for (int i = 0; i < count; i++) {
-            final Segment segment = directory.near(keys.tokens[i]);
-            keys.slots[i] = segment.index.likelySlot(keys.hashes[i]);
-            final int at = segment.index.positionIn(keys.slots[i]);
-            if (at != Segment.NOT_FOUND) {
-                keys.pages[found] = segment.records.pageAt(at);
-                keys.positions[found] = at;
-                // The record's own size would have to be waited for.
-                keys.sizes[found++] = keys.needsValue(i) ? segment.meanRecordBytes() : 2 * Records.HEADER_BYTES;
-            }
-        }
-        return found;
-    }
-
     private int prefetchRecords(final KeyBatch keys, final int count) {
         int sum = 0;
         for (int i = 0; i < count; i++) {
-            sum += pool.prefetch(keys.pages[i], keys.positions[i], keys.sizes[i]);
+            if (keys.layouts[i] != Segment.NO_LAYOUT) {
+                sum += pool.prefetch(keys.pages[i], keys.positions[i], keys.sizes[i]);
+            }
         }
         return sum;
     }
