@@ -43,6 +43,16 @@ final class Directory {
                 : walk(segment, key);
     }
 
+    /** Loads the slots at which lookups will probably start, and returns a sum that means nothing. */
+    int prefetch(final long[] tokens, final int[] hashes, final int count) {
+        final Segment[] table = shortcuts;
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += table[shareOf(tokens[i], table)].index.prefetch(hashes[i]);
+        }
+        return sum;
+    }
+
     /** For a prefetch: usually the segment of a token, and otherwise one before it. */
     Segment near(final long token) {
         final Segment[] table = shortcuts;

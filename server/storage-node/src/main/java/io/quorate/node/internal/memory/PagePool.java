@@ -58,18 +58,27 @@ final class PagePool {
         return (page & ((1 << POSITION_BITS) - 1)) << PAGE_SHIFT;
     }
 
-    /** Loads a byte of each cache line of some bytes of a page, and returns their sum, which means nothing. */
-    int prefetch(final int page, final int at, final int length) {
-        final byte[] slab = slabOf(page);
-        final int first = offsetOf(page) + (at & (PAGE_BYTES - 1));
-        final int last = Math.min(first + length, slab.length) - 1;
-        // No loop for a small record: the fewer instructions, the more keys the processor works on at once.
-        int sum = slab[first]
-                + slab[last]
-                + slab[Math.max(first, last - CACHE_LINE_BYTES)]
-                + slab[Math.max(first, last - 2 * CACHE_LINE_BYTES)];
-        for (int i = last - 3 * CACHE_LINE_BYTES; i > first; i -= CACHE_LINE_BYTES) {
-            sum += slab[i];
+    /** Loads a byte of each cache line of some records, and returns their sum, which means nothing. */
+    int prefetch(final int[] pages, final int[] positions, final int[] sizes, final int count) {
+        final byte[][] all = slabs;
+        if (all[0].length == 0) {
+            return 0;
+        }
+        int sum = 0;
+        // First only the headers: the fewer instructions, the more records the processor fetches at once.
+        for (int i = 0; i < count; i++) {
+            sum += all[pages[i] >>> POSITION_BITS][offsetOf(pages[i]) + (positions[i] & (PAGE_BYTES - 1))];
+        }
+        for (int i = 0; i < count; i++) {
+            final byte[] slab = all[pages[i] >>> POSITION_BITS];
+            final int first = offsetOf(pages[i]) + (positions[i] & (PAGE_BYTES - 1));
+            final int last = Math.min(first + sizes[i], slab.length) - 1;
+            sum += slab[last]
+                    + slab[Math.max(first, last - CACHE_LINE_BYTES)]
+                    + slab[Math.max(first, last - 2 * CACHE_LINE_BYTES)];
+            for (int at = last - 3 * CACHE_LINE_BYTES; at > first; at -= CACHE_LINE_BYTES) {
+                sum += slab[at];
+            }
         }
         return sum;
     }

@@ -134,11 +134,6 @@ public final class Segment {
         return length - gapBytes;
     }
 
-    /** Loads what a lookup needs before the record, and returns a sum that means nothing. */
-    int prefetch(final int hash) {
-        return index.prefetch(hash) + records.pageAt(0) + (int) lock.tryOptimisticRead();
-    }
-
     /** Without a lock: notes where the record of a batch's key probably is. The segment must start below the key. */
     void locate(final KeyBatch keys, final int i) {
         final long stamp = lock.tryOptimisticRead();
@@ -150,6 +145,11 @@ public final class Segment {
             keys.sizes[i] = keys.needsValue(i) ? index.roughSizeIn(slot) : 2 * Records.HEADER_BYTES;
             final long seen = layout;
             keys.layouts[i] = lock.validate(stamp) ? seen : NO_LAYOUT;
+        } else {
+            // The first byte of the pool, which spares the next step a branch.
+            keys.pages[i] = 0;
+            keys.positions[i] = 0;
+            keys.sizes[i] = 1;
         }
     }
 

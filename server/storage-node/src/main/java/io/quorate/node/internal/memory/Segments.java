@@ -189,32 +189,15 @@ public final class Segments {
     @SuppressWarnings("EmptyCatch")
     public void prefetch(final KeyBatch keys, final int count) {
         try {
-            final int sum = prefetchSlots(keys, count);
+            int sum = directory.prefetch(keys.tokens, keys.hashes, count);
             for (int i = 0; i < count; i++) {
                 directory.near(keys.tokens[i]).locate(keys, i);
             }
-            keys.keep(sum + prefetchRecords(keys, count));
+            sum += pool.prefetch(keys.pages, keys.positions, keys.sizes, count);
+            keys.keep(sum);
         } catch (final IndexOutOfBoundsException e) {
             // A writer has freed a page meanwhile.
         }
-    }
-
-    private int prefetchSlots(final KeyBatch keys, final int count) {
-        int sum = 0;
-        for (int i = 0; i < count; i++) {
-            sum += directory.near(keys.tokens[i]).prefetch(keys.hashes[i]);
-        }
-        return sum;
-    }
-
-    private int prefetchRecords(final KeyBatch keys, final int count) {
-        int sum = 0;
-        for (int i = 0; i < count; i++) {
-            if (keys.layouts[i] != Segment.NO_LAYOUT) {
-                sum += pool.prefetch(keys.pages[i], keys.positions[i], keys.sizes[i]);
-            }
-        }
-        return sum;
     }
 
     /** The size of its slabs and indexes. It visits every segment. */
