@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Allocation.</b> Only the store's own growth. Records are bytes in large arrays, not objects.
  *
- * <p><b>Errors.</b> A write that would exceed a limit fails as {@link ReplicaListener#OVERLOADED} and changes nothing.
+ * <p><b>Errors.</b> A write that would exceed a limit fails as {@link ReplicaListener#OVERLOADED} and changes no record.
  * Overwrites that need no more space always succeed.
  *
  * <p><b>Guarantee.</b> Reads are never torn: they see one whole version. A write is acknowledged at once, and is not
@@ -344,6 +344,11 @@ public final class MemoryEngine implements StorageEngine {
         if (!key.hasRecord() && segment.isFull()) {
             return Written.SPLIT_FIRST;
         }
+        final boolean isKnown = purged.contains(key, request);
+        final long neededBytes = PurgedVersions.BYTES_EACH + (key.hasRecord() ? 0 : bytesOf(request, 0));
+        if (!isKnown && !isHeld && capacity.usedBytes() > capacity.maxBytes() - neededBytes) {
+            return Written.FULL;
+        }
         if (!key.hasRecord()) {
             // A record without a version makes the key count towards the limits.
             reply.setPrevious(ReplicaReply.ABSENT, 0, 0);
@@ -351,10 +356,7 @@ public final class MemoryEngine implements StorageEngine {
                 return Written.FULL;
             }
         }
-        if (!purged.contains(key, request)) {
-            if (!isHeld && capacity.usedBytes() > capacity.maxBytes() - PurgedVersions.BYTES_EACH) {
-                return Written.FULL;
-            }
+        if (!isKnown) {
             purged.add(key, request);
             capacity.add(0, PurgedVersions.BYTES_EACH);
         }

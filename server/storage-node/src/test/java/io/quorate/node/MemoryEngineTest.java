@@ -168,6 +168,17 @@ class MemoryEngineTest {
     }
 
     @Test
+    void shouldLeaveNoRecordWhenAPurgeIsRefused() {
+        final MemoryEngine engine = new MemoryEngine(env, RingConfig.DEFAULT.hash(), 10, OVERHEAD + 10);
+        caller(engine)
+                .assertFails(
+                        Caller.storing("k", "", -1, 1).flags(ReplicaRequest.FLAG_PURGE),
+                        ReplicaListener.OVERLOADED,
+                        ReplicaListener.CODE_OVERLOADED);
+        assertEquals(0, engine.entryCount());
+    }
+
+    @Test
     void shouldRefuseLimitsBelowOne() {
         assertThrows(IllegalArgumentException.class, () -> new MemoryEngine(env, RingConfig.DEFAULT.hash(), 0, 1));
         assertThrows(IllegalArgumentException.class, () -> new MemoryEngine(env, RingConfig.DEFAULT.hash(), 1, 0));

@@ -1,5 +1,6 @@
 package io.quorate.node.internal.memory;
 
+import io.quorate.node.RingPlace;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.NavigableMap;
@@ -81,6 +82,10 @@ final class Directory {
         if (shareOf(found.start.token, shortcuts) < share) {
             VarHandle.releaseFence();
             shortcuts[share] = found;
+        } else if (shortcuts[share].isMergedAway) {
+            final long firstToken = (long) share << (Long.SIZE - Integer.numberOfTrailingZeros(shortcuts.length));
+            shortcuts[share] = byStart.lowerEntry(HashedKey.ofPlace(RingPlace.of(firstToken)))
+                    .getValue();
         }
         return found;
     }

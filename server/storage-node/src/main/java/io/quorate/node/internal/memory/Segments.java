@@ -84,6 +84,7 @@ public final class Segments {
         try {
             if (isDue) {
                 segment.compact();
+                // Only here, where the layout has just changed, so that no prefetch is trusted with a page that moves.
                 segment.records.leaveSparseSlabs();
                 segment.index.shrinkIfSparse();
             } else if (segment.gapBytes() > 0 && !segment.isQueuedForCompaction) {
