@@ -5,18 +5,25 @@ import io.quorate.ring.KeyHash;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.KeyMayExist.KeyMayExistEnum;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 /** Reads single keys through reused direct buffers. Not thread-safe. */
 final class Lookup {
     private static final int KEPT_BYTES = 1 << 16;
 
+    /** A miss without a probe costs about as much as so many probes. */
+    private static final int PROBES_AFTER_MISS = 16;
+
     private final StoredRecord record = new StoredRecord();
     private final IntFunction<ByteBuffer> allocator;
     private ByteBuffer place;
     private ByteBuffer found;
+    private int probesLeft;
 
     /**
      * Creates one that aims at nothing.
@@ -56,6 +63,32 @@ final class Lookup {
             size = get(db, options);
         }
         return size == RocksDB.NOT_FOUND ? record.pointNowhere() : record.check(place.position(0), found);
+    }
+
+    /**
+     * Like {@link #read}, but null if that would need the disk. RocksDB reports such a miss by an exception, which costs
+     * more than the read of a block. So while misses are common, a probe comes first. A probe allocates, and takes
+     * damage for absence, so it only tells which reads not to try.
+     */
+    @Nullable
+    StoredRecord readCached(final RocksDB db, final ReadOptions cached)
+            throws RocksDBException, DamagedRecordException {
+        try {
+            if (probesLeft == 0 || mayBeCached(db, cached)) {
+                return read(db, cached);
+            }
+        } catch (final RocksDBException e) {
+            if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
+                throw e;
+            }
+        }
+        probesLeft = PROBES_AFTER_MISS;
+        return null;
+    }
+
+    private boolean mayBeCached(final RocksDB db, final ReadOptions cached) {
+        probesLeft--;
+        return db.keyMayExist(cached, place.position(0), found.clear()).exists != KeyMayExistEnum.kExistsWithoutValue;
     }
 
     /** {@return the place aimed at, as a copy} */

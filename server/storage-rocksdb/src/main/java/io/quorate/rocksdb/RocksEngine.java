@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -154,16 +153,14 @@ final class RocksEngine implements StorageEngine {
         try {
             final Lookup lookup = lookups.take();
             try {
-                lookup.aimAt(ringHash, request, reply)
-                        .read(database.db(), database.cached())
-                        .showIn(reply, wantValue);
-            } catch (final RocksDBException e) {
-                if (isNotCached(e)) {
+                final StoredRecord cached =
+                        lookup.aimAt(ringHash, request, reply).readCached(database.db(), database.cached());
+                if (cached == null) {
                     uncached = lookup.place();
                 } else {
-                    problem = e;
+                    cached.showIn(reply, wantValue);
                 }
-            } catch (final DamagedRecordException e) {
+            } catch (final RocksDBException | DamagedRecordException e) {
                 problem = e;
             }
             lookups.giveBack(lookup);
@@ -415,10 +412,6 @@ final class RocksEngine implements StorageEngine {
                 users.leave();
             }
         }
-    }
-
-    private static boolean isNotCached(final RocksDBException e) {
-        return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete;
     }
 
     private static ThreadFactory threads(final String name) {
