@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Allocation.</b> Only the store's own growth. Records are bytes in large arrays, not objects.
  *
  * <p><b>Errors.</b> A write that would exceed a limit fails as {@link ReplicaListener#OVERLOADED} and changes no record.
- * Overwrites that need no more space always succeed.
+ * Overwrites that need no more space always succeed. The last sixteenth of a limit of 1 MiB or more is the {@link Reserve}.
  *
  * <p><b>Guarantee.</b> Reads are never torn: they see one whole version. A write is acknowledged at once, and is not
  * durable.
@@ -158,7 +158,7 @@ public final class MemoryEngine implements StorageEngine {
             final Segment segment = segments.lockToWrite(key);
             try {
                 written = store(segment, key, request, reply);
-                if (written == Written.SPLIT_FIRST && !segments.trySplit(segment)) {
+                if (written == Written.SPLIT_FIRST && !segments.trySplit(segment, reply.reserve())) {
                     written = Written.FULL;
                 }
             } finally {
@@ -237,7 +237,11 @@ public final class MemoryEngine implements StorageEngine {
         return capacity.usedBytes();
     }
 
-    /** Does nothing: the garbage collector frees the memory once the engine is unreachable. */
+    @Override public long allowedBytes() { return capacity.limitWith(Reserve.NONE); }
+
+@Override public long tombstoneCount() { return capacity.tombstoneCount(); }
+
+/** Does nothing: the garbage collector frees the memory once the engine is unreachable. */
     @Override
     public void close() {}
 
@@ -309,6 +313,7 @@ public final class MemoryEngine implements StorageEngine {
             if (order == 0) {
                 capacity.add(-1, -(bytesOf(request, key.valueLength()) + purged.forget(key)));
                 segment.remove(key);
+capacity.countTombstones(held, ReplicaReply.ABSENT);
                 reply.setHeld(ReplicaReply.STORED, 0, 0);
             }
             return Written.DONE;
@@ -331,7 +336,7 @@ public final class MemoryEngine implements StorageEngine {
             return Written.DONE;
         }
         reply.setHeld(ReplicaReply.STORED, request.timestamp(), request.writerId());
-        return put(segment, key, isTombstone ? ReplicaReply.TOMBSTONE : ReplicaReply.VALUE, request);
+        return put(segment, key, isTombstone ? ReplicaReply.TOMBSTONE : ReplicaReply.VALUE, request, reply.reserve());
     }
 
     /** Purges a version, and makes sure that it is never accepted again. */
@@ -352,7 +357,7 @@ public final class MemoryEngine implements StorageEngine {
         if (!key.hasRecord()) {
             // A record without a version makes the key count towards the limits.
             reply.setPrevious(ReplicaReply.ABSENT, 0, 0);
-            if (put(segment, key, ReplicaReply.ABSENT, request) == Written.FULL) {
+            if (put(segment, key, ReplicaReply.ABSENT, request, Reserve.ALL) == Written.FULL) {
                 return Written.FULL;
             }
         }
@@ -360,17 +365,17 @@ public final class MemoryEngine implements StorageEngine {
             purged.add(key, request);
             capacity.add(0, PurgedVersions.BYTES_EACH);
         }
-        final Written written = isHeld ? put(segment, key, ReplicaReply.ABSENT, request) : Written.DONE;
+        final Written written = isHeld ? put(segment, key, ReplicaReply.ABSENT, request, Reserve.ALL) : Written.DONE;
         segment.find(key);
         setHeld(key, ReplicaReply.STORED, reply);
         return written;
     }
 
-    private Written put(final Segment segment, final Lookup key, final int state, final ReplicaRequest request) {
+    private Written put(final Segment segment, final Lookup key, final int state, final ReplicaRequest request, final Reserve reserve) {
         final int valueLength = state == ReplicaReply.VALUE ? request.valueLength() : 0;
         final int entries = key.hasRecord() ? 0 : 1;
         final long bytes = entries == 1 ? bytesOf(request, valueLength) : (long) valueLength - key.valueLength();
-        if (!capacity.tryAdd(entries, bytes)) {
+        if (!capacity.tryAdd(entries, bytes, reserve)) {
             return Written.FULL;
         }
         if (entries == 1
@@ -380,6 +385,7 @@ public final class MemoryEngine implements StorageEngine {
         }
         try {
             segment.put(key, state, valueLength, request);
+capacity.countTombstones(key.state(), state);
             return Written.DONE;
         } catch (final Throwable fault) {
             capacity.add(-entries, -bytes);

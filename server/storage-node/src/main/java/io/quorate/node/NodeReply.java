@@ -42,6 +42,9 @@ public final class NodeReply extends ReplyFields implements Refusals {
     private int askedRoster;
     private boolean stores;
 
+    private Reserve reserve = Reserve.NONE;
+    private boolean lackedSpace;
+
     /** Creates an empty reply. */
     public NodeReply() {}
 
@@ -189,7 +192,39 @@ public final class NodeReply extends ReplyFields implements Refusals {
         askedRoster = request.roster();
         stores = ReplicaRequest.hasStoreReply(kind) && kind != ReplicaRequest.READ_PAIR;
         setNodeWallMs(0);
+        lackedSpace = false;
+        allow(Reserve.NONE);
         clear();
+    }
+
+    void allow(final Reserve allowed) {
+        if (reserve != allowed) {
+            reserve = allowed;
+        }
+    }
+
+    /**
+     * Tells an engine how much of its reserve this write may use. A tombstone that replaces a value may always use all.
+     *
+     * @return what the node allows
+     */
+    public Reserve reserve() {
+        return reserve;
+    }
+
+    /**
+     * Refuses a write for lack of space, as {@link ReplicaListener#OVERLOADED}. The node may repeat it with a {@link #reserve}.
+     *
+     * @param code the failure's code
+     * @param detail the limit, and what to do
+     */
+    public void failAsFull(final int code, final String detail) {
+        lackedSpace = true;
+        fail(ReplicaListener.OVERLOADED, code, detail);
+    }
+
+    boolean lackedSpace() {
+        return lackedSpace;
     }
 
     /** Clears everything about key and value. */

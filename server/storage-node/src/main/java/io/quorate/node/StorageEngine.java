@@ -90,7 +90,7 @@ public interface StorageEngine extends AutoCloseable {
      * Stores a version if it is newer than the one held. Calls {@link NodeReply#setHeld} and
      * {@link NodeReply#setPrevious}, sets the previous value if {@link ReplicaRequest#FLAG_WANT_PREVIOUS} is set, and
      * calls {@link NodeReply#complete} once the outcome is durable. Without space, it changes nothing and calls
-     * {@link NodeReply#fail} with {@link ReplicaListener#OVERLOADED}.
+     * {@link NodeReply#failAsFull}.
      *
      * <p>With {@link ReplicaRequest#FLAG_PURGE}, the engine drops the version if it holds it; the key is then absent
      * until the next write. Later writes of the purged version change nothing, as if they had lost against a newer one.
@@ -164,6 +164,24 @@ public interface StorageEngine extends AutoCloseable {
      * @return bytes
      */
     long usedBytes();
+
+    /**
+     * The {@link #usedBytes} from which new data is refused. The {@link Reserve} lies beyond. Does not block.
+     *
+     * @return bytes; {@link Long#MAX_VALUE} if the engine knows no limit
+     */
+    default long allowedBytes() {
+        return Long.MAX_VALUE;
+    }
+
+    /**
+     * How many of the {@link #entryCount} records are tombstones, the promises of atomic keys included. Does not block.
+     *
+     * @return the count; -1 if the engine has not counted them
+     */
+    default long tombstoneCount() {
+        return -1;
+    }
 
     /**
      * Releases all resources. Every acknowledged write is durable. No request may be in flight or follow. Idempotent.

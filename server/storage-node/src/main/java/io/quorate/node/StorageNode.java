@@ -151,7 +151,10 @@ public final class StorageNode implements AutoCloseable {
         if (checks.admitsStore(request, reply, current.epoch)
                 && current.admits(request, reply, true)
                 && admitsName(request, reply)) {
-            final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
+            if (request.kind() == ReplicaRequest.REPAIR || (request.flags() & (ReplicaRequest.FLAG_TOMBSTONE | ReplicaRequest.FLAG_PURGE)) != 0) {
+ reply.allow(Reserve.PART);
+}
+final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
             engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(request) : request, reply);
         }
     }
@@ -416,10 +419,11 @@ public final class StorageNode implements AutoCloseable {
         return env.nowNs();
     }
 
-    private void writeUnchecked(final ReplicaRequest request, final ReplySink sink) {
+    private void writeUnchecked(final ReplicaRequest request, final Reserve reserve, final ReplySink sink) {
         final NodeReply reply = new NodeReply();
         reply.begin(this, sink, request);
-        try {
+        reply.allow(reserve);
+try {
             engine.store(request, reply);
         } catch (final RuntimeException e) {
             reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, e.toString());

@@ -89,7 +89,11 @@ public abstract class ForwardingEngine implements StorageEngine {
         return delegate.usedBytes();
     }
 
-    @Override
+    @Override public long allowedBytes() { return delegate.allowedBytes(); }
+
+    @Override public long tombstoneCount() { return delegate.tombstoneCount(); }
+
+@Override
     public void close() {
         delegate.close();
     }

@@ -1,13 +1,22 @@
 package io.quorate.node.internal.memory;
 
+import io.quorate.transport.ReplicaReply;
+import io.quorate.node.Reserve;
 import io.quorate.node.NodeReply;
 import io.quorate.transport.ReplicaListener;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Tracks the size of a {@code MemoryEngine} and enforces its limits. Only writes that change the size use it. */
 public final class Capacity {
-    private final long maxEntriesCount;
+    private static final int RESERVE_SHARE = 16;
+
+    /** A store of less than 1 MiB has no reserve. */
+    private static final long RESERVE_UNIT = 64 << 10;
+
+private final long maxEntriesCount;
     private final long maxBytes;
+private final long reserveBytes;
+private final AtomicLong tombstoneCount = new AtomicLong();
     private final AtomicLong entryCount = new AtomicLong();
     private final AtomicLong usedBytes = new AtomicLong();
     private final AtomicLong gapBytes = new AtomicLong();
@@ -21,21 +30,33 @@ public final class Capacity {
         }
         this.maxEntriesCount = maxEntriesCount;
         this.maxBytes = maxBytes;
+this.reserveBytes = maxBytes / RESERVE_SHARE / RESERVE_UNIT * RESERVE_UNIT;
     }
 
     /** Reserves keys and bytes; false, with nothing reserved, beyond a limit. Shrinking always succeeds. */
-    public boolean tryAdd(final int entries, final long bytes) {
+    public boolean tryAdd(final int entries, final long bytes, final Reserve reserve) {
         if (entries != 0 && !tryAdd(entryCount, entries, maxEntriesCount)) {
             return false;
         }
-        if (bytes == 0 || tryAdd(usedBytes, bytes, maxBytes)) {
+        if (bytes == 0 || tryAdd(usedBytes, bytes, limitWith(reserve))) {
             return true;
         }
         entryCount.getAndAdd(-entries);
         return false;
     }
 
-    /** Without regard to the limits. */
+    public long limitWith(final Reserve reserve) {
+ return switch (reserve) { case NONE -> maxBytes - reserveBytes; case PART -> maxBytes - reserveBytes / 4; case ALL -> maxBytes; };
+}
+
+/** Takes a record's states before and after a change, as in {@link ReplicaReply}. */
+public void countTombstones(final int before, final int after) {
+ if ((before == ReplicaReply.TOMBSTONE) != (after == ReplicaReply.TOMBSTONE)) { tombstoneCount.getAndAdd(after == ReplicaReply.TOMBSTONE ? 1 : -1); }
+}
+
+public long tombstoneCount() { return tombstoneCount.get(); }
+
+/** Without regard to the limits. */
     public void add(final int entries, final long bytes) {
         entryCount.getAndAdd(entries);
         usedBytes.getAndAdd(bytes);
@@ -63,11 +84,10 @@ public final class Capacity {
     }
 
     public void refuse(final NodeReply reply) {
-        reply.fail(
-                ReplicaListener.OVERLOADED,
+        reply.failAsFull(
                 ReplicaListener.CODE_OVERLOADED,
                 "the store is full: " + entryCount + " of " + maxEntriesCount + " keys, " + usedBytes + " of "
-                        + maxBytes + " bytes");
+                        + limitWith(reply.reserve()) + " bytes: delete keys, or give the node more memory");
     }
 
     private static boolean tryAdd(final AtomicLong total, final long delta, final long max) {

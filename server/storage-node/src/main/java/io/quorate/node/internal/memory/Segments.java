@@ -1,5 +1,6 @@
 package io.quorate.node.internal.memory;
 
+import io.quorate.node.Reserve;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Queue;
@@ -113,9 +114,9 @@ public final class Segments {
     }
 
     /** Under its write lock: gives about half of a segment's records to a new one. False if the store is full. */
-    public boolean trySplit(final Segment left) {
+    public boolean trySplit(final Segment left, final Reserve reserve) {
         final Segment right = new Segment(left.middleKey(), pool, capacity);
-        if (!capacity.tryAdd(0, bytesOf(right))) {
+        if (!capacity.tryAdd(0, bytesOf(right), reserve)) {
             return false;
         }
         final BitSet moved;

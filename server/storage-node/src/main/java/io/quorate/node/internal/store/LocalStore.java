@@ -1,5 +1,6 @@
 package io.quorate.node.internal.store;
 
+import io.quorate.node.Reserve;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.PeerEntry;
@@ -24,10 +25,11 @@ public final class LocalStore {
 
     /** Hands a write to the engine without any check. */
     public interface Writer {
-        void write(ReplicaRequest request, ReplySink sink);
+        void write(ReplicaRequest request, Reserve reserve, ReplySink sink);
     }
 
     private static final int MAX_PAGE_BYTES = 256 << 10;
+private static final double NEARLY_FULL = 0.8;
 
     private final NodeConfig config;
     private final StorageEngine engine;
@@ -36,6 +38,7 @@ public final class LocalStore {
     private final TombstoneGrace grace;
     private final PullCounts pulls = new PullCounts();
     private volatile boolean closed;
+private volatile @Nullable String purgeObstacle;
 
     public LocalStore(final NodeConfig config, final StorageEngine engine, final Env env, final Writer writer) {
         this.config = config;
@@ -61,7 +64,14 @@ public final class LocalStore {
         return pulls;
     }
 
-    /** The node's wall clock, in milliseconds since 1970. */
+    public boolean isNearlyFull() { return engine.usedBytes() >= NEARLY_FULL * engine.allowedBytes(); }
+
+/** What keeps dead atomic keys from being purged, such as "10.0.0.5:7001 does not answer"; null if nothing does. */
+public @Nullable String purgeObstacle() { return purgeObstacle; }
+
+public void setPurgeObstacle(final @Nullable String obstacle) { purgeObstacle = obstacle; }
+
+/** The node's wall clock, in milliseconds since 1970. */
     public long wallMs() {
         return env.wallMs();
     }
@@ -141,12 +151,15 @@ public final class LocalStore {
 
     /** Stores a record of another replica or of a backup, however old it is. The higher version wins. */
     public void put(final PeerEntry entry, final ReplySink sink) {
-        write(entry, entry.tombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0, sink);
+        put(entry, entry.tombstone() ? Reserve.PART : Reserve.NONE, sink); }
+
+public void put(final PeerEntry entry, final Reserve reserve, final ReplySink sink) {
+write(entry, entry.tombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0, reserve, sink);
     }
 
     /** Drops a key, unless it has another version by now. */
     public void drop(final PeerEntry entry, final ReplySink sink) {
-        write(entry, StorageEngine.FLAG_FORGET, sink);
+        write(entry, StorageEngine.FLAG_FORGET, Reserve.ALL, sink);
     }
 
     /** Drops keys, unless they have other versions by now. The callback gets the number that are gone. */
@@ -154,12 +167,12 @@ public final class LocalStore {
         StoreTally.run(keys, this::drop, tally -> callback.accept(tally.changedCount()));
     }
 
-    private void write(final PeerEntry entry, final int flags, final ReplySink sink) {
+    private void write(final PeerEntry entry, final int flags, final Reserve reserve, final ReplySink sink) {
         final NodeRequest request = new NodeRequest()
                 .begin(ReplicaRequest.REPAIR)
                 .flags(flags)
                 .version(entry.timestamp(), entry.writerId())
                 .keyAndValue(entry.key(), entry.value());
-        writer.write(request, sink);
+        writer.write(request, reserve, sink);
     }
 }
