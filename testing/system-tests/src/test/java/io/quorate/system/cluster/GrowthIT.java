@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.QuorateClient;
 import io.quorate.system.NumberedKeys;
 import io.quorate.system.RingProcesses;
+import io.quorate.testkit.internal.Poll;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -56,7 +59,10 @@ class GrowthIT {
             }
             cluster.init(3, OPTIONS);
             try (QuorateClient client = QuorateClient.connect("quorate://" + cluster.name(0) + "?timeout=30s")) {
-                costs.put("load", microsEach(keys, () -> NumberedKeys.put(client, keys)));
+                costs.put("load", microsEach(keys, () -> {
+                    NumberedKeys.put(client, keys);
+                    awaitCompactions(cluster);
+                }));
                 costs.put(
                         "random get",
                         microsEach(
@@ -81,6 +87,32 @@ class GrowthIT {
             assertEquals(keys, cluster.keyCount(2));
         }
         return costs;
+    }
+
+    /** The compactions that a load leaves behind are its own cost, not that of the gets. */
+    private static void awaitCompactions(final RingProcesses cluster) {
+        final long[] window = {System.nanoTime(), cpuNs(cluster)};
+        assertTrue(
+                Poll.withinSeconds(600, () -> {
+                    final long wallNs = System.nanoTime() - window[0];
+                    if (wallNs < TimeUnit.MILLISECONDS.toNanos(500)) {
+                        return false;
+                    }
+                    final long busyNs = cpuNs(cluster) - window[1];
+                    window[0] += wallNs;
+                    window[1] += busyNs;
+                    return busyNs < wallNs / 10;
+                }),
+                "the nodes do not come to rest");
+    }
+
+    private static long cpuNs(final RingProcesses cluster) {
+        return IntStream.range(0, 3)
+                .mapToLong(number -> ProcessHandle.of(cluster.node(number).pid())
+                        .flatMap(node -> node.info().totalCpuDuration())
+                        .orElseThrow()
+                        .toNanos())
+                .sum();
     }
 
     private static double microsEach(final int count, final Executable step) throws Throwable {
