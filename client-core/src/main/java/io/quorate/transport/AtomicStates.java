@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 
 /**
  * What replicas and tools know of the value of an atomic key's state. It starts with a format byte and the time of its
- * expiry, big-endian. The rest is for clients.
+ * expiry, big-endian. Then follow whether it has a value, that value's version, a lineage for clients, and the value.
  *
- * <p><b>Threads.</b> Thread-safe; pure functions. <b>Allocation.</b> None.
+ * <p><b>Threads.</b> Thread-safe; pure functions. <b>Allocation.</b> Only what is returned.
  */
 public final class AtomicStates {
 
@@ -19,6 +19,10 @@ public final class AtomicStates {
 
     /** How much longer a state is than the user's value in it, at most, in bytes. */
     public static final int MAX_OVERHEAD_BYTES = 2_100;
+
+    private static final int HAS_VALUE_AT = 1 + Long.BYTES;
+    private static final int VERSION_BYTES = 2 * Long.BYTES;
+    private static final int ATTEMPT_COUNT_AT = HAS_VALUE_AT + 1 + 2 * VERSION_BYTES;
 
     private AtomicStates() {}
 
@@ -43,5 +47,45 @@ public final class AtomicStates {
      */
     public static Version afterExpiry(final Version state) {
         return new Version(state.timestamp(), state.writerId() + 1);
+    }
+
+    /**
+     * Reads the length of the user's value.
+     *
+     * @param state the value of a state
+     * @return bytes; -1 if the key has no value, or the format is not known
+     */
+    public static int valueLength(final byte[] state) {
+        if (state.length <= ATTEMPT_COUNT_AT || state[0] != FORMAT || state[HAS_VALUE_AT] == 0) {
+            return -1;
+        }
+        return Math.max(
+                -1, state.length - ATTEMPT_COUNT_AT - 1 - Byte.toUnsignedInt(state[ATTEMPT_COUNT_AT]) * VERSION_BYTES);
+    }
+
+    /**
+     * Reads which ballot has written the user's value. A round that changes nothing keeps it.
+     *
+     * @param state the value of a state
+     * @return the ballot's timestamp; 0 if {@link #valueLength} is -1
+     */
+    public static long valueTimestamp(final byte[] state) {
+        return valueLength(state) < 0 ? 0 : ByteBuffer.wrap(state).getLong(HAS_VALUE_AT + 1);
+    }
+
+    /**
+     * Makes a state without a value, for a key whose past may have been purged.
+     *
+     * @param purgedUpTo its lineage says nothing of attempts up to this timestamp
+     * @return the value of the state
+     */
+    public static byte[] forgottenUpTo(final long purgedUpTo) {
+        return ByteBuffer.allocate(ATTEMPT_COUNT_AT + 1)
+                .put(FORMAT)
+                .putLong(NEVER)
+                .position(ATTEMPT_COUNT_AT - VERSION_BYTES)
+                .putLong(purgedUpTo)
+                .putLong(-1)
+                .array();
     }
 }

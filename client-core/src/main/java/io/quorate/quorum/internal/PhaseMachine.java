@@ -139,7 +139,11 @@ public final class PhaseMachine implements QuorumMachine {
                 op.decide(Decision.OK, out);
             }
         } else if (!quorums.areMet(answered | blocked | open, op.required)) {
-            if (!op.awaitsOtherRefusals()) {
+            // If the last of some full replicas refuses too, the change is not in doubt, and need not be tried until
+            // its deadline.
+            final boolean mayEndDoubt =
+                    pairs.kind() == ReplicaRequest.ACCEPT && open != 0 && op.sender.mayOnlyBeApplied();
+            if (!op.awaitsOtherRefusals() && !mayEndDoubt) {
                 op.decideImpossible(out);
             }
         } else if (!quorums.areMet(answered | open, op.required)) {

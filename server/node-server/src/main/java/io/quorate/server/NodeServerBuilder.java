@@ -240,8 +240,9 @@ public final class NodeServerBuilder {
     }
 
     /**
-     * Sets how long deleted keys are remembered, the same on every node. Default: ten days where purging is safe, which
-     * takes a {@link #ring}, repairs and {@link SyncMode#ALWAYS}; otherwise for ever.
+     * Sets how long deleted plain keys are remembered, the same on every node. Purging needs repairs and
+     * {@link SyncMode#ALWAYS}. Default: ten days with these and a {@link #ring}; otherwise for ever. Without a ring, it can
+     * be set only while the epoch is 1. Dead atomic keys go within minutes, unless it is zero.
      *
      * @param value zero for ever, or at least a minute and four repair intervals
      * @return this builder

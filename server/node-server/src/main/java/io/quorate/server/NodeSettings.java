@@ -59,6 +59,9 @@ record NodeSettings(
     private static final Duration LONGEST_WARMUP = Duration.ofMinutes(1);
     private static final Duration SHORTEST_GRACE = Duration.ofMinutes(1);
 
+    /** Twice as long as a key remembers the fate of a change, and far more than clocks may differ. */
+    private static final Duration ATOMIC_HORIZON = Duration.ofMinutes(2);
+
     /** A node that has missed a write must hear of it before the write counts as late. */
     private static final int REPAIRS_IN_GRACE = 4;
 
@@ -206,11 +209,12 @@ record NodeSettings(
                         + ": restart it without";
     }
 
-    /**
-     * Without a ring's source, members can change while no key moves, so plain tombstones must stay. Atomic keys do not survive such a change
-     * anyway, and would otherwise grow with every lease and session.
-     */
+    /** Atomic keys would grow with every lease and session, so they are purged even where plain tombstones stay. */
     void limitAtomicRecords(final StorageNode node) {
+        if (sync.equals(SyncMode.ALWAYS) && (tombstoneGrace == null || !tombstoneGrace.isZero())) {
+            node.setAtomicHorizonMs(ATOMIC_HORIZON.toMillis());
+        }
+        // Members of older releases purge by this grace, and rely on the others to have it.
         if (ring == null
                 && tombstoneGrace == null
                 && sync.equals(SyncMode.ALWAYS)
@@ -241,8 +245,10 @@ record NodeSettings(
 
     /** The option without which a node must keep its tombstones for ever, or null. */
     private @Nullable String missingForPurges() {
-        if (ring == null) {
-            return "ring()";
+        // With peers(), a higher epoch changes the members without their consent. One that was left out may return with
+        // deleted values.
+        if (ring == null && (tombstoneGrace == null || (epoch != null && epoch > 1))) {
+            return "ring(), or peers() that have never changed and so have epoch(1)";
         }
         if (!sync.equals(SyncMode.ALWAYS)) {
             return "sync(always)";

@@ -63,6 +63,13 @@ class NodeServerTest {
     }
 
     @Test
+    void shouldTakeAGraceWhenItsPeersHaveNeverChanged() throws Exception {
+        final NodeServer node = start(NodeServer.builder().tombstoneGrace(Duration.ofDays(5)));
+
+        assertEquals(Duration.ofDays(5).toMillis(), node.node().config().tombstoneGraceMs());
+    }
+
+    @Test
     void shouldTakeLongerKeysAndValuesWhenItsLimitsAreRaised() throws Exception {
         final NodeServer node =
                 start(NodeServer.builder().placement(ONE_COPY).maxKeyBytes(300).maxValueBytes(6_000_000));
@@ -289,7 +296,8 @@ class NodeServerTest {
                         .linearizablePuts(true));
         assertRefused(
                 "sync() is only for nodes with data()", NodeServer.builder().sync(SyncMode.NONE));
-        assertRefused("tombstoneGrace() needs ring()", NodeServer.builder().tombstoneGrace(Duration.ofDays(10)));
+        assertRefused(
+                "tombstoneGrace() needs ring()", NodeServer.builder().epoch(2).tombstoneGrace(Duration.ofDays(10)));
         assertRefused(
                 "tombstoneGrace() needs a repairEveryNs() above 0s",
                 inRing().syncOptions(SyncOptions.DEFAULT.withUpkeep(0, SyncOptions.NEVER))

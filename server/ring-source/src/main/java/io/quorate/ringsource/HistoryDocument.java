@@ -47,6 +47,12 @@ public final class HistoryDocument {
         out.addProperty("purgedUpTo", HexFormat.of().toHexDigits(history.purgedUpTo()));
         out.addProperty("lossAcceptedMs", history.lossAcceptedMs());
         out.addProperty("allowsAtomicKeys", history.allowsAtomicKeys());
+        if (history.plainPurgedUpTo() != 0 && history.plainPurgedUpTo() != history.purgedUpTo()) {
+            out.addProperty("plainPurgedUpTo", HexFormat.of().toHexDigits(history.plainPurgedUpTo()));
+        }
+        if (history.confirmedFloor() != 0) {
+            out.addProperty("confirmedFloor", HexFormat.of().toHexDigits(history.confirmedFloor()));
+        }
         final JsonArray stores = new JsonArray();
         for (final StoreRecord store : record.stores()) {
             final JsonObject one = new JsonObject();
@@ -88,7 +94,9 @@ public final class HistoryDocument {
                             HexFormat.fromHexDigitsToLong(textOf(in, "purgedUpTo")),
                             RingDocument.field(in, "lossAcceptedMs").getAsLong(),
                             in.has("allowsAtomicKeys")
-                                    && in.get("allowsAtomicKeys").getAsBoolean()),
+                                    && in.get("allowsAtomicKeys").getAsBoolean(),
+                            optionalTimestamp(in, "plainPurgedUpTo"),
+                            optionalTimestamp(in, "confirmedFloor")),
                     stores);
         } catch (final JsonParseException
                 | IllegalStateException
@@ -114,5 +122,9 @@ public final class HistoryDocument {
 
     private static String textOf(final JsonObject in, final String name) {
         return RingDocument.field(in, name).getAsString();
+    }
+
+    private static long optionalTimestamp(final JsonObject in, final String name) {
+        return in.has(name) ? HexFormat.fromHexDigitsToLong(textOf(in, name)) : 0;
     }
 }

@@ -1,12 +1,17 @@
 package io.quorate.node;
 
-import io.quorate.node.internal.store.TombstoneGrace;
+import io.quorate.node.internal.store.BallotFloor;
+import io.quorate.node.internal.store.DueRecords;
+import io.quorate.node.internal.store.InFlight;
 import io.quorate.ring.AtomicNames;
+import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves one request for an atomic key: it stores or reads one of the key's two records, and <b>then</b> reads the other.
@@ -16,10 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class AtomicExchange implements ReplySink {
 
+    private static final Logger LOG = LoggerFactory.getLogger(AtomicExchange.class);
     private static final byte[] NO_VALUE = {};
 
     private final StorageEngine engine;
-    private final TombstoneGrace grace;
+    private final BallotFloor floor;
+    private final DueRecords due;
     private final NodeReply answer;
     private final byte kind;
     private final long timestamp;
@@ -28,13 +35,21 @@ final class AtomicExchange implements ReplySink {
     private final NodeReply stepReply = new NodeReply();
     private boolean isSecondStep;
 
+    /** Null unless its write is in flight. */
+    private InFlight.@Nullable Group writing;
+
+    /** Empty for a promise or a tombstone. */
+    private byte[] written = NO_VALUE;
+
     private AtomicExchange(
             final StorageEngine engine,
-            final TombstoneGrace grace,
+            final BallotFloor floor,
+            final DueRecords due,
             final ReplicaRequest request,
             final NodeReply answer) {
         this.engine = engine;
-        this.grace = grace;
+        this.floor = floor;
+        this.due = due;
         this.answer = answer;
         this.kind = request.kind();
         this.timestamp = request.timestamp();
@@ -45,14 +60,13 @@ final class AtomicExchange implements ReplySink {
     /** Answers a request that the node has checked. */
     static void serve(
             final StorageEngine engine,
-            final TombstoneGrace grace,
+            final BallotFloor floor,
+            final DueRecords due,
             final ReplicaRequest request,
             final NodeReply answer) {
-        final AtomicExchange exchange = new AtomicExchange(engine, grace, request, answer);
+        final AtomicExchange exchange = new AtomicExchange(engine, floor, due, request, answer);
         if (request.kind() == ReplicaRequest.READ_PAIR) {
             exchange.read(ReplicaRequest.READ, AtomicNames.stateOf(exchange.key));
-        } else if (grace.isTooOldForBallot(request.timestamp())) {
-            exchange.answerTooOld();
         } else if (request.kind() == ReplicaRequest.PREPARE) {
             exchange.store(request, AtomicNames.promiseOf(exchange.key), ReplicaRequest.FLAG_TOMBSTONE, NO_VALUE);
         } else {
@@ -69,8 +83,39 @@ final class AtomicExchange implements ReplySink {
                 .flags(flags)
                 .version(request.timestamp(), request.writerId())
                 .keyAndValue(name, value);
+        written = value;
+        write(Reserve.NONE);
+    }
+
+    private void write(final Reserve reserve) {
+        writing = floor.beginWrite();
+        // An old tombstone brings nothing back. It gets no vote, but lets the next read find the replicas in agreement.
+        if ((kind == ReplicaRequest.PREPARE || written.length > 0) && floor.isTooOld(timestamp)) {
+            endWrite(false);
+            answerTooOld();
+            return;
+        }
         stepReply.begin(null, this, step);
-        engine.store(step, stepReply);
+        stepReply.allow(reserve);
+        try {
+            engine.store(step, stepReply);
+        } catch (final Throwable e) {
+            onFault(e);
+        }
+    }
+
+    private void endWrite(final boolean mayBeStored) {
+        final InFlight.Group group = writing;
+        if (group == null) {
+            return;
+        }
+        writing = null;
+        group.leave();
+        if (mayBeStored && written.length == 0) {
+            due.noteTombstone(key, timestamp);
+        } else if (mayBeStored) {
+            due.noteState(key, written);
+        }
     }
 
     private void read(final byte readKind, final byte[] name) {
@@ -84,6 +129,7 @@ final class AtomicExchange implements ReplySink {
         final boolean wasSecondStep = isSecondStep;
         isSecondStep = true;
         try {
+            endWrite(true);
             // A prepare begins with the promise, the others end with it.
             if (wasSecondStep == (kind == ReplicaRequest.PREPARE)) {
                 takeState(reply);
@@ -96,9 +142,15 @@ final class AtomicExchange implements ReplySink {
                 readTwin();
             }
         } catch (final Throwable e) {
-            answer.fail(
-                    ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the storage engine failed: " + e);
+            onFault(e);
         }
+    }
+
+    private void onFault(final Throwable fault) {
+        LOG.error("the storage engine failed on a request of kind {}", kind, fault);
+        endWrite(true);
+        answer.fail(
+                ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, "the storage engine failed: " + fault);
     }
 
     private void readTwin() {
@@ -116,7 +168,15 @@ final class AtomicExchange implements ReplySink {
             // Only its version matters, so a value need not be told from a tombstone.
             answer.setPrevious(ReplicaReply.TOMBSTONE, reply.timestamp(), reply.writerId());
         } else if (reply.result() == ReplicaReply.ABSENT) {
-            answer.setPrevious(ReplicaReply.ABSENT, grace.purgedUpTo(), 0);
+            answer.setPrevious(ReplicaReply.ABSENT, floor.get(), 0);
+        } else if (kind == ReplicaRequest.PREPARE
+                && reply.result() == ReplicaReply.TOMBSTONE
+                && Long.compareUnsigned(reply.timestamp(), floor.get()) <= 0) {
+            // It may have arrived late, after a newer one was purged. The client must not conclude that nothing has
+            // followed it.
+            final byte[] state = AtomicStates.forgottenUpTo(floor.get());
+            answer.setPrevious(ReplicaReply.VALUE, reply.timestamp(), reply.writerId());
+            answer.setValue(state, 0, state.length);
         } else {
             answer.setPrevious(reply.result(), reply.timestamp(), reply.writerId());
             answer.setValue(reply.bytes(), reply.valueOffset(), reply.valueLength());
@@ -125,23 +185,34 @@ final class AtomicExchange implements ReplySink {
 
     private void finish() {
         // Check the age again: a promise that outranks this ballot may have been purged meanwhile.
-        if (kind != ReplicaRequest.READ_PAIR && grace.isTooOldForBallot(timestamp)) {
+        if (kind != ReplicaRequest.READ_PAIR && floor.isTooOld(timestamp)) {
             answerTooOld();
         } else {
             answer.complete();
         }
     }
 
-    /** Rejects a ballot that is too old. The age limit stands in for all purged promises, so the reply looks like a higher promise. */
+    /** Rejects a ballot that is too old. The floor stands in for all purged promises, so the reply looks like a higher promise. */
     private void answerTooOld() {
         answer.clear();
-        answer.setHeld(ReplicaReply.STORED, grace.youngTimestampAbove(timestamp), -1);
+        answer.setHeld(ReplicaReply.STORED, floor.youngTimestampAbove(timestamp), -1);
         answer.setPrevious(ReplicaReply.ABSENT, 0, 0);
         answer.complete();
     }
 
     @Override
     public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
+        endWrite(fate == ReplicaListener.MAYBE_APPLIED);
+        if (reply.lackedSpace() && reply.reserve() == Reserve.NONE) {
+            AtomicReserve.choose(engine, key, kind == ReplicaRequest.PREPARE ? null : written, timestamp, reserve -> {
+                if (reserve == Reserve.NONE) {
+                    answer.fail(fate, code, detail);
+                } else {
+                    write(reserve);
+                }
+            });
+            return;
+        }
         answer.fail(isSecondStep && kind == ReplicaRequest.ACCEPT ? ReplicaListener.MAYBE_APPLIED : fate, code, detail);
     }
 }

@@ -19,9 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @param purgedUpTo no tombstone with a higher timestamp has been purged, compared unsigned; 0 if none has
  * @param lossAcceptedMs when a store last got its vote without all its data, in milliseconds since 1970; 0 if none has
  * @param allowsAtomicKeys whether an operator has turned atomic keys on; a cluster that was bootstrapped with its ID needs none
+ * @param plainPurgedUpTo like {@code purgedUpTo}, for plain keys alone. Older releases know only the other limit, so 0
+ *     means whatever that says of plain keys
+ * @param confirmedFloor every member has stored a {@code purgedUpTo} of at least this, and so refuses such ballots; or 0
  */
 public record ClusterHistory(
-        UUID id, Origin origin, int writeQuorum, long purgedUpTo, long lossAcceptedMs, boolean allowsAtomicKeys) {
+        UUID id,
+        Origin origin,
+        int writeQuorum,
+        long purgedUpTo,
+        long lossAcceptedMs,
+        boolean allowsAtomicKeys,
+        long plainPurgedUpTo,
+        long confirmedFloor) {
 
     /** Nothing is known. */
     public static final ClusterHistory UNKNOWN = new ClusterHistory(new UUID(0, 0), Origin.PROPOSED, 0, 0, 0, false);
@@ -40,10 +50,31 @@ public record ClusterHistory(
     public ClusterHistory {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(origin, "origin");
+        plainPurgedUpTo = plainPurgedUpTo == 0 ? PurgeLimits.forPlainKeys(purgedUpTo) : plainPurgedUpTo;
         if (writeQuorum < 0 || writeQuorum > RingConfig.MAX_REPLICATION_FACTOR) {
             throw new IllegalArgumentException(
                     "writeQuorum=" + writeQuorum + " must be 0 to " + RingConfig.MAX_REPLICATION_FACTOR);
         }
+    }
+
+    /**
+     * Creates a history with one purge limit for all keys.
+     *
+     * @param id as above
+     * @param origin as above
+     * @param writeQuorum as above
+     * @param purgedUpTo as above
+     * @param lossAcceptedMs as above
+     * @param allowsAtomicKeys as above
+     */
+    public ClusterHistory(
+            final UUID id,
+            final Origin origin,
+            final int writeQuorum,
+            final long purgedUpTo,
+            final long lossAcceptedMs,
+            final boolean allowsAtomicKeys) {
+        this(id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, allowsAtomicKeys, 0, 0);
     }
 
     /** {@return whether the ID is more than a proposal} */
@@ -69,7 +100,8 @@ public record ClusterHistory(
      */
     public ClusterHistory withWriteQuorum(final int declared) {
         final int lowest = writeQuorum == 0 || declared == 0 ? writeQuorum + declared : Math.min(writeQuorum, declared);
-        return new ClusterHistory(id, origin, lowest, purgedUpTo, lossAcceptedMs, allowsAtomicKeys);
+        return new ClusterHistory(
+                id, origin, lowest, purgedUpTo, lossAcceptedMs, allowsAtomicKeys, plainPurgedUpTo, confirmedFloor);
     }
 
     /**
@@ -80,7 +112,15 @@ public record ClusterHistory(
      * @return the changed copy
      */
     public ClusterHistory withId(final UUID newId, final Origin newOrigin) {
-        return new ClusterHistory(newId, newOrigin, writeQuorum, purgedUpTo, lossAcceptedMs, allowsAtomicKeys);
+        return new ClusterHistory(
+                newId,
+                newOrigin,
+                writeQuorum,
+                purgedUpTo,
+                lossAcceptedMs,
+                allowsAtomicKeys,
+                plainPurgedUpTo,
+                confirmedFloor);
     }
 
     /**
@@ -90,10 +130,29 @@ public record ClusterHistory(
      * @return the changed copy
      */
     public ClusterHistory withPurge(final long timestamp) {
-        final long limit = PurgeLimits.merge(timestamp, purgedUpTo);
-        return limit != purgedUpTo
-                ? new ClusterHistory(id, origin, writeQuorum, limit, lossAcceptedMs, allowsAtomicKeys)
-                : this;
+        return withLimits(timestamp, PurgeLimits.forPlainKeys(timestamp), 0);
+    }
+
+    /**
+     * Records that every member has stored a purge limit. The highest counts.
+     *
+     * @param timestamp that limit
+     * @return the changed copy
+     */
+    public ClusterHistory withConfirmedFloor(final long timestamp) {
+        return withLimits(0, 0, timestamp);
+    }
+
+    private ClusterHistory withLimits(final long purged, final long plainPurged, final long confirmed) {
+        return new ClusterHistory(
+                id,
+                origin,
+                writeQuorum,
+                PurgeLimits.merge(purged, purgedUpTo),
+                lossAcceptedMs,
+                allowsAtomicKeys,
+                PurgeLimits.max(plainPurged, plainPurgedUpTo),
+                PurgeLimits.max(confirmed, confirmedFloor));
     }
 
     /**
@@ -104,7 +163,14 @@ public record ClusterHistory(
      */
     public ClusterHistory withLoss(final long atMs) {
         return new ClusterHistory(
-                id, origin, writeQuorum, purgedUpTo, Math.max(lossAcceptedMs, atMs), allowsAtomicKeys);
+                id,
+                origin,
+                writeQuorum,
+                purgedUpTo,
+                Math.max(lossAcceptedMs, atMs),
+                allowsAtomicKeys,
+                plainPurgedUpTo,
+                confirmedFloor);
     }
 
     /**
@@ -114,14 +180,16 @@ public record ClusterHistory(
      * @return a copy with this ID and the facts of both
      */
     public ClusterHistory withFactsOf(final ClusterHistory other) {
-        final ClusterHistory both =
-                withWriteQuorum(other.writeQuorum).withPurge(other.purgedUpTo).withLoss(other.lossAcceptedMs);
+        final ClusterHistory both = withWriteQuorum(other.writeQuorum)
+                .withLimits(other.purgedUpTo, other.plainPurgedUpTo, other.confirmedFloor)
+                .withLoss(other.lossAcceptedMs);
         return other.allowsAtomicKeys ? both.withAtomicKeys() : both;
     }
 
     /** {@return a copy in which an operator has turned atomic keys on} */
     public ClusterHistory withAtomicKeys() {
-        return new ClusterHistory(id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, true);
+        return new ClusterHistory(
+                id, origin, writeQuorum, purgedUpTo, lossAcceptedMs, true, plainPurgedUpTo, confirmedFloor);
     }
 
     /** {@return whether nodes serve atomic keys. An ID proves that all members have run a release that can} */

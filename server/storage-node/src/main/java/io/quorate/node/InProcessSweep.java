@@ -39,7 +39,7 @@ public final class InProcessSweep {
      * @param node a node that is about to start
      */
     public void admit(final StorageNode node) {
-        node.store().grace().setBallotFloor(floor);
+        node.store().ballots().set(floor);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class InProcessSweep {
         }
         // A node may have been starting while the floor rose.
         final boolean mayPurge =
-                areAll && nodes.stream().allMatch(node -> node.store().grace().purgedUpTo() == floor);
+                areAll && nodes.stream().allMatch(node -> node.store().ballots().get() == floor);
         final StorageNode node = nodes.get(position);
         final PageReader.Page page = node.store().mayHaveAtomicKeys()
                 ? new PageReader(node.store())

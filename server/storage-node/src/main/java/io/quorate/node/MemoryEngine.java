@@ -237,11 +237,17 @@ public final class MemoryEngine implements StorageEngine {
         return capacity.usedBytes();
     }
 
-    @Override public long allowedBytes() { return capacity.limitWith(Reserve.NONE); }
+    @Override
+    public long allowedBytes() {
+        return capacity.limitWith(Reserve.NONE);
+    }
 
-@Override public long tombstoneCount() { return capacity.tombstoneCount(); }
+    @Override
+    public long tombstoneCount() {
+        return capacity.tombstoneCount();
+    }
 
-/** Does nothing: the garbage collector frees the memory once the engine is unreachable. */
+    /** Does nothing: the garbage collector frees the memory once the engine is unreachable. */
     @Override
     public void close() {}
 
@@ -313,7 +319,7 @@ public final class MemoryEngine implements StorageEngine {
             if (order == 0) {
                 capacity.add(-1, -(bytesOf(request, key.valueLength()) + purged.forget(key)));
                 segment.remove(key);
-capacity.countTombstones(held, ReplicaReply.ABSENT);
+                capacity.countTombstones(held, ReplicaReply.ABSENT);
                 reply.setHeld(ReplicaReply.STORED, 0, 0);
             }
             return Written.DONE;
@@ -371,7 +377,12 @@ capacity.countTombstones(held, ReplicaReply.ABSENT);
         return written;
     }
 
-    private Written put(final Segment segment, final Lookup key, final int state, final ReplicaRequest request, final Reserve reserve) {
+    private Written put(
+            final Segment segment,
+            final Lookup key,
+            final int state,
+            final ReplicaRequest request,
+            final Reserve reserve) {
         final int valueLength = state == ReplicaReply.VALUE ? request.valueLength() : 0;
         final int entries = key.hasRecord() ? 0 : 1;
         final long bytes = entries == 1 ? bytesOf(request, valueLength) : (long) valueLength - key.valueLength();
@@ -385,7 +396,7 @@ capacity.countTombstones(held, ReplicaReply.ABSENT);
         }
         try {
             segment.put(key, state, valueLength, request);
-capacity.countTombstones(key.state(), state);
+            capacity.countTombstones(key.state(), state);
             return Written.DONE;
         } catch (final Throwable fault) {
             capacity.add(-entries, -bytes);

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param fingerprint that of the ring that the node serves; null from a release that does not send it
  * @param history the history of its store; null from a release that has none
  * @param wallMs its wall clock, in milliseconds since 1970; 0 from a release that does not send it
+ * @param atomicHorizonMs the age from which it lets dead atomic keys be purged, in milliseconds, or
+ *     {@link NodeConfig#KEEP_TOMBSTONES}; 0 from a release that knows no {@link PurgeStep}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerAnswer(
@@ -51,8 +53,72 @@ public record PeerAnswer(
         boolean isDamaged,
         @Nullable String fingerprint,
         @Nullable ClusterHistory history,
-        long wallMs) {
+        long wallMs,
+        long atomicHorizonMs) {
     private static final int FIXED_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES + 1;
+
+    /**
+     * Creates the answer of a node that has no horizon for atomic keys.
+     *
+     * @param self as above
+     * @param standing as above
+     * @param isNew as above
+     * @param hasVoted as above
+     * @param remembered as above
+     * @param knowsAsker as above
+     * @param stores as above
+     * @param ringEpoch as above
+     * @param isHelp as above
+     * @param entries as above
+     * @param next as above
+     * @param checksum as above
+     * @param equalParts as above
+     * @param tombstoneGraceMs as above
+     * @param isDamaged as above
+     * @param fingerprint as above
+     * @param history as above
+     * @param wallMs as above
+     */
+    public PeerAnswer(
+            final StoreRecord self,
+            final Standing standing,
+            final boolean isNew,
+            final boolean hasVoted,
+            final @Nullable StoreRecord remembered,
+            final boolean knowsAsker,
+            final List<StoreRecord> stores,
+            final long ringEpoch,
+            final boolean isHelp,
+            final List<PeerEntry> entries,
+            final byte @Nullable [] next,
+            final int checksum,
+            final long equalParts,
+            final long tombstoneGraceMs,
+            final boolean isDamaged,
+            final @Nullable String fingerprint,
+            final @Nullable ClusterHistory history,
+            final long wallMs) {
+        this(
+                self,
+                standing,
+                isNew,
+                hasVoted,
+                remembered,
+                knowsAsker,
+                stores,
+                ringEpoch,
+                isHelp,
+                entries,
+                next,
+                checksum,
+                equalParts,
+                tombstoneGraceMs,
+                isDamaged,
+                fingerprint,
+                history,
+                wallMs,
+                0);
+    }
 
     /**
      * Creates the answer of a node that knows no history.

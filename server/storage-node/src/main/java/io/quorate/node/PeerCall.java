@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param digests the caller's digests of the range, to compare; or null
  * @param salvages whether the caller has accepted a loss, and takes pages even from a store without a vote
  * @param history the history of the caller's store; null from a release that has none
+ * @param purgeStep what to do with {@code keys}, if they are records of atomic keys that are being purged; or null
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record PeerCall(
@@ -34,7 +35,40 @@ public record PeerCall(
         boolean forgets,
         @Nullable RangeDigests digests,
         boolean salvages,
-        @Nullable ClusterHistory history) {
+        @Nullable ClusterHistory history,
+        @Nullable PurgeStep purgeStep) {
+
+    /**
+     * Creates a call that is no {@link PurgeStep}.
+     *
+     * @param from as above
+     * @param votes as above
+     * @param fence as above
+     * @param ringEpoch as above
+     * @param start as above
+     * @param end as above
+     * @param limitCount as above
+     * @param keys as above
+     * @param forgets as above
+     * @param digests as above
+     * @param salvages as above
+     * @param history as above
+     */
+    public PeerCall(
+            final StoreRecord from,
+            final boolean votes,
+            final boolean fence,
+            final long ringEpoch,
+            final byte[] start,
+            final byte[] end,
+            final int limitCount,
+            final List<PeerEntry> keys,
+            final boolean forgets,
+            final @Nullable RangeDigests digests,
+            final boolean salvages,
+            final @Nullable ClusterHistory history) {
+        this(from, votes, fence, ringEpoch, start, end, limitCount, keys, forgets, digests, salvages, history, null);
+    }
 
     /**
      * Creates the call of a node that knows no history.

@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.internal.store.InFlight;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
 import io.quorate.transport.AtomicStates;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,16 +65,79 @@ public final class RecordImport {
             final String fingerprint,
             final List<PeerEntry> records,
             final Consumer<@Nullable Refusal> callback) {
+        take(epoch, fingerprint, records, record -> false, callback);
+    }
+
+    /**
+     * Like {@link #take}, for a backup of the node's own cluster: refuses all records if one {@link #mayBeDeleted}.
+     *
+     * @param epoch as for {@link #take}
+     * @param fingerprint as for {@link #take}
+     * @param records as for {@link #take}
+     * @param callback as for {@link #take}
+     */
+    public void takeUnlessDeleted(
+            final long epoch,
+            final String fingerprint,
+            final List<PeerEntry> records,
+            final Consumer<@Nullable Refusal> callback) {
+        take(
+                epoch,
+                fingerprint,
+                records,
+                record -> mayBeDeleted(record, node.store().ballots().get(), node.wallMs()),
+                callback);
+    }
+
+    /**
+     * Whether a record would give an atomic key a value that may have been deleted without a trace.
+     *
+     * @param record any record
+     * @param purgedUpTo as in {@link StoreOrigin#atomicPurgedUpTo}
+     * @param nowMs the time, in milliseconds since 1970; an expired value cannot come back
+     * @return false for plain keys
+     */
+    public static boolean mayBeDeleted(final PeerEntry record, final long purgedUpTo, final long nowMs) {
+        return AtomicNames.isState(record.key())
+                && Long.compareUnsigned(record.timestamp(), purgedUpTo) <= 0
+                && AtomicStates.valueLength(record.value()) >= 0
+                && AtomicStates.expiresAtMs(record.value()) > nowMs;
+    }
+
+    /** {@return whether the node has, or has had, records of atomic keys} */
+    public boolean hasAtomicKeys() {
+        return node.store().mayHaveAtomicKeys();
+    }
+
+    /** {@return for how long the cluster remembers a deleted atomic key, in milliseconds} */
+    public long atomicHorizonMs() {
+        return node.store().ballots().horizonMs();
+    }
+
+    private void take(
+            final long epoch,
+            final String fingerprint,
+            final List<PeerEntry> records,
+            final Predicate<PeerEntry> isDoubtful,
+            final Consumer<@Nullable Refusal> callback) {
         final Refusal ofRecords = check(records);
         final Refusal refusal = ofRecords == null ? check(epoch, fingerprint) : ofRecords;
         if (refusal != null) {
             callback.accept(refusal);
             return;
         }
+        // Before the floor is read, as for a client's write.
+        final InFlight.Group inFlight = node.store().ballots().beginWrite();
+        if (records.stream().anyMatch(isDoubtful)) {
+            inFlight.leave();
+            callback.accept(new Refusal("it has purged atomic keys since the backups were checked", false));
+            return;
+        }
         // Counts as a pull: no tombstone may be purged while older versions are in flight.
         node.store().pulls().begin();
         final Tally tally = new Tally(records.size() + 1, failed -> {
             node.store().pulls().end();
+            inFlight.leave();
             // Check again: a change of members that began meanwhile may have moved these keys without the records.
             callback.accept(failed == null ? check(epoch, fingerprint) : failed);
         });

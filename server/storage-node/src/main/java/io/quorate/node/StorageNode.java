@@ -151,10 +151,11 @@ public final class StorageNode implements AutoCloseable {
         if (checks.admitsStore(request, reply, current.epoch)
                 && current.admits(request, reply, true)
                 && admitsName(request, reply)) {
-            if (request.kind() == ReplicaRequest.REPAIR || (request.flags() & (ReplicaRequest.FLAG_TOMBSTONE | ReplicaRequest.FLAG_PURGE)) != 0) {
- reply.allow(Reserve.PART);
-}
-final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
+            if (request.kind() == ReplicaRequest.REPAIR
+                    || (request.flags() & (ReplicaRequest.FLAG_TOMBSTONE | ReplicaRequest.FLAG_PURGE)) != 0) {
+                reply.allow(Reserve.PART);
+            }
+            final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
             engine.store(store.grace().isLate(request, current.state, clock) ? onlyIfHeld(request) : request, reply);
         }
     }
@@ -166,7 +167,7 @@ final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
         }
         final String refusal = hasClusterAtomicKeys ? whyNoAtomicKeys : ATOMIC_KEYS_ARE_OFF;
         if (refusal == null) {
-            AtomicExchange.serve(engine, store.grace(), request, reply);
+            AtomicExchange.serve(engine, store.ballots(), store.due(), request, reply);
         } else {
             reply.fail(ReplicaListener.REFUSED, ReplicaListener.CODE_UNSUPPORTED, refusal);
         }
@@ -193,7 +194,22 @@ final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
             throw new IllegalArgumentException(
                     "graceMs=" + graceMs + " must be 1 or more, on a node with KEEP_TOMBSTONES");
         }
-        store.grace().setAtomicGraceMs(graceMs);
+        store.ballots().setGraceMs(graceMs);
+    }
+
+    /**
+     * Lets the {@link StoreSync} purge the records of dead atomic keys sooner than the tombstone grace. A client that
+     * is paused for longer has to repeat its round. The longest horizon of all members counts.
+     *
+     * @param horizonMs the age from which ballots may be refused, in milliseconds; more than a minute lets
+     *     {@code fateOf} answer as documented
+     * @throws IllegalArgumentException if that is below 1
+     */
+    public void setAtomicHorizonMs(final long horizonMs) {
+        if (horizonMs < 1) {
+            throw new IllegalArgumentException("horizonMs=" + horizonMs + " must be 1 or more");
+        }
+        store.ballots().setHorizonMs(horizonMs);
     }
 
     private static ReplicaRequest onlyIfHeld(final ReplicaRequest request) {
@@ -423,7 +439,7 @@ final LongSupplier clock = frame == null ? wallClock : frame.wallClock();
         final NodeReply reply = new NodeReply();
         reply.begin(this, sink, request);
         reply.allow(reserve);
-try {
+        try {
             engine.store(request, reply);
         } catch (final RuntimeException e) {
             reply.fail(ReplicaListener.MAYBE_APPLIED, ReplicaListener.CODE_NODE_FAULT, e.toString());

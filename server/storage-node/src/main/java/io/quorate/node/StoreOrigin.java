@@ -1,7 +1,6 @@
 package io.quorate.node;
 
 import io.quorate.node.internal.history.BackupMark;
-import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.history.StoreRoster.Phase;
@@ -131,7 +130,12 @@ public final class StoreOrigin {
      * {@return whether the cluster may have purged plain tombstones by the time of this data; true if the store cannot tell}
      */
     public boolean mayHavePurged() {
-        return history == null || PurgeLimits.forPlainKeys(history.purgedUpTo()) != 0 || mayHavePurgedUnnoted;
+        return history == null || history.plainPurgedUpTo() != 0 || mayHavePurgedUnnoted;
+    }
+
+    /** {@return the highest timestamp of an atomic key's record that may have been purged by the time of this data, or 0} */
+    public long atomicPurgedUpTo() {
+        return history == null ? 0 : history.purgedUpTo();
     }
 
     /** {@return whether the last node that ran on this data may have been of a release without atomic keys} */

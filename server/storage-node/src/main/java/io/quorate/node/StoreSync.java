@@ -83,7 +83,8 @@ public final class StoreSync {
     private static void publish(final ClusterHistory history, final SyncOptions options, final StorageNode node) {
         final UUID id = history.isSettled() ? history.id() : null;
         final ClientQuorums quorums = new ClientQuorums(options.readQuorum(), history.writeQuorum());
-        node.store().grace().setPurgedUpTo(history.purgedUpTo());
+        node.store().grace().setPlainPurgedUpTo(history.plainPurgedUpTo());
+        node.store().ballots().set(history.purgedUpTo());
         node.setClusterHasAtomicKeys(history.hasAtomicKeys());
         node.ring().describeCluster(replicas -> new ClusterFacts(id, quorums.safeWriteQuorum(replicas)));
     }

@@ -132,7 +132,10 @@ class MemoryEngineTest {
 
         caller.assertFails(Caller.storing("c", "3", 1, 1), ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED);
         caller.assertFails(Caller.deleting("c", 1, 1), ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED);
-        assertEquals("the store is full: 2 of 2 keys, " + engine.usedBytes() + " of 1048576 bytes", caller.detail);
+        assertEquals(
+                "the store is full: 2 of 2 keys, " + engine.usedBytes()
+                        + " of 1048576 bytes, of which 65536 are a reserve: delete keys, or give the node more memory",
+                caller.detail);
 
         assertEquals(ReplicaReply.ABSENT, caller.read("c").result());
         assertEquals(2, engine.entryCount());

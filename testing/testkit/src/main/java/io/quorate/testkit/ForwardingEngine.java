@@ -89,11 +89,17 @@ public abstract class ForwardingEngine implements StorageEngine {
         return delegate.usedBytes();
     }
 
-    @Override public long allowedBytes() { return delegate.allowedBytes(); }
+    @Override
+    public long allowedBytes() {
+        return delegate.allowedBytes();
+    }
 
-    @Override public long tombstoneCount() { return delegate.tombstoneCount(); }
+    @Override
+    public long tombstoneCount() {
+        return delegate.tombstoneCount();
+    }
 
-@Override
+    @Override
     public void close() {
         delegate.close();
     }

@@ -41,7 +41,8 @@ final class JoinSource {
         roster.setStanding(Standing.VOTES, "");
         final StoreHistory history = new StoreHistory(engine, 0, roster.phase(), published -> {});
         this.handler = new PeerRequestHandler(
-                new LocalStore(config, engine, env, (request, sink) -> node.handle(request, new NodeReply(), sink)),
+                new LocalStore(
+                        config, engine, env, (request, reserve, sink) -> node.handle(request, new NodeReply(), sink)),
                 new NodeRing(config, new MemoryFacts(), env.wallMs()),
                 roster,
                 history,

@@ -28,6 +28,11 @@ public sealed interface PhaseResult {
             long purgedUpTo,
             Clocks clocks)
             implements PhaseResult {
+        /** Whether a replica has refused the ballot for its age. No real promise has the writer that it then reports. */
+        boolean isBelowFloor() {
+            return promise.writerId() == -1;
+        }
+
         /** Whether a read has met a round between its prepare and its accept. */
         boolean showsOpenRound() {
             return !isWon && promise.compareTo(version) > 0;

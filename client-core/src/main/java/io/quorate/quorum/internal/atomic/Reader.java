@@ -62,6 +62,11 @@ public final class Reader implements KeyMachine {
             // A client that may not write can still hope that the next read finds the state chosen.
             if (result instanceof PhaseResult.Answered written && written.isWon()) {
                 answer(open, Objects.requireNonNull(found), out);
+            } else if (result instanceof PhaseResult.Answered refused
+                    && refused.isBelowFloor()
+                    && ended.state() != null) {
+                // No writer is at work, and only a new ballot can complete so old a state.
+                help(open, refused, out);
             } else {
                 awaitWriter(open, out);
             }

@@ -6,7 +6,8 @@ import java.util.List;
  * Bugs to plant in the source of atomic keys. Each replaces a piece of the real code, so production code has no switch
  * for any of them. White space in a piece is ignored.
  *
- * <p>A bug that random schedules find names the seed to begin with. A rare one names a test of {@link AtomicScriptsTest}.
+ * <p>A bug that random schedules find names the seed to begin with. A rare one names a test of {@link AtomicScriptsTest}
+ * or {@link PurgeScriptsTest}.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the list never changes
 enum AtomicBug {
@@ -57,13 +58,13 @@ enum AtomicBug {
 
     // Answers.
     FAILURE_WITHOUT_ACCEPT(
-            33, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
+            63, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
     SUCCESS_WITHOUT_ACCEPT(0, answersAtOnce("!attempt.isListed() && listed != null")),
     FAILURE_FROM_CACHE(0, answersAtOnce("!attempt.isListed() && (known.step().writerId() & 0xFFFF) != 0")),
 
     // Reads between rounds.
     ANSWER_FROM_UNCHOSEN_STATE(25, in("Proposer", "read.isWon() ? Found", "true ? Found")),
-    ANSWER_FROM_EARLIER_READ(473, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
+    ANSWER_FROM_EARLIER_READ(1352, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
 
     // The lineage.
     BLIND_RETRY(0, in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),
@@ -121,18 +122,62 @@ enum AtomicBug {
     NO_AGE_LIMIT(
             "shouldRefuseABallotWhenThePromiseAboveItIsPurged",
             in(
-                    "TombstoneGrace",
-                    "isTooOldForBallot(final long timestamp) {",
-                    "isTooOldForBallot(final long timestamp) { if (true) { return false; }")),
+                    "BallotFloor",
+                    "isTooOld(final long timestamp) {",
+                    "isTooOld(final long timestamp) { if (true) { return false; }")),
     PROMISE_PURGED_LIKE_A_TOMBSTONE(
             "shouldKeepAPromiseUntilEveryStateIsAboveItWhenTheGraceHasPassed",
-            in("TombstonePurge", "if (!AtomicNames.isPromise(own.key()))", "if (true)")),
+            in("AtomicPurge", "&& held.isAbsentEverywhere(record)", "")),
+    FLOOR_CHECKED_ONLY_AFTER_THE_WRITE(
+            "shouldRefuseAValueWhenItsClientWasPausedBeyondTheHorizon",
+            in("AtomicExchange", "|| written.length > 0", "")),
+    OLD_TOMBSTONE_HIDES_THE_FLOOR(
+            "shouldNotCallAnAttemptDeadWhenAnOlderTombstoneArrivesAfterItsPurge",
+            in("AtomicExchange", "&& reply.result() == ReplicaReply.TOMBSTONE", "&& false")),
+    FLOOR_NOT_STORED(
+            "shouldRefuseAValueWhenItsClientWasPausedBeyondTheHorizon",
+            in("StoreHistory", "Long.toString(next.purgedUpTo())", "\"0\"")),
+    STALLED_WRITE_IGNORED(
+            "shouldKeepTheTombstoneWhenAnOlderWriteHasStalled",
+            in("PurgeSteps", "!store.ballots().hasSettledAt(floor)", "false")),
+    PAGE_IN_FLIGHT_IGNORED(
+            "shouldBringNothingBackWhenAPageWithTheOldValueHasStalled",
+            in("PurgeSteps", "store.pulls().pages()", "new InFlight()")),
+    ABSENT_STATE_CONFIRMS(
+            "shouldBringNothingBackWhenAPageWithTheOldValueHasStalled",
+            in("HeldStates", "? members.isReplica(member, record.key())", "? false")),
+    OLDER_STATE_CONFIRMS(
+            "shouldPurgeWithoutARepairWhenOneReplicaHasMissedTheDeath",
+            in("HeldStates", ": Versions.compare", ": false && Versions.compare")),
+    MISSED_TOMBSTONE_NOT_SENT(
+            "shouldPurgeWithoutARepairWhenOneReplicaHasMissedTheDeath", in("AtomicPurge", "missed.add(record);", "")),
+    SILENT_MEMBER_IGNORED(
+            "shouldFreeOnlyTheValueWhenAFormerReplicaIsDown", in("FloorAgreement", "\"does not answer\"", "null")),
+    OLDER_RELEASE_IGNORED(
+            "shouldPurgeNothingWhenAMemberRunsAnOlderRelease",
+            in("FloorAgreement", "answer.atomicHorizonMs() == 0 ||", "")),
+    PURGE_AMID_A_CHANGE("shouldPurgeNothingWhenMembersAreChanging", in("FloorAgreement", "ring.isChanging() ||", "")),
+    MISSED_PURGE_UNNOTICED(
+            "shouldDiscardTheValueWhenAFolderOfTheSameRunComesBack",
+            in("StoreHistory", "return isAheadOfVote(history);", "return false;")),
+    FLOOR_BY_THE_FASTEST_CLOCK(
+            "shouldTakeAYoungBallotWhenMostClocksWereAhead",
+            in("FloorAgreement", "wantedMs = Math.min(", "wantedMs = Math.max(")),
+    FLOOR_BEYOND_THE_RECORDS(
+            "shouldTakeNewBallotsWhenAllClocksWereAheadDuringAPurge",
+            in("FloorAgreement", "store.due().newestTombstoneMs() + 1", "Long.MAX_VALUE")),
+    FLOOR_CONFIRMED_AT_ONCE(
+            "shouldConfirmAFloorWhenEveryMemberHasReportedItTwice",
+            in("FloorAgreement", "PurgeLimits.min(reportedFloor, lowestFloor)", "lowestFloor")),
+    FLOOR_HOLDS_FOR_PLAIN_KEYS(
+            "shouldKeepTheGraceOfPlainKeysWhenAtomicKeysArePurged",
+            in("StoreSync", "history.plainPurgedUpTo()", "history.purgedUpTo()")),
 
     // Expiry.
     EXPIRED_RECORD_DROPPED(
             "shouldNotUncoverAnOlderValueWhenANewerOneExpiresWithoutOneReplica",
             in("ExpirySweep", "after.timestamp(), after.writerId()", "state.timestamp(), state.writerId()"),
-            in("ExpirySweep", "store::put", "store::drop")),
+            in("ExpirySweep", "store.put(", "store.drop(")),
     STEP_AFTER_EXPIRY(
             "shouldLeaveTheNextStepToTheTombstoneWhenAStateExpires",
             in("Proposer", "chosen.state().expiresAtMs() == AtomicStates.NEVER &&", "")),

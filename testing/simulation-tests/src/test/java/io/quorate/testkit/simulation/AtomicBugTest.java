@@ -84,7 +84,10 @@ final class AtomicBugTest {
 
     /** Only a failed assertion counts: any other exception says that the edit has broken something else. */
     private static String runScript(final ClassLoader planted, final String name) throws ReflectiveOperationException {
-        final Class<?> scripts = planted.loadClass(AtomicScriptsTest.class.getName());
+        final boolean isOfPurges = Stream.of(PurgeScriptsTest.class.getDeclaredMethods())
+                .anyMatch(method -> method.getName().equals(name));
+        final Class<?> scripts =
+                planted.loadClass((isOfPurges ? PurgeScriptsTest.class : AtomicScriptsTest.class).getName());
         final Constructor<?> constructor = scripts.getDeclaredConstructor();
         final Method script = scripts.getDeclaredMethod(name);
         AccessibleObject.setAccessible(new AccessibleObject[] {constructor, script}, true);

@@ -426,6 +426,43 @@ final class AtomicScriptsTest {
     }
 
     @Test
+    void shouldAnswerWithoutAPauseWhenAStateBelowTheFloorMustBeWrittenBack() {
+        start(0, options -> options);
+        nodes.forEach(node -> node.setAtomicHorizonMs(100));
+        final Version ballot = ballot(1);
+        ask(0, prepare(ballot));
+        ask(0, accept(ballot));
+        run(SECOND_NS);
+        nodes.get(1).overload(true);
+        assertTrue(nodes.get(2).clusterHistory().purgedUpTo() > ballot.timestamp());
+        assertEquals(ReplicaReply.ABSENT, ask(2, readPair()).previous());
+        final long beganNs = world.nowNs();
+
+        assertEquals(ballot.timestamp(), get().version().timestamp());
+
+        assertTrue(
+                world.nowNs() - beganNs < SECOND_NS / 8, "as long as for an open round: " + (world.nowNs() - beganNs));
+    }
+
+    @Test
+    void shouldNotCallAnAttemptDeadWhenAnOlderTombstoneArrivesAfterItsPurge() {
+        start(0, options -> options);
+        nodes.forEach(node -> node.setAtomicHorizonMs(2_000));
+        final TestRequest late =
+                TestRequest.of(ReplicaRequest.ACCEPT, KEY, NONE, ballot(1)).withFlags(ReplicaRequest.FLAG_TOMBSTONE);
+        run(SECOND_NS);
+        final Version applied = assertInstanceOf(Verdict.class, change(Changes.put(KEY, Ttl.of(100))))
+                .after()
+                .version();
+        run(10 * SECOND_NS);
+        for (int number = 0; number < 3; number++) {
+            ask(number, late);
+        }
+
+        assertTrue(settle().mayHaveDroppedAny(List.of(applied)));
+    }
+
+    @Test
     void shouldFreeNothingEarlyWhenOneNodesClockIsAhead() {
         start(0, SimulationOptions.Builder::endsTombstones);
         change(Changes.put(KEY, Ttl.of(60_000)));

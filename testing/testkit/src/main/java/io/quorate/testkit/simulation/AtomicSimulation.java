@@ -11,9 +11,13 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one seed of atomic keys: real clients and nodes under every {@link FaultClass}. Then all faults heal.
@@ -42,6 +46,23 @@ public final class AtomicSimulation {
             List<AtomicOperation> history,
             List<String> violations) {}
 
+    /**
+     * The results of a seed with a horizon.
+     *
+     * @param report as for any seed
+     * @param purgedAmidFaults how often a node has dropped the tombstone of a key before the faults healed
+     * @param purged the same for the whole run
+     */
+    record PurgeReport(Report report, long purgedAmidFaults, long purged) {}
+
+    /** Most pauses of a client are longer than the shortest horizon, and few than the longest. */
+    private static final double SHORTEST_HORIZON_MS = 100;
+
+    private static final double LONGEST_HORIZON_MS = 2_000;
+
+    /** Longer than a deleted key keeps its lineage. */
+    private static final long LEAP_NS = TimeUnit.SECONDS.toNanos(65);
+
     private static final long FINAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The first write after a clock was set back may be refused: that is how the client learns of it. */
@@ -67,10 +88,14 @@ public final class AtomicSimulation {
     private final List<AtomicOperation> history = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
 
-    private AtomicSimulation(final SimulationOptions options) {
+    private final boolean hasHorizon;
+    private long purgedAmidFaults;
+
+    private AtomicSimulation(final SimulationOptions options, final boolean hasHorizon) {
+        this.hasHorizon = hasHorizon;
         this.options = options;
         this.world = new SimulatedWorld(options.seed(), options.log());
-        this.workload = new AtomicWorkload(world, options);
+        this.workload = new AtomicWorkload(world, options, hasHorizon);
         final KeyValuePolicy policy = KeyValuePolicy.binary(LONGEST_NAME_BYTES, LONGEST_NAME_BYTES);
         this.cluster = new SimulatedCluster(
                 world, options, workload.keys(), policy, EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
@@ -115,7 +140,59 @@ public final class AtomicSimulation {
      * @return the results
      */
     public static Report run(final SimulationOptions options) {
-        final AtomicSimulation simulation = new AtomicSimulation(options);
+        return reportOf(new AtomicSimulation(options, false));
+    }
+
+    /** Runs a seed whose nodes purge dead keys within a second or two, while clients are paused and folders rolled back. */
+    static PurgeReport runWithHorizon(final long seed, final @Nullable Consumer<String> log) {
+        final SimulationOptions drawn = optionsOf(seed);
+        final SeededRandom random = new SeededRandom(seed).split("horizon");
+        final Set<FaultClass> faults = EnumSet.of(FaultClass.CLIENT_PAUSE, FaultClass.ROLLBACK);
+        // Only half of the others, since a purge needs a moment in which all members answer.
+        drawn.faults().stream().filter(fault -> random.below(2) == 0).forEach(faults::add);
+        Stream.of(
+                        FaultClass.MEMBER_CHANGE,
+                        FaultClass.NODE_CLOCK_JUMP,
+                        FaultClass.CLIENT_CLOCK_JUMP,
+                        FaultClass.LATE_DUPLICATE)
+                .filter(fault -> random.below(ONE_OF_FOUR) == 0)
+                .forEach(faults::add);
+        final AtomicSimulation simulation = new AtomicSimulation(
+                SimulationOptions.builder(seed)
+                        .consistency(drawn.consistency())
+                        .load(
+                                drawn.clientCount(),
+                                drawn.lanesPerClient(),
+                                2 + random.below(ONE_OF_FOUR),
+                                drawn.operationsPerLane())
+                        .minDelayNs(drawn.minDelayNs())
+                        .maxSkewMs(drawn.maxSkewMs())
+                        .faults(faults)
+                        .build()
+                        .withLog(log),
+                true);
+        final long horizonMs = (long) random.logUniform(SHORTEST_HORIZON_MS, LONGEST_HORIZON_MS);
+        simulation.cluster.nodes().forEach(node -> node.setAtomicHorizonMs(horizonMs));
+        simulation.workload.inEachPause(() -> {
+            if (!simulation.clients.stream().allMatch(AtomicClient::isDone)) {
+                simulation.advanceAllClocks(LEAP_NS);
+            }
+        });
+        return new PurgeReport(reportOf(simulation), simulation.purgedAmidFaults, simulation.purgedCount());
+    }
+
+    private long purgedCount() {
+        return cluster.nodes().stream()
+                .mapToLong(node -> node.storage().purgedAtomicKeys())
+                .sum();
+    }
+
+    private void advanceAllClocks(final long byNs) {
+        cluster.nodes().forEach(node -> node.clock().jump(byNs));
+        cluster.clientClocks().forEach(clock -> clock.jump(byNs));
+    }
+
+    private static Report reportOf(final AtomicSimulation simulation) {
         try {
             simulation.run();
         } catch (final RuntimeException e) {
@@ -123,7 +200,7 @@ public final class AtomicSimulation {
                     "the simulation failed: " + e + (e.getCause() == null ? "" : ", caused by " + e.getCause()));
         }
         return new Report(
-                options,
+                simulation.options,
                 simulation.world.hash(),
                 simulation.cluster.faultCounts(),
                 simulation.history,
@@ -136,8 +213,12 @@ public final class AtomicSimulation {
         clients.forEach(client -> client.start(options.lanesPerClient(), options.operationsPerLane()));
         awaitClients();
         setRight.run();
+        purgedAmidFaults = purgedCount();
+        if (hasHorizon) {
+            advanceAllClocks(LEAP_NS);
+        }
         final String unrest = cluster.heal();
-        final AtomicChecker.Expiry expiry = expiry();
+        final AtomicChecker.Expiry expiry = hasHorizon ? AtomicChecker.Expiry.ANY_TIME : expiry();
         if (unrest == null) {
             rest();
             outliveFutureBallots();
@@ -192,8 +273,7 @@ public final class AtomicSimulation {
     /** If a client's and a node's clock were both wrong, a promise from the future blocks its key until that time. */
     private void outliveFutureBallots() {
         if (options.faults().stream().anyMatch(FaultClass::setsClocksApart)) {
-            cluster.nodes().forEach(node -> node.clock().jump(2 * WRONG_BY_NS));
-            cluster.clientClocks().forEach(clock -> clock.jump(2 * WRONG_BY_NS));
+            advanceAllClocks(2 * WRONG_BY_NS);
         }
     }
 

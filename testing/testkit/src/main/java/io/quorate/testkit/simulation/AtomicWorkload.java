@@ -81,11 +81,14 @@ final class AtomicWorkload {
 
     private int valueCount;
 
-    AtomicWorkload(final SimulatedWorld world, final SimulationOptions options) {
+    AtomicWorkload(final SimulatedWorld world, final SimulationOptions options, final boolean hasHorizon) {
         this.world = world;
         final SeededRandom random = world.random("atomic workload");
         for (int i = 0; i < options.keyCount(); i++) {
-            keys.add((random.below(MAX_WEIGHT) == 0 ? COUNTER : "register-") + i + '-' + random.below(1 << 16));
+            keys.add((random.below(MAX_WEIGHT) == 0 && !hasHorizon ? COUNTER : "register-")
+                    + i
+                    + '-'
+                    + random.below(1 << 16));
         }
         mix.addAll(Collections.nCopies(1 + random.below(2 * MAX_WEIGHT), AtomicOperation.Kind.GET));
         for (final AtomicOperation.Kind kind : AtomicOperation.Kind.values()) {
@@ -93,14 +96,24 @@ final class AtomicWorkload {
                     Collections.nCopies(kind == AtomicOperation.Kind.INCREMENT ? 0 : random.below(MAX_WEIGHT), kind));
         }
         mix.add(AtomicOperation.Kind.PUT_IF_ABSENT);
+        if (hasHorizon) {
+            mix.addAll(Collections.nCopies(2, AtomicOperation.Kind.DELETE));
+        }
         this.ttlShare = TTL_SHARES[random.below(TTL_SHARES.length)];
         this.meanThinkNs = random.fraction() * LONGEST_MEAN_THINK_NS;
         final long graceNs = TimeUnit.MILLISECONDS.toNanos(SimulatedCluster.TOMBSTONE_GRACE_MS);
-        this.eraNs = options.endsTombstones() ? random.between(graceNs, 2 * graceNs) : 0;
+        this.eraNs = options.endsTombstones() || hasHorizon ? random.between(graceNs, 2 * graceNs) : 0;
     }
 
     List<String> keys() {
         return keys;
+    }
+
+    /** Runs an action early in each pause of the clients. */
+    void inEachPause(final Runnable action) {
+        for (int era = 0; era < ERAS; era++) {
+            world.at(era * eraNs + 2 * BURST_NS, action);
+        }
     }
 
     Call next(final SeededRandom random) {

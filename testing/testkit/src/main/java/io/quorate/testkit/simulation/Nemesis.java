@@ -286,20 +286,30 @@ final class Nemesis {
     }
 
     /**
-     * Rolls a store back, but only if all other members know its latest start. Otherwise nobody could detect the
+     * Rolls a store back, but only if all other members know its latest start, or a later floor. Otherwise nobody could detect the
      * rollback.
      */
     private @Nullable Runnable rollBack(final SeededRandom random) {
         final SimulatedNode node = any(nodes, random);
+        if (node.hasAtomicHorizon() && node.votes() && !node.storage().isImageOfThisStart() && random.below(2) == 0) {
+            node.storage().takeImage();
+        }
         if (!tryReserveLoss(node)
                 || !node.canRollBack()
                 || !nodes.stream()
-                        .allMatch(other -> other == node || !ring.isMember(other.name()) || node.isKnownBy(other))) {
+                        .allMatch(other ->
+                                other == node || !ring.isMember(other.name()) || noticesRollback(other, node))) {
             return null;
         }
         faults.happened(FaultClass.ROLLBACK, NAME);
         node.rollBack((long) random.logUniform(MIN_DURATION_NS, MAX_DURATION_NS));
         return null;
+    }
+
+    private static boolean noticesRollback(final SimulatedNode witness, final SimulatedNode node) {
+        return node.storage().isImageOfThisStart()
+                ? witness.clusterHistory().confirmedFloor() > node.storage().floorOfImage()
+                : node.isKnownBy(witness);
     }
 
     private @Nullable Runnable mistake(final SeededRandom random) {

@@ -1,5 +1,6 @@
 package io.quorate.testkit.simulation;
 
+import io.quorate.node.ClusterHistory;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.PeerAnswer;
@@ -115,6 +116,7 @@ final class SimulatedNode {
     private int crashCount;
     private int unanswered;
     private long servedData;
+    private long atomicHorizonMs = NodeConfig.KEEP_TOMBSTONES;
 
     SimulatedNode(
             final SimulatedWorld world,
@@ -172,6 +174,7 @@ final class SimulatedNode {
 
     private StorageNode open() {
         final StorageNode opened = new StorageNode(config, engine, env);
+        opened.setAtomicHorizonMs(atomicHorizonMs);
         final int crashesBefore = crashCount;
         final SimulatedPeers peers =
                 new SimulatedPeers(peerNetwork, nodes, this, bug, () -> crashesBefore == crashCount && node == opened);
@@ -186,6 +189,31 @@ final class SimulatedNode {
                         followsRing() && !bug.ignoresPlacement() ? history.connect() : null)
                 .start();
         return opened;
+    }
+
+    void setAtomicHorizonMs(final long horizonMs) {
+        atomicHorizonMs = horizonMs;
+        node.setAtomicHorizonMs(horizonMs);
+    }
+
+    boolean hasAtomicHorizon() {
+        return atomicHorizonMs != NodeConfig.KEEP_TOMBSTONES;
+    }
+
+    /** What the node tells a peer of its cluster's history. */
+    ClusterHistory clusterHistory() {
+        final PeerCall handshake = new PeerCall(
+                new StoreRecord("observer:1", 1, 1, StoreRecord.FIRST_GENERATION, 1, 1),
+                false,
+                false,
+                0,
+                new byte[0],
+                new byte[0],
+                0,
+                List.of(),
+                false,
+                null);
+        return up ? Objects.requireNonNull(node.answer(handshake).history()) : ClusterHistory.UNKNOWN;
     }
 
     private SimulatedEnv sameAtEachStart() {

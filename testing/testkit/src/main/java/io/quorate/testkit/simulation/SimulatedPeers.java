@@ -158,7 +158,8 @@ final class SimulatedPeers implements PeerNetwork {
                 answer.isDamaged(),
                 hidesRing ? self.ringState().fingerprintText() : answer.fingerprint(),
                 bug == PlantedBug.PURGE_NOT_REMEMBERED ? withoutPurge(history) : history,
-                answer.wallMs());
+                answer.wallMs(),
+                answer.atomicHorizonMs());
     }
 
     private static ClusterHistory withoutPurge(final ClusterHistory history) {
@@ -195,7 +196,8 @@ final class SimulatedPeers implements PeerNetwork {
                 answer.isDamaged(),
                 answer.fingerprint(),
                 answer.history(),
-                answer.wallMs());
+                answer.wallMs(),
+                answer.atomicHorizonMs());
     }
 
     /** Builds reduced copies of a call. */

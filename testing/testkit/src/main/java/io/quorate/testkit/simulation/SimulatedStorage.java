@@ -2,6 +2,8 @@ package io.quorate.testkit.simulation;
 
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.StorageEngine;
+import io.quorate.node.StoreOrigin;
+import io.quorate.version.Version;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ final class SimulatedStorage {
     private SimulatedFacts earlierFacts = new SimulatedFacts();
 
     private int earlierLength;
+    private long purgedAtomicKeys;
     private long incarnationHigh;
     private long incarnationLow;
 
@@ -67,21 +70,42 @@ final class SimulatedStorage {
         if (opened == null) {
             return new MemoryEngine(env);
         }
-        earlierFacts = facts.copy();
-        earlierLength = opened.read().length;
+        takeImage();
         if (bug != PlantedBug.STARTS_NOT_COUNTED || facts.bootCount() == 0) {
             facts.countStart();
         }
         return new SimulatedStore(
-                opened,
-                facts,
-                incarnationHigh,
-                incarnationLow,
-                faults,
-                process.name(),
-                bug,
-                // Without purging, only nodes that are not replicas drop tombstones; the replicas keep theirs.
-                endsTombstones ? world::tombstonePurged : (key, version) -> {});
+                opened, facts, incarnationHigh, incarnationLow, faults, process.name(), bug, this::onDroppedTombstone);
+    }
+
+    private void onDroppedTombstone(final String key, final Version version) {
+        // Without purging, only nodes that are not replicas drop tombstones; the replicas keep theirs.
+        if (endsTombstones) {
+            world.tombstonePurged(key, version);
+        }
+        if (key.endsWith("atomics")
+                && version.timestamp() <= StoreOrigin.of(facts).atomicPurgedUpTo()) {
+            purgedAtomicKeys++;
+        }
+    }
+
+    long purgedAtomicKeys() {
+        return purgedAtomicKeys;
+    }
+
+    /** Makes the present state the one that {@link #rollBack} returns to. */
+    void takeImage() {
+        earlierFacts = facts.copy();
+        earlierLength = Objects.requireNonNull(disk).read().length;
+    }
+
+    /** Whether no count of starts would reveal a rollback. */
+    boolean isImageOfThisStart() {
+        return earlierFacts.bootCount() == facts.bootCount();
+    }
+
+    long floorOfImage() {
+        return StoreOrigin.of(earlierFacts).atomicPurgedUpTo();
     }
 
     /** Bytes that a crash may lose. */

@@ -20,13 +20,21 @@ public final class PurgeLimits {
 
     /** The lowest limit that covers two others. */
     public static long merge(final long one, final long other) {
-        final long highest = Long.compareUnsigned(one, other) > 0 ? one : other;
+        final long highest = max(one, other);
         return forPlainKeys(one) == 0 && forPlainKeys(other) == 0 ? highest : of(highest, true);
     }
 
     /** No tombstone of a plain key with a higher timestamp has been purged; 0 if none has. */
     public static long forPlainKeys(final long limit) {
         return isAtomicOnly(limit) ? 0 : limit;
+    }
+
+    public static long max(final long one, final long other) {
+        return Long.compareUnsigned(one, other) > 0 ? one : other;
+    }
+
+    public static long min(final long one, final long other) {
+        return Long.compareUnsigned(one, other) < 0 ? one : other;
     }
 
     private static boolean isAtomicOnly(final long limit) {

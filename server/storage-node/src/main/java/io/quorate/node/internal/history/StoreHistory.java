@@ -28,12 +28,21 @@ public final class StoreHistory {
     private static final int LOSS_AT_VOTE = 5;
     private static final int BOOT = 6;
     private static final int ATOMIC_KEYS = 7;
+    private static final int PLAIN_PURGED = 8;
+    private static final int CONFIRMED_FLOOR = 9;
+    private static final int FLOOR_AT_VOTE = 10;
 
     private final StoreFacts facts;
     private final Consumer<ClusterHistory> publisher;
     private ClusterHistory history;
     /** The cluster's latest accepted loss when this store last voted. */
     private long lossAtVoteMs;
+
+    /** The highest purge limit that this store has known as a voter. No floor is confirmed without every member's vote. */
+    private long floorAtVote;
+
+    /** Whether it has voted since it was opened. */
+    private boolean hasVoted;
 
     /**
      * Reads what the store remembers, and records this start.
@@ -60,10 +69,12 @@ public final class StoreHistory {
             final String[] words = text.split(SEPARATOR, -1);
             this.history = parse(text);
             this.lossAtVoteMs = Long.parseLong(words[LOSS_AT_VOTE]);
+            this.floorAtVote =
+                    words.length > FLOOR_AT_VOTE ? Long.parseLong(words[FLOOR_AT_VOTE]) : history.purgedUpTo();
             ranOnOlderRelease = Long.parseLong(words[BOOT]) < facts.bootCount() - 1;
         }
         // An older release purges tombstones without recording it, so assume that it has purged all that it could.
-        write(ranOnOlderRelease ? history.withPurge(purgeLimit) : history, lossAtVoteMs);
+        write(ranOnOlderRelease ? history.withPurge(purgeLimit) : history, lossAtVoteMs, floorAtVote);
     }
 
     /** Reads the fact. A later release may add words. */
@@ -75,7 +86,9 @@ public final class StoreHistory {
                 Integer.parseInt(words[2]),
                 Long.parseLong(words[PURGED]),
                 Long.parseLong(words[LOSS]),
-                words.length > ATOMIC_KEYS && Boolean.parseBoolean(words[ATOMIC_KEYS]));
+                words.length > ATOMIC_KEYS && Boolean.parseBoolean(words[ATOMIC_KEYS]),
+                words.length > PLAIN_PURGED ? Long.parseLong(words[PLAIN_PURGED]) : 0,
+                words.length > CONFIRMED_FLOOR ? Long.parseLong(words[CONFIRMED_FLOOR]) : 0);
     }
 
     /**
@@ -155,6 +168,34 @@ public final class StoreHistory {
         change(next, lossAtVoteMs);
     }
 
+    /**
+     * Raises the floor for ballots, and records how far all members have raised theirs.
+     *
+     * @param floor a timestamp, or 0 to leave the floor as it is
+     */
+    public synchronized void noteFloors(final long floor, final long confirmedFloor) {
+        final ClusterHistory raised = Long.compareUnsigned(floor, history.purgedUpTo()) > 0
+                ? history.withPurge(PurgeLimits.of(floor, false))
+                : history;
+        change(raised.withConfirmedFloor(confirmedFloor), lossAtVoteMs);
+    }
+
+    /** Whether atomic keys were purged without this store's data: it was rolled back, or its member had left. */
+    public synchronized boolean hasMissedAPurge() {
+        return isAheadOfVote(history);
+    }
+
+    private boolean isAheadOfVote(final ClusterHistory known) {
+        return Long.compareUnsigned(known.confirmedFloor(), floorAtVote) > 0;
+    }
+
+    /** Records that a join has brought the store up to date. */
+    public synchronized void noteJoin() {
+        if (hasMissedAPurge()) {
+            write(history, lossAtVoteMs, history.purgedUpTo());
+        }
+    }
+
     /** Records that this store continues without all its data. */
     public synchronized void noteLoss(final long nowMs) {
         change(history.withLoss(Math.max(nowMs, history.lossAcceptedMs() + 1)), lossAtVoteMs);
@@ -162,6 +203,7 @@ public final class StoreHistory {
 
     /** Records that the store votes. From now on, the losses so far explain no difference between it and its peers. */
     public synchronized void noteVote() {
+        hasVoted = true;
         change(history, history.lossAcceptedMs());
     }
 
@@ -173,14 +215,15 @@ public final class StoreHistory {
         return lossAtVoteMs < history.lossAcceptedMs();
     }
 
-    /** Changes both values, or neither if the disk fails. */
+    /** Changes all values, or none if the disk fails. */
     private void change(final ClusterHistory next, final long nextLossAtVoteMs) {
-        if (!next.equals(history) || nextLossAtVoteMs != lossAtVoteMs) {
-            write(next, nextLossAtVoteMs);
+        final long nextFloorAtVote = hasVoted && !isAheadOfVote(next) ? next.purgedUpTo() : floorAtVote;
+        if (!next.equals(history) || nextLossAtVoteMs != lossAtVoteMs || nextFloorAtVote != floorAtVote) {
+            write(next, nextLossAtVoteMs, nextFloorAtVote);
         }
     }
 
-    private void write(final ClusterHistory next, final long nextLossAtVoteMs) {
+    private void write(final ClusterHistory next, final long nextLossAtVoteMs, final long nextFloorAtVote) {
         final String text = String.join(
                 SEPARATOR,
                 next.id().toString(),
@@ -190,10 +233,14 @@ public final class StoreHistory {
                 Long.toString(next.lossAcceptedMs()),
                 Long.toString(nextLossAtVoteMs),
                 Long.toString(facts.bootCount()),
-                Boolean.toString(next.allowsAtomicKeys()));
+                Boolean.toString(next.allowsAtomicKeys()),
+                Long.toString(next.plainPurgedUpTo()),
+                Long.toString(next.confirmedFloor()),
+                Long.toString(nextFloorAtVote));
         facts.remember(FACT, text);
         history = next;
         lossAtVoteMs = nextLossAtVoteMs;
+        floorAtVote = nextFloorAtVote;
         publisher.accept(next);
     }
 }

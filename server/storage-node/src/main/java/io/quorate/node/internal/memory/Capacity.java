@@ -1,9 +1,9 @@
 package io.quorate.node.internal.memory;
 
-import io.quorate.transport.ReplicaReply;
-import io.quorate.node.Reserve;
 import io.quorate.node.NodeReply;
+import io.quorate.node.Reserve;
 import io.quorate.transport.ReplicaListener;
+import io.quorate.transport.ReplicaReply;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Tracks the size of a {@code MemoryEngine} and enforces its limits. Only writes that change the size use it. */
@@ -13,10 +13,10 @@ public final class Capacity {
     /** A store of less than 1 MiB has no reserve. */
     private static final long RESERVE_UNIT = 64 << 10;
 
-private final long maxEntriesCount;
+    private final long maxEntriesCount;
     private final long maxBytes;
-private final long reserveBytes;
-private final AtomicLong tombstoneCount = new AtomicLong();
+    private final long reserveBytes;
+    private final AtomicLong tombstoneCount = new AtomicLong();
     private final AtomicLong entryCount = new AtomicLong();
     private final AtomicLong usedBytes = new AtomicLong();
     private final AtomicLong gapBytes = new AtomicLong();
@@ -30,7 +30,7 @@ private final AtomicLong tombstoneCount = new AtomicLong();
         }
         this.maxEntriesCount = maxEntriesCount;
         this.maxBytes = maxBytes;
-this.reserveBytes = maxBytes / RESERVE_SHARE / RESERVE_UNIT * RESERVE_UNIT;
+        this.reserveBytes = maxBytes / RESERVE_SHARE / RESERVE_UNIT * RESERVE_UNIT;
     }
 
     /** Reserves keys and bytes; false, with nothing reserved, beyond a limit. Shrinking always succeeds. */
@@ -46,17 +46,25 @@ this.reserveBytes = maxBytes / RESERVE_SHARE / RESERVE_UNIT * RESERVE_UNIT;
     }
 
     public long limitWith(final Reserve reserve) {
- return switch (reserve) { case NONE -> maxBytes - reserveBytes; case PART -> maxBytes - reserveBytes / 4; case ALL -> maxBytes; };
-}
+        return switch (reserve) {
+            case NONE -> maxBytes - reserveBytes;
+            case PART -> maxBytes - reserveBytes / 4;
+            case ALL -> maxBytes;
+        };
+    }
 
-/** Takes a record's states before and after a change, as in {@link ReplicaReply}. */
-public void countTombstones(final int before, final int after) {
- if ((before == ReplicaReply.TOMBSTONE) != (after == ReplicaReply.TOMBSTONE)) { tombstoneCount.getAndAdd(after == ReplicaReply.TOMBSTONE ? 1 : -1); }
-}
+    /** Takes a record's states before and after a change, as in {@link ReplicaReply}. */
+    public void countTombstones(final int before, final int after) {
+        if ((before == ReplicaReply.TOMBSTONE) != (after == ReplicaReply.TOMBSTONE)) {
+            tombstoneCount.getAndAdd(after == ReplicaReply.TOMBSTONE ? 1 : -1);
+        }
+    }
 
-public long tombstoneCount() { return tombstoneCount.get(); }
+    public long tombstoneCount() {
+        return tombstoneCount.get();
+    }
 
-/** Without regard to the limits. */
+    /** Without regard to the limits. */
     public void add(final int entries, final long bytes) {
         entryCount.getAndAdd(entries);
         usedBytes.getAndAdd(bytes);
@@ -87,7 +95,8 @@ public long tombstoneCount() { return tombstoneCount.get(); }
         reply.failAsFull(
                 ReplicaListener.CODE_OVERLOADED,
                 "the store is full: " + entryCount + " of " + maxEntriesCount + " keys, " + usedBytes + " of "
-                        + limitWith(reply.reserve()) + " bytes: delete keys, or give the node more memory");
+                        + maxBytes + " bytes, of which " + reserveBytes
+                        + " are a reserve: delete keys, or give the node more memory");
     }
 
     private static boolean tryAdd(final AtomicLong total, final long delta, final long max) {

@@ -25,8 +25,26 @@ final class HashIndex {
     /** Beyond that, the processor sees by itself that an array is being read. */
     private static final int LARGEST_SIZE = ((1 << (Long.SIZE - SIZE_SHIFT)) - 1) * Long.BYTES;
 
+    /** The highest bits of a hash are a tag from the token. So the scan of a narrow range reads only the records within. */
+    private static final int TAG_BITS = 12;
+
+    private static final int SECRET_BITS = HASH_BITS - TAG_BITS;
+
+    /** The tag lies below the bits of a token that choose the segment. */
+    private static final int TAG_SHIFT = Integer.SIZE;
+
     private long[] slots = new long[MIN_SLOTS];
     private int count;
+
+    static int hashFor(final long token, final int secretHash) {
+        return (int) (token >>> TAG_SHIFT) << SECRET_BITS | (secretHash & ((1 << SECRET_BITS) - 1));
+    }
+
+    /** False if the record of a slot has no token in a range, both ends included. */
+    boolean mayBeWithin(final int slot, final long firstToken, final long lastToken) {
+        final long first = firstToken >>> TAG_SHIFT;
+        return (((hashIn(slot) >>> SECRET_BITS) - first) & ((1 << TAG_BITS) - 1)) <= (lastToken >>> TAG_SHIFT) - first;
+    }
 
     int count() {
         return count;

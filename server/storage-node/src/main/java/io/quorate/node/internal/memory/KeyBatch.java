@@ -65,7 +65,8 @@ public final class KeyBatch {
             for (int i = 0; i < count; i++) {
                 layouts[i] = Segment.NO_LAYOUT;
                 tokens[i] = ringHash.hash(array, arrayOffset + offsets[i], lengths[i]);
-                hashes[i] = secretHash.hashBytesToInt(array, arrayOffset + offsets[i], lengths[i]);
+                hashes[i] = HashIndex.hashFor(
+                        tokens[i], secretHash.hashBytesToInt(array, arrayOffset + offsets[i], lengths[i]));
             }
             hashedCount = count;
             lookup.bytes = array;

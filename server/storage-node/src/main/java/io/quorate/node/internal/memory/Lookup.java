@@ -26,7 +26,8 @@ public final class Lookup extends HashedKey {
 
     public Lookup aimAt(
             final byte[] key, final int from, final int count, final KeyHash ringHash, final Hasher64 secretHash) {
-        wrap(key, from, count, ringHash.hash(key, from, count), secretHash.hashBytesToInt(key, from, count));
+        final long newToken = ringHash.hash(key, from, count);
+        wrap(key, from, count, newToken, HashIndex.hashFor(newToken, secretHash.hashBytesToInt(key, from, count)));
         layout = Segment.NO_LAYOUT;
         return this;
     }

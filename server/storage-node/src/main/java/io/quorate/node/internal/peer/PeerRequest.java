@@ -3,6 +3,7 @@ package io.quorate.node.internal.peer;
 import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
+import io.quorate.node.PurgeStep;
 import io.quorate.node.RangeDigests;
 import io.quorate.node.internal.ring.Range;
 import io.quorate.ring.StoreRecord;
@@ -19,6 +20,10 @@ public sealed interface PeerRequest {
     static PeerRequest of(final PeerCall call) {
         final Range range = new Range(call.start(), call.end());
         final RangeDigests digests = call.digests();
+        final PurgeStep step = call.purgeStep();
+        if (step != null) {
+            return new PurgeAtomic(call.ringEpoch(), step, call.keys());
+        }
         if (call.fence()) {
             return new Fence();
         }
@@ -95,7 +100,7 @@ public sealed interface PeerRequest {
     record LookUp(long epoch, List<PeerEntry> keys) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
-            return aboutKeys(from, epoch, keys, false, history);
+            return aboutKeys(from, epoch, keys, false, history, null);
         }
     }
 
@@ -108,7 +113,21 @@ public sealed interface PeerRequest {
     record PurgeTombstones(long epoch, List<PeerEntry> tombstones) implements PeerRequest {
         @Override
         public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
-            return aboutKeys(from, epoch, tombstones, true, history);
+            return aboutKeys(from, epoch, tombstones, true, history, null);
+        }
+    }
+
+    /**
+     * One step of the purge of dead atomic keys.
+     *
+     * @param epoch the epoch that the peer must serve
+     * @param step what to do
+     * @param records names and versions
+     */
+    record PurgeAtomic(long epoch, PurgeStep step, List<PeerEntry> records) implements PeerRequest {
+        @Override
+        public PeerCall toCall(final StoreRecord from, final ClusterHistory history) {
+            return aboutKeys(from, epoch, records, false, history, step);
         }
     }
 
@@ -145,7 +164,8 @@ public sealed interface PeerRequest {
             final long epoch,
             final List<PeerEntry> keys,
             final boolean forgets,
-            final ClusterHistory history) {
+            final ClusterHistory history,
+            final @Nullable PurgeStep step) {
         return new PeerCall(
                 from,
                 false,
@@ -158,6 +178,7 @@ public sealed interface PeerRequest {
                 forgets,
                 null,
                 false,
-                history);
+                history,
+                step);
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.node.HashTree;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
+import io.quorate.node.PurgeStep;
 import io.quorate.node.RangeDigests;
 import io.quorate.node.internal.history.ClusterIdentity;
 import io.quorate.node.internal.history.StoreHistory;
@@ -16,6 +17,7 @@ import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.PageReader;
+import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.Standing;
 import io.quorate.ring.StoreRecord;
@@ -107,7 +109,8 @@ public final class PeerRequestHandler {
                 result.page().isDamaged(),
                 served.state.fingerprintText(),
                 own,
-                store.wallMs());
+                store.wallMs(),
+                store.ballots().horizonMs());
     }
 
     private static boolean hasAtomicRecords(final PageReader.Page page) {
@@ -153,6 +156,9 @@ public final class PeerRequestHandler {
         if (request instanceof PeerRequest.Comparison comparison) {
             return compare(comparison.digests(), comparison.range());
         }
+        if (request instanceof PeerRequest.PurgeAtomic purge) {
+            return purgeAtomic(purge.step(), purge.records());
+        }
         if (request instanceof PeerRequest.LookUp lookUp) {
             return isPulling() ? Result.REFUSED : lookUp(lookUp.keys());
         }
@@ -192,6 +198,20 @@ public final class PeerRequestHandler {
         history.notePurge(old, store.grace().isFinite());
         // No need to wait: the next purge finds those that are left.
         store.dropAll(old, gone -> {});
+        return Result.DONE;
+    }
+
+    private Result purgeAtomic(final PurgeStep step, final List<PeerEntry> records) {
+        final PurgeSteps steps = new PurgeSteps(store);
+        final long floor = history.get().confirmedFloor();
+        switch (step) {
+            case CONFIRM -> {
+                final List<PeerEntry> held = steps.confirm(records, floor);
+                return held == null ? Result.REFUSED : new Result(true, new PageReader.Page(held, null, false), 0);
+            }
+            case STORE -> steps.store(records, floor);
+            case DROP -> steps.drop(records, floor, tally -> {});
+        }
         return Result.DONE;
     }
 }

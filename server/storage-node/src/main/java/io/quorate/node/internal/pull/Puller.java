@@ -1,6 +1,7 @@
 package io.quorate.node.internal.pull;
 
 import io.quorate.node.PeerAnswer;
+import io.quorate.node.Reserve;
 
 /** The owner of a {@link StorePull}: it says which sources are acceptable, and is told how the pull goes. */
 public interface Puller {
@@ -19,6 +20,11 @@ public interface Puller {
     /** Whether members without a vote are pulled from too. */
     default boolean salvages() {
         return false;
+    }
+
+    /** A vote or a change of members waits for most pulls, and the sources together may hold a little more than each. */
+    default Reserve reserve() {
+        return Reserve.PART;
     }
 
     /** A source does not answer, has lost its vote or its store, or its records cannot be stored. */

@@ -8,6 +8,7 @@ import io.quorate.node.internal.peer.PeerRequest;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.PullTask.Step;
 import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.InFlight;
 import io.quorate.node.internal.store.LocalStore;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.AtomicNames;
@@ -268,20 +269,35 @@ public final class StorePull {
         }
 
         private void read() {
-            final Range range = task.range();
-            call(new PeerRequest.Page(puller.epochOfSources(), range, PAGE_KEYS, puller.salvages()), page -> {
-                if (page.isDamaged()) {
-                    skip(page.next());
-                } else if (PeerAnswer.checksumOf(page.entries()) == page.checksum()) {
-                    storePage(page);
-                } else {
-                    LOG.warn(
-                            "a page of {} keys from {} is damaged: asking again",
-                            page.entries().size(),
-                            source.member());
-                    retry();
-                }
-            });
+            final InFlight.Group inFlight = store.pulls().pages().enter();
+            peers.call(
+                    source.member(),
+                    new PeerRequest.Page(puller.epochOfSources(), task.range(), PAGE_KEYS, puller.salvages()),
+                    answer -> {
+                        try {
+                            onAnswer(answer, page -> onPage(page, inFlight));
+                        } finally {
+                            inFlight.leave();
+                        }
+                    },
+                    problem -> {
+                        inFlight.leave();
+                        fail(problem);
+                    });
+        }
+
+        private void onPage(final PeerAnswer page, final InFlight.Group inFlight) {
+            if (page.isDamaged()) {
+                skip(page.next());
+            } else if (PeerAnswer.checksumOf(page.entries()) == page.checksum()) {
+                storePage(page, inFlight);
+            } else {
+                LOG.warn(
+                        "a page of {} keys from {} is damaged: asking again",
+                        page.entries().size(),
+                        source.member());
+                retry();
+            }
         }
 
         private void skip(final byte @Nullable [] next) {
@@ -299,9 +315,10 @@ public final class StorePull {
         }
 
         /** A page counts when all of it is durable. */
-        private void storePage(final PeerAnswer page) {
+        private void storePage(final PeerAnswer page, final InFlight.Group inFlight) {
             final long bytes = bytesOf(page.entries());
             store.pulls().begin();
+            inFlight.extend();
             // A release without a history has only plain keys. Here, one with a reserved name would pass for an atomic
             // one.
             final List<PeerEntry> entries = page.history() != null
@@ -309,9 +326,10 @@ public final class StorePull {
                     : page.entries().stream()
                             .filter(entry -> !AtomicNames.isReserved(entry.key(), 0, entry.key().length))
                             .toList();
-            StoreTally.run(entries, store::put, tally -> {
+            StoreTally.run(entries, (entry, sink) -> store.put(entry, puller.reserve(), sink), tally -> {
                 store.pulls().add(tally.changedCount(), bytes);
                 store.pulls().end();
+                inFlight.leave();
                 peers.after(0, () -> onStored(page, bytes, tally));
             });
         }
@@ -337,7 +355,10 @@ public final class StorePull {
                         source.member(),
                         tally.damagedCount() > 0
                                 ? "records of this node are damaged: start it on an empty folder"
-                                : "this node cannot store its keys");
+                                : "this node cannot store its keys"
+                                        + (store.isNearlyFull()
+                                                ? ", since it is full: delete keys, or give it more space"
+                                                : ""));
             }
         }
 

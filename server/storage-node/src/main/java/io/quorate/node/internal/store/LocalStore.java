@@ -1,13 +1,15 @@
 package io.quorate.node.internal.store;
 
-import io.quorate.node.Reserve;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
+import io.quorate.node.Reserve;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
 import io.quorate.time.Env;
+import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.util.Arrays;
@@ -29,23 +31,27 @@ public final class LocalStore {
     }
 
     private static final int MAX_PAGE_BYTES = 256 << 10;
-private static final double NEARLY_FULL = 0.8;
+    private static final double NEARLY_FULL = 0.8;
 
     private final NodeConfig config;
     private final StorageEngine engine;
     private final Env env;
     private final Writer writer;
     private final TombstoneGrace grace;
+    private final BallotFloor ballots;
+    private final DueRecords due;
     private final PullCounts pulls = new PullCounts();
     private volatile boolean closed;
-private volatile @Nullable String purgeObstacle;
+    private volatile @Nullable String purgeObstacle;
 
     public LocalStore(final NodeConfig config, final StorageEngine engine, final Env env, final Writer writer) {
         this.config = config;
         this.engine = engine;
         this.env = env;
         this.writer = writer;
-        this.grace = new TombstoneGrace(config.tombstoneGraceMs(), env);
+        this.ballots = new BallotFloor(config.tombstoneGraceMs(), env);
+        this.grace = new TombstoneGrace(config.tombstoneGraceMs(), ballots, env);
+        this.due = new DueRecords(config.placement().hash());
     }
 
     public NodeConfig config() {
@@ -60,18 +66,32 @@ private volatile @Nullable String purgeObstacle;
         return grace;
     }
 
+    public BallotFloor ballots() {
+        return ballots;
+    }
+
+    public DueRecords due() {
+        return due;
+    }
+
     public PullCounts pulls() {
         return pulls;
     }
 
-    public boolean isNearlyFull() { return engine.usedBytes() >= NEARLY_FULL * engine.allowedBytes(); }
+    public boolean isNearlyFull() {
+        return engine.usedBytes() >= NEARLY_FULL * engine.allowedBytes();
+    }
 
-/** What keeps dead atomic keys from being purged, such as "10.0.0.5:7001 does not answer"; null if nothing does. */
-public @Nullable String purgeObstacle() { return purgeObstacle; }
+    /** What keeps dead atomic keys from being purged, such as "10.0.0.5:7001 does not answer"; null if nothing does. */
+    public @Nullable String purgeObstacle() {
+        return purgeObstacle;
+    }
 
-public void setPurgeObstacle(final @Nullable String obstacle) { purgeObstacle = obstacle; }
+    public void setPurgeObstacle(final @Nullable String obstacle) {
+        purgeObstacle = obstacle;
+    }
 
-/** The node's wall clock, in milliseconds since 1970. */
+    /** The node's wall clock, in milliseconds since 1970. */
     public long wallMs() {
         return env.wallMs();
     }
@@ -151,10 +171,28 @@ public void setPurgeObstacle(final @Nullable String obstacle) { purgeObstacle = 
 
     /** Stores a record of another replica or of a backup, however old it is. The higher version wins. */
     public void put(final PeerEntry entry, final ReplySink sink) {
-        put(entry, entry.tombstone() ? Reserve.PART : Reserve.NONE, sink); }
+        put(entry, Reserve.NONE, sink);
+    }
 
-public void put(final PeerEntry entry, final Reserve reserve, final ReplySink sink) {
-write(entry, entry.tombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0, reserve, sink);
+    public void put(final PeerEntry entry, final Reserve reserve, final ReplySink sink) {
+        write(entry, entry.tombstone() ? ReplicaRequest.FLAG_TOMBSTONE : 0, reserve, new ReplySink() {
+            @Override
+            public void onReply(final NodeReply reply) {
+                if (reply.result() == ReplicaReply.STORED) {
+                    due.note(entry);
+                }
+                sink.onReply(reply);
+            }
+
+            @Override
+            public void onFailure(
+                    final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
+                if (fate == ReplicaListener.MAYBE_APPLIED) {
+                    due.note(entry);
+                }
+                sink.onFailure(reply, fate, code, detail);
+            }
+        });
     }
 
     /** Drops a key, unless it has another version by now. */

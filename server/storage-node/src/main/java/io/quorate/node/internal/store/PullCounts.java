@@ -9,6 +9,13 @@ public final class PullCounts {
     private final AtomicLong writeCount = new AtomicLong();
     private final AtomicLong byteCount = new AtomicLong();
 
+    private final InFlight pages = new InFlight();
+
+    /** The pages of pulls, from their request until they are stored. */
+    public InFlight pages() {
+        return pages;
+    }
+
     /** A pull begins, or a page of one is being stored. */
     public void begin() {
         underWay.incrementAndGet();

@@ -4,7 +4,6 @@ import io.quorate.node.ClusterHistory;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StorageEngine;
-import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingState;
 import io.quorate.time.Env;
@@ -25,53 +24,19 @@ public final class TombstoneGrace {
 
     private final long graceMs;
     private final Env env;
+    private final BallotFloor ballots;
+
     /** As in {@link ClusterHistory}. It applies even if this start was given a longer grace, or none. */
-    private volatile long purgedUpTo;
+    private volatile long plainPurgedUpTo;
 
-    /** The grace for the records of atomic keys, which may be finite where the other is not. */
-    private volatile long atomicGraceMs;
-
-    /** Like {@link #purgedUpTo}, for a store without a history, and only for atomic keys. */
-    private volatile long ballotFloor;
-
-    TombstoneGrace(final long graceMs, final Env env) {
-        this.atomicGraceMs = graceMs;
+    TombstoneGrace(final long graceMs, final BallotFloor ballots, final Env env) {
         this.graceMs = graceMs;
+        this.ballots = ballots;
         this.env = env;
     }
 
-    public void setPurgedUpTo(final long timestamp) {
-        purgedUpTo = timestamp;
-    }
-
-    public void setAtomicGraceMs(final long newGraceMs) {
-        atomicGraceMs = newGraceMs;
-    }
-
-    public void setBallotFloor(final long timestamp) {
-        ballotFloor = timestamp;
-    }
-
-    /** No record of an atomic key with a higher timestamp has been purged. */
-    public long purgedUpTo() {
-        return ballotFloor == 0 ? purgedUpTo : ballotFloor;
-    }
-
-    /** Whether a promise above this prepare or accept may have been purged, or may be before the request is stored. */
-    public boolean isTooOldForBallot(final long timestamp) {
-        return Long.compareUnsigned(timestamp, purgedUpTo()) <= 0 || ageMs(timestamp) > atomicGraceMs / 2;
-    }
-
-    /** A timestamp for a client to beat whose ballot is too old. It is not below that ballot's. */
-    public long youngTimestampAbove(final long timestamp) {
-        final long now = HybridLogicalClock.of(Math.max(0, env.wallMs()), 0);
-        final long limit = Long.compareUnsigned(now, purgedUpTo()) > 0 ? now : purgedUpTo();
-        return Long.compareUnsigned(limit, timestamp) > 0 ? limit : timestamp;
-    }
-
-    /** False if the records of atomic keys are kept for ever. */
-    public boolean isFiniteForAtomicKeys() {
-        return atomicGraceMs != NodeConfig.KEEP_TOMBSTONES;
+    public void setPlainPurgedUpTo(final long timestamp) {
+        plainPurgedUpTo = timestamp;
     }
 
     /** False if the tombstones of plain keys are kept for ever. */
@@ -82,7 +47,8 @@ public final class TombstoneGrace {
     /** Whether a tombstone is old enough to be purged. */
     public boolean isOverFor(final PeerEntry tombstone) {
         final byte[] name = tombstone.key();
-        return ageMs(tombstone.timestamp()) > (AtomicNames.isReserved(name, 0, name.length) ? atomicGraceMs : graceMs);
+        return ageMs(tombstone.timestamp())
+                > (AtomicNames.isReserved(name, 0, name.length) ? ballots.graceMs() : graceMs);
     }
 
     /** The highest timestamp that a node with some grace can have purged by now. */
@@ -96,7 +62,7 @@ public final class TombstoneGrace {
      */
     public boolean isLate(final ReplicaRequest request, final RingState ring, final LongSupplier wallClock) {
         final long versionMs = HybridLogicalClock.wallMsOf(request.timestamp());
-        final long purged = PurgeLimits.forPlainKeys(purgedUpTo);
+        final long purged = plainPurgedUpTo;
         return (isFinite() || purged != 0)
                 // Clients of the plain contract send no epoch.
                 && request.ringEpoch() != 0

@@ -1,10 +1,10 @@
 package io.quorate.node.internal.sync;
 
+import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PeerNetwork;
 import io.quorate.node.SyncOptions;
-import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.ring.CurrentRing;
 import io.quorate.node.internal.ring.PullPlan;
@@ -54,7 +54,7 @@ public final class StaleRecords implements KeySweep.Rules {
     private final PullPlan plan;
     private final PullPlan.Coverage coverage;
     private final boolean isComplete;
-    private final long purgedUpTo;
+    private final ClusterHistory purges;
     private final boolean discards;
     private final JoinListener listener;
     private final KeySweep sweep;
@@ -72,7 +72,7 @@ public final class StaleRecords implements KeySweep.Rules {
             final Peers peers,
             final CurrentRing ring,
             final PullPlan.Coverage coverage,
-            final long purgedUpTo,
+            final ClusterHistory purges,
             final boolean discards,
             final JoinListener listener) {
         this.selfName = store.config().selfName();
@@ -80,7 +80,7 @@ public final class StaleRecords implements KeySweep.Rules {
         this.peers = peers;
         this.coverage = coverage;
         this.isComplete = coverage.isWhole();
-        this.purgedUpTo = purgedUpTo;
+        this.purges = purges;
         this.discards = discards;
         this.listener = listener;
         this.sweep = new KeySweep(store, peers, ring.snapshot(), this);
@@ -120,7 +120,7 @@ public final class StaleRecords implements KeySweep.Rules {
 
     @Override
     public boolean isCandidate(final PeerEntry own) {
-        final long limit = AtomicNames.isState(own.key()) ? purgedUpTo : PurgeLimits.forPlainKeys(purgedUpTo);
+        final long limit = AtomicNames.isState(own.key()) ? purges.purgedUpTo() : purges.plainPurgedUpTo();
         return !own.tombstone() && limit != 0 && Long.compareUnsigned(own.timestamp(), limit) <= 0;
     }
 
@@ -172,7 +172,7 @@ public final class StaleRecords implements KeySweep.Rules {
                             + " members",
                     selfName,
                     droppedCount,
-                    Instant.ofEpochMilli(HybridLogicalClock.wallMsOf(purgedUpTo)));
+                    Instant.ofEpochMilli(HybridLogicalClock.wallMsOf(purges.purgedUpTo())));
         }
         if (outcome != Outcome.RUNNING) {
             return;

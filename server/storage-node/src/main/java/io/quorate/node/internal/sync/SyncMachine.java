@@ -342,6 +342,9 @@ public final class SyncMachine {
             // If it is the ring that is wrong, nobody votes in it. So there are no sources, and the store stays intact.
             return join.hasEnoughSources() || isLossAccepted() ? toJoin("it has missed a change of members") : stay();
         }
+        if (history.hasMissedAPurge()) {
+            return toJoin("it is out of date: members have purged atomic keys without it");
+        }
         return mayVoteAsItIs() ? toVote("it has its data") : stay();
     }
 
@@ -412,6 +415,7 @@ public final class SyncMachine {
         if (state == FENCING) {
             LOG.info("{} pulls its data from {}", selfName, answers.sources());
             membership.recordSelf();
+            upkeep.beginExpiry();
         }
         // The reply to a write shows the previous value, which must not be a deleted one.
         roster.setStanding(mayHoldDeletedValues() ? Standing.ASKING : Standing.JOINING, "begins to pull");
@@ -457,18 +461,18 @@ public final class SyncMachine {
      * option of this start. A record that may be the only copy of a write always stays.
      */
     private boolean mayHoldDeletedValues() {
-        return hasOldRecords && purgedUpTo() != 0 && !join.mayLackSingleCopies();
+        return hasOldRecords && knownPurges().purgedUpTo() != 0 && !join.mayLackSingleCopies();
     }
 
     /** Older releases do not record their purges, so assume that they have purged all that their grace allows. */
-    private long purgedUpTo() {
+    private ClusterHistory knownPurges() {
         ClusterHistory known = history.get();
         for (final PeerAnswer answer : answers.all()) {
             if (answer.history() == null) {
                 known = known.withPurge(store.grace().purgeLimitOf(answer.tombstoneGraceMs()));
             }
         }
-        return known.purgedUpTo();
+        return known;
     }
 
     private void enterDiscarding() {
@@ -476,7 +480,7 @@ public final class SyncMachine {
         report.end();
         // After an accepted loss, a record that the sources lack may be the last copy. Then the operator decides.
         staleRecords =
-                new StaleRecords(store, peers, ring, join.coverage(), purgedUpTo(), !history.predatesALoss(), events);
+                new StaleRecords(store, peers, ring, join.coverage(), knownPurges(), !history.predatesALoss(), events);
         staleRecords.begin();
     }
 
@@ -525,6 +529,7 @@ public final class SyncMachine {
                         join.missing().size(),
                         damage == null ? "" : ": " + damage);
             }
+            history.noteJoin();
             roster.complete(ring.epoch());
         }
         roster.vote();
@@ -545,7 +550,7 @@ public final class SyncMachine {
     }
 
     private Step stepVoting() {
-        if (!nodeRing.isAccepted() || membership.hadLeftRing()) {
+        if (!nodeRing.isAccepted() || membership.hadLeftRing() || history.hasMissedAPurge()) {
             return to(ASKING);
         }
         if (membership.tryToSettleHistory()) {

@@ -48,12 +48,7 @@ public final class KeySweep {
         /** Whether a record may be dropped if the peers confirm it. */
         boolean isCandidate(PeerEntry own);
 
-        /** The record whose version the peers are asked for. */
-        default PeerEntry questionOf(final PeerEntry own) {
-            return own;
-        }
-
-        /** Called before the peers are asked about these candidates. It may remove some. */
+        /** Called before the peers are asked about these candidates.  */
         default void onCandidates(final List<PeerEntry> keys) {
             // Only for rules that have to record something first.
         }
@@ -183,9 +178,7 @@ public final class KeySweep {
         final String member = members.next();
         peers.call(
                 member,
-                new PeerRequest.LookUp(
-                        rules.epochOfMembers(),
-                        keys.stream().map(rules::questionOf).toList()),
+                new PeerRequest.LookUp(rules.epochOfMembers(), List.copyOf(keys)),
                 answer -> {
                     if (isStopped) {
                         return;
@@ -195,11 +188,8 @@ public final class KeySweep {
                     } else if (rules.trusts(answer)) {
                         final Map<ByteBuffer, PeerEntry> held = new TreeMap<>();
                         answer.entries().forEach(entry -> held.put(ByteBuffer.wrap(entry.key()), entry));
-                        keys.removeIf(own -> !rules.confirms(
-                                own,
-                                held.get(ByteBuffer.wrap(rules.questionOf(own).key())),
-                                member,
-                                slot()));
+                        keys.removeIf(
+                                own -> !rules.confirms(own, held.get(ByteBuffer.wrap(own.key())), member, slot()));
                         ask(keys, next, members);
                     } else {
                         end();

@@ -4,6 +4,7 @@ import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerNetwork;
 import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
+import io.quorate.node.Reserve;
 import io.quorate.node.SyncOptions;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
@@ -55,7 +56,7 @@ final class ReplicaRepair implements Puller {
     private final List<String> skipped = new ArrayList<>();
 
     private @Nullable StorePull pull;
-    private @Nullable ExpirySweep expiry;
+
     private RepairScope scope = RepairScope.DEFAULT;
     private long writesBefore;
     private long bytesBefore;
@@ -107,9 +108,6 @@ final class ReplicaRepair implements Puller {
 
     void stop() {
         scheduleCount++;
-        if (expiry != null) {
-            expiry.stop();
-        }
         purge.stop();
         setPull(null);
         setRunning(false);
@@ -188,9 +186,7 @@ final class ReplicaRepair implements Puller {
         }
         // A full repair stays due until the purge has ended too.
         dueNs = peers.nowNs();
-        final ExpirySweep sweep = new ExpirySweep(store, peers, ring.snapshot(), this::purge);
-        expiry = sweep;
-        sweep.run();
+        purge();
     }
 
     /** Only after the pulls: a pulled version may be older than a tombstone that is purged. */
@@ -222,6 +218,12 @@ final class ReplicaRepair implements Puller {
     @Override
     public long epochOfSources() {
         return ring.snapshot().epoch();
+    }
+
+    /** A repair can wait, and would take the reserve for good. */
+    @Override
+    public Reserve reserve() {
+        return Reserve.NONE;
     }
 
     @Override

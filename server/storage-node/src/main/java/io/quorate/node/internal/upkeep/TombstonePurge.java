@@ -15,17 +15,13 @@ import io.quorate.node.internal.store.PullCounts;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.version.Versions;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Purges tombstones that are older than the grace, so that deleted keys do not take space for ever.
+ * Purges the tombstones of plain keys that are older than the grace, so that deleted keys do not take space for ever.
  *
  * <p><b>Why no deleted value comes back.</b> Every replica has confirmed that it holds the tombstone or something
  * newer, and every other member that it holds nothing older. So no node can spread an older version. Three things could
@@ -41,10 +37,6 @@ import org.slf4j.LoggerFactory;
  *       have been purged, and discards the old values that its sources lack ({@code StaleRecords}).
  * </ul>
  *
- * <p><b>The promise of an atomic key</b> is a tombstone too, but it goes by the key's <em>state</em>. A promise above a
- * state says that the state may not be chosen. So it goes only if every replica's state is at or above it, or if no member
- * has a state at all. Nodes refuse ballots that are as old as a purged promise.
- *
  * <p>If a replica misses the request to purge, the next repair copies its tombstone back to the others, and a later
  * purge removes it.
  *
@@ -58,9 +50,6 @@ final class TombstonePurge implements KeySweep.Rules {
     private final StoreHistory history;
     private final CurrentRing ring;
     private final Peers peers;
-    /** The promises of the current page whose key has no state in this store. */
-    private final Set<ByteBuffer> withoutState = new TreeSet<>();
-
     private @Nullable KeySweep sweep;
     private Runnable onEnded = () -> {};
     private long deadlineNs;
@@ -82,8 +71,7 @@ final class TombstonePurge implements KeySweep.Rules {
      * Sweeps all tombstones once, then runs the callback. Waits at most {@code maxWaitNs} for peers that cannot answer.
      */
     void run(final long maxWaitNs, final Runnable callback) {
-        final boolean hasAtomicKeys = history.get().hasAtomicKeys() && store.mayHaveAtomicKeys();
-        if (!store.grace().isFinite() && !(hasAtomicKeys && store.grace().isFiniteForAtomicKeys())) {
+        if (!store.grace().isFinite()) {
             callback.run();
             return;
         }
@@ -117,47 +105,22 @@ final class TombstonePurge implements KeySweep.Rules {
 
     @Override
     public boolean isCandidate(final PeerEntry own) {
-        return own.tombstone() && store.grace().isOverFor(own);
+        return own.tombstone()
+                && !AtomicNames.isReserved(own.key(), 0, own.key().length)
+                && store.grace().isOverFor(own);
     }
 
     /** The look-up that follows carries the history. So every member records the purge before any tombstone is gone. */
     @Override
     public void onCandidates(final List<PeerEntry> keys) {
-        history.notePurge(keys, store.grace().isFinite());
-        withoutState.clear();
-        keys.removeIf(own -> AtomicNames.isPromise(own.key()) && !mayGoHere(own));
-    }
-
-    private boolean mayGoHere(final PeerEntry promise) {
-        final List<PeerEntry> state = new ArrayList<>(1);
-        try {
-            store.lookUp(List.of(questionOf(promise)), state);
-        } catch (final IllegalStateException damaged) {
-            // The next repair mends the state. Other keys must not wait for that.
-            return false;
-        }
-        return state.isEmpty() ? withoutState.add(ByteBuffer.wrap(promise.key())) : isAtLeast(state.get(0), promise);
-    }
-
-    @Override
-    public PeerEntry questionOf(final PeerEntry own) {
-        if (!AtomicNames.isPromise(own.key())) {
-            return own;
-        }
-        final byte[] state = AtomicNames.stateOf(AtomicNames.keyOf(own.key()));
-        return new PeerEntry(state, true, own.timestamp(), own.writerId(), own.value());
-    }
-
-    private static boolean isAtLeast(final PeerEntry held, final PeerEntry own) {
-        return Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
+        history.notePurge(keys, true);
     }
 
     @Override
     public boolean confirms(final PeerEntry own, final @Nullable PeerEntry held, final String member, final int slot) {
-        if (withoutState.contains(ByteBuffer.wrap(own.key()))) {
-            return held == null;
-        }
-        return held == null ? !isReplica(member, slot) : isAtLeast(held, own);
+        return held == null
+                ? !isReplica(member, slot)
+                : Versions.compare(held.timestamp(), held.writerId(), own.timestamp(), own.writerId()) >= 0;
     }
 
     /** A peer with a longer grace would accept late writes that this purge assumes are refused. */
@@ -169,7 +132,8 @@ final class TombstonePurge implements KeySweep.Rules {
                     "deleted keys keep their space, because {} has another tombstone grace: give all nodes the same",
                     answer.self().member());
         }
-        return isSame;
+        // Without a ring's source, members of one epoch may have been given different lists.
+        return isSame && ring.isSameAs(answer);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.node.PeerNetwork;
 import io.quorate.node.RepairScope;
 import io.quorate.node.RepairState;
 import io.quorate.node.SyncOptions;
+import io.quorate.node.internal.cleanup.Cleanup;
 import io.quorate.node.internal.history.StoreHistory;
 import io.quorate.node.internal.history.StoreRoster;
 import io.quorate.node.internal.peer.Peers;
@@ -14,7 +15,7 @@ import java.util.Set;
 
 /**
  * The background work of a store that votes. It first gets the keys that a change of members gives it. Only then does
- * it repair and reclaim.
+ * it repair and reclaim. Dead atomic keys have their own schedule.
  *
  * <p><b>Threads.</b> That of the {@link PeerNetwork}, except {@link #repairState}.
  */
@@ -23,6 +24,7 @@ public final class Upkeep {
     private final RingMove move;
     private final KeyReclaim reclaim;
     private final ReplicaRepair repair;
+    private final Cleanup cleanup;
 
     public Upkeep(
             final LocalStore store,
@@ -34,6 +36,7 @@ public final class Upkeep {
             final SyncOptions options) {
         this.reclaim = new KeyReclaim(store, nodeRing, roster, ring, peers, options.reclaimAfterNs());
         this.repair = new ReplicaRepair(store, nodeRing, roster, history, ring, peers, options);
+        this.cleanup = new Cleanup(store, history, ring, peers, options.repairEveryNs());
         this.move = new RingMove(roster, history, ring, store, peers, options, this::onAllKeys);
     }
 
@@ -43,7 +46,13 @@ public final class Upkeep {
      * @param read the members that a join has just read in this ring
      */
     public void begin(final Set<String> read) {
+        cleanup.begin();
         move.begin(read);
+    }
+
+    /** For a store that pulls: what expires meanwhile may be the space that it needs. */
+    public void beginExpiry() {
+        cleanup.beginExpiry();
     }
 
     private void onAllKeys() {
@@ -59,6 +68,7 @@ public final class Upkeep {
 
     public void stop() {
         move.stop();
+        cleanup.stop();
         repair.stop();
         reclaim.stop(() -> {});
     }

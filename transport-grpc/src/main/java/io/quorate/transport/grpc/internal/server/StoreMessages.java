@@ -6,6 +6,7 @@ import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerCall;
 import io.quorate.node.PeerEntry;
+import io.quorate.node.PurgeStep;
 import io.quorate.node.RangeDigests;
 import io.quorate.node.RepairScope;
 import io.quorate.proto.v1.History;
@@ -58,6 +59,8 @@ public final class StoreMessages {
                 .setPurgedUpTo(history.purgedUpTo())
                 .setLossAcceptedMs(history.lossAcceptedMs())
                 .setAllowsAtomicKeys(history.allowsAtomicKeys())
+                .setPlainPurgedUpTo(history.plainPurgedUpTo())
+                .setConfirmedFloor(history.confirmedFloor())
                 .build();
     }
 
@@ -73,7 +76,9 @@ public final class StoreMessages {
                 history.getWriteQuorum(),
                 history.getPurgedUpTo(),
                 history.getLossAcceptedMs(),
-                history.getAllowsAtomicKeys());
+                history.getAllowsAtomicKeys(),
+                history.getPlainPurgedUpTo(),
+                history.getConfirmedFloor());
     }
 
     public static ScanRequest of(final PeerCall call) {
@@ -91,6 +96,15 @@ public final class StoreMessages {
         final ClusterHistory history = call.history();
         if (history != null) {
             out.setHistory(of(history));
+        }
+        final PurgeStep step = call.purgeStep();
+        if (step != null) {
+            out.setPurgeStep(
+                    switch (step) {
+                        case CONFIRM -> ScanRequest.PurgeStep.PURGE_STEP_CONFIRM;
+                        case STORE -> ScanRequest.PurgeStep.PURGE_STEP_STORE;
+                        case DROP -> ScanRequest.PurgeStep.PURGE_STEP_DROP;
+                    });
         }
         call.keys().forEach(key -> out.addKeys(of(key)));
         final RangeDigests digests = call.digests();
@@ -124,7 +138,13 @@ public final class StoreMessages {
                                         .toArray(),
                                 request.getDigestsOfTree()),
                 request.getSalvage(),
-                request.hasHistory() ? of(request.getHistory()) : null);
+                request.hasHistory() ? of(request.getHistory()) : null,
+                switch (request.getPurgeStep()) {
+                    case PURGE_STEP_CONFIRM -> PurgeStep.CONFIRM;
+                    case PURGE_STEP_STORE -> PurgeStep.STORE;
+                    case PURGE_STEP_DROP -> PurgeStep.DROP;
+                    default -> null;
+                });
     }
 
     public static ScanResponse.Builder of(final PeerAnswer answer) {
@@ -141,6 +161,7 @@ public final class StoreMessages {
                 .setDamaged(answer.isDamaged())
                 .setFingerprint(Objects.requireNonNullElse(answer.fingerprint(), ""))
                 .setWallMs(answer.wallMs())
+                .setAtomicHorizonMs(answer.atomicHorizonMs())
                 .setHelp(answer.isHelp());
         final ClusterHistory history = answer.history();
         if (history != null) {
@@ -181,7 +202,8 @@ public final class StoreMessages {
                 peer.getDamaged(),
                 peer.getFingerprint().isEmpty() ? null : peer.getFingerprint(),
                 peer.hasHistory() ? of(peer.getHistory()) : null,
-                peer.getWallMs());
+                peer.getWallMs(),
+                peer.getAtomicHorizonMs());
     }
 
     public static RepairedRange of(final RepairScope scope) {

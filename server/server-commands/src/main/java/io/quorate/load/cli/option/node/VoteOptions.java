@@ -77,9 +77,9 @@ public final class VoteOptions {
             paramLabel = "DURATION",
             converter = Durations.class,
             description =
-                    "How long nodes remember deleted keys, the same for all nodes; 0s: for ever. A write that is older"
-                            + " than half of it, or dated so by a wrong clock, cannot create a key (default: 240h; without"
-                            + " --ring, or with a --sync that can lose writes: plain keys for ever).")
+                    "How long nodes remember deleted plain keys, the same for all nodes; 0s: for ever, atomic keys too. A write"
+                            + " that is older than half of it, or dated so by a wrong clock, cannot create a key (default: 240h;"
+                            + " without --ring, or with a --sync that can lose writes: for ever).")
     private @Nullable Duration tombstoneGrace;
 
     @Option(

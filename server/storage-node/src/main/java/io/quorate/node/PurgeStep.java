@@ -1,0 +1,13 @@
+package io.quorate.node;
+
+/** What a member that purges dead atomic keys asks of the others. An older release takes each for a look-up, and changes nothing. */
+public enum PurgeStep {
+    /** Report the versions of these states, once no ballot up to the confirmed floor can be stored. */
+    CONFIRM,
+
+    /** Store these tombstones, which the member has missed. */
+    STORE,
+
+    /** Drop these records, which all members have confirmed. */
+    DROP
+}

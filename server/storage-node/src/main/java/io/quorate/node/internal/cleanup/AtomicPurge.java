@@ -1,0 +1,193 @@
+package io.quorate.node.internal.cleanup;
+
+import io.quorate.node.NodeConfig;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.PurgeStep;
+import io.quorate.node.internal.peer.PeerRequest;
+import io.quorate.node.internal.peer.Peers;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.PurgeSteps;
+import io.quorate.ring.AtomicNames;
+import io.quorate.version.HybridLogicalClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drops the tombstones and promises of atomic keys, up to the floor that all members have confirmed. Whichever member finds
+ * a record due first purges it for all.
+ *
+ * <p><b>A tombstone</b> goes if every replica holds it or something newer, and no other member holds anything older. A
+ * member that lacks it gets it now, so that nothing waits for the repair.
+ *
+ * <p><b>A promise</b> goes by the key's <em>state</em>. A promise above a state says that the state may not be chosen. So it
+ * goes only if every replica's state is at or above it, or if no member has a state at all.
+ *
+ * <p><b>Why no deleted value comes back.</b> Once all have confirmed, no member holds an older value, and none can get one:
+ *
+ * <ul>
+ *   <li>Not from a client. Its ballot is below the {@link BallotFloor}, and a member confirms only when the writes that it
+ *       had admitted before have ended.
+ *   <li>Not from a page of a pull. Each store keeps the tombstone until its pages in flight are stored ({@link PurgeSteps#drop}).
+ *   <li>Not from an old store. It lacks the confirmed floor, so it joins, and discards what its sources lack ({@code StaleRecords}).
+ * </ul>
+ *
+ * <p>None of this depends on a clock, or on how late a drop arrives.
+ *
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}.
+ */
+final class AtomicPurge implements Stage {
+    private static final Logger LOG = LoggerFactory.getLogger(AtomicPurge.class);
+
+    private final LocalStore store;
+    private final FloorAgreement floors;
+    private final Peers peers;
+    private final PurgeSteps steps;
+    private final DueCursor cursor;
+    private final AtomicLong purgedCount = new AtomicLong();
+    private long floor;
+
+    /** Records up to this time are visited in this pass. */
+    private long dueMs;
+
+    AtomicPurge(final LocalStore store, final FloorAgreement floors, final Peers peers) {
+        this.store = store;
+        this.floors = floors;
+        this.peers = peers;
+        this.steps = new PurgeSteps(store);
+        this.cursor = new DueCursor(store, store.due().tombstones(), false);
+    }
+
+    @Override
+    public DueCursor cursor() {
+        return cursor;
+    }
+
+    @Override
+    public boolean isDue() {
+        return store.ballots().horizonMs() != NodeConfig.KEEP_TOMBSTONES && cursor.hasDue(horizonAtMs());
+    }
+
+    private long horizonAtMs() {
+        return store.wallMs() - store.ballots().horizonMs();
+    }
+
+    @Override
+    public boolean beginPass(final Members members) {
+        if (!floors.advance(members)) {
+            return false;
+        }
+        floor = floors.confirmedFloor();
+        final long floorMs = HybridLogicalClock.wallMsOf(floor);
+        // The floor of an idle cluster stands still, but postponed promises must become due.
+        dueMs = floorMs > store.due().newestTombstoneMs() ? Math.max(floorMs, horizonAtMs()) : floorMs;
+        cursor.beginPass(dueMs);
+        return true;
+    }
+
+    @Override
+    public void clean(final List<PeerEntry> batch, final Members members, final Consumer<Boolean> then) {
+        final List<PeerEntry> candidates = new ArrayList<>();
+        for (final PeerEntry record : batch) {
+            if (PurgeSteps.mayPurge(record, floor)) {
+                candidates.add(record);
+            } else if (record.tombstone()) {
+                store.due().note(record);
+            }
+        }
+        if (candidates.isEmpty()) {
+            then.accept(true);
+            return;
+        }
+        final List<PeerEntry> states = HeldStates.questionsFor(candidates);
+        final PeerRequest confirm = new PeerRequest.PurgeAtomic(members.ring().epoch(), PurgeStep.CONFIRM, states);
+        Members.ask(peers, members.ring(), members.self(), confirm, answered -> {
+            // This store last, to see what another member has purged meanwhile.
+            final List<PeerEntry> own = floors.isAgreed(answered) ? steps.confirm(states, floor) : null;
+            if (own == null) {
+                candidates.forEach(store.due()::note);
+                then.accept(false);
+            } else {
+                purge(candidates, new HeldStates(answered, own), members, then);
+            }
+        });
+    }
+
+    private void purge(
+            final List<PeerEntry> candidates,
+            final HeldStates held,
+            final Members members,
+            final Consumer<Boolean> then) {
+        final List<PeerEntry> confirmed = new ArrayList<>();
+        final List<PeerEntry> missed = new ArrayList<>();
+        for (final PeerEntry record : candidates) {
+            final boolean isPromise = AtomicNames.isPromise(record.key());
+            if (held.isNoneBehind(record) || (isPromise && held.isAbsentEverywhere(record))) {
+                confirmed.add(record);
+            } else if ((isPromise && held.hasAnyValue(record)) || held.isDamagedAnywhere(record)) {
+                postpone(record);
+            } else {
+                store.due().note(record);
+                if (!isPromise && held.hasState(members.self(), record)) {
+                    missed.add(record);
+                }
+            }
+        }
+        for (final String member : members.others()) {
+            send(
+                    member,
+                    members,
+                    PurgeStep.STORE,
+                    missed.stream()
+                            .filter(record -> held.isBehind(member, record))
+                            .toList());
+            send(
+                    member,
+                    members,
+                    PurgeStep.DROP,
+                    confirmed.stream()
+                            .filter(record -> held.mayHold(member, record))
+                            .toList());
+        }
+        steps.drop(confirmed, floor, tally -> {
+            purgedCount.addAndGet(tally.changedCount());
+            if (tally.refusedCount() > 0) {
+                confirmed.forEach(store.due()::note);
+            }
+            then.accept(true);
+        });
+    }
+
+    /** It waits for a round, a repair or a rebuild, so each visit doubles the wait. The death of its key ends that. */
+    private void postpone(final PeerEntry record) {
+        final long waitMs =
+                Math.max(store.ballots().horizonMs(), dueMs - HybridLogicalClock.wallMsOf(record.timestamp()));
+        store.due().tombstones().add(store.due().tokenOf(record.key()), dueMs + waitMs);
+    }
+
+    /** A failure is harmless: whoever still has the records purges them in a later pass. */
+    private void send(final String member, final Members members, final PurgeStep step, final List<PeerEntry> records) {
+        if (!records.isEmpty()) {
+            peers.call(
+                    member,
+                    new PeerRequest.PurgeAtomic(members.ring().epoch(), step, records),
+                    answer -> {},
+                    problem -> LOG.debug("{} has missed a step of a purge: {}", member, problem));
+        }
+    }
+
+    @Override
+    public boolean report() {
+        final long count = purgedCount.getAndSet(0);
+        if (count > 0) {
+            LOG.info(
+                    "{} has purged {} old tombstones of atomic keys",
+                    store.config().selfName(),
+                    count);
+        }
+        return count > 0;
+    }
+}

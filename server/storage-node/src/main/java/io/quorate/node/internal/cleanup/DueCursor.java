@@ -1,0 +1,110 @@
+package io.quorate.node.internal.cleanup;
+
+import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.ring.Range;
+import io.quorate.node.internal.store.DueIndex;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.PageReader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Reads the records that a {@link DueIndex} points to, a batch at a time. A pass begins where the last one has stopped,
+ * so interruptions starve no part of the ring. Not thread-safe.
+ */
+final class DueCursor {
+    private static final int BATCH_BYTES = 128 << 10;
+
+    /** What every node allows in a message beside its longest value, with a margin. */
+    private static final int SPARE_MESSAGE_BYTES = 24 << 10;
+
+    /** More than a record's version and lengths take in a message. A range without records counts as much. */
+    private static final int RECORD_BYTES = 64;
+
+    private static final int PAGE_KEYS = 250;
+
+    private final DueIndex index;
+    private final PageReader pages;
+    private final boolean wantValues;
+    private final long batchBytes;
+
+    /** Odd, so that it reaches every shard. It differs by member, or two replicas could work on the same keys all the time. */
+    private final int stride;
+
+    private final Deque<Range> ranges = new ArrayDeque<>();
+    private final Deque<PeerEntry> records = new ArrayDeque<>();
+    private int shard;
+    private int shardsLeft;
+    private long dueMs;
+
+    DueCursor(final LocalStore store, final DueIndex index, final boolean wantValues) {
+        this.index = index;
+        this.pages = new PageReader(store);
+        this.wantValues = wantValues;
+        this.batchBytes = Math.min(BATCH_BYTES, (long) store.config().maxValueBytes() + SPARE_MESSAGE_BYTES);
+        this.stride = 2 * store.config().selfName().hashCode() + 1;
+    }
+
+    /** Whether an interrupted pass has left something that is no longer in the index. */
+    private boolean hasRest() {
+        return !ranges.isEmpty() || !records.isEmpty();
+    }
+
+    boolean hasDue(final long nowMs) {
+        return hasRest() || index.hasDue(nowMs);
+    }
+
+    /** The action may run on any thread. */
+    void whenNotEmpty(final Runnable action) {
+        if (hasRest()) {
+            action.run();
+        } else {
+            index.whenNotEmpty(action);
+        }
+    }
+
+    void beginPass(final long nowMs) {
+        shardsLeft = DueIndex.SHARDS;
+        dueMs = nowMs;
+    }
+
+    boolean hasNext() {
+        return shardsLeft > 0 || hasRest();
+    }
+
+    /** The next records, due or not. The caller must put those that still need cleaning back into the index. */
+    List<PeerEntry> next() {
+        final List<PeerEntry> batch = new ArrayList<>();
+        long bytes = 0;
+        while (hasNext() && bytes < batchBytes) {
+            if (!records.isEmpty()) {
+                bytes += RECORD_BYTES
+                        + records.element().key().length
+                        + records.element().value().length;
+                if (bytes <= batchBytes || batch.isEmpty()) {
+                    batch.add(records.remove());
+                }
+            } else if (!ranges.isEmpty()) {
+                readPage();
+                bytes += RECORD_BYTES;
+            } else {
+                shardsLeft--;
+                shard = (shard + stride) & (DueIndex.SHARDS - 1);
+                ranges.addAll(index.take(shard, dueMs));
+            }
+        }
+        return batch;
+    }
+
+    private void readPage() {
+        final PageReader.Page page = pages.read(ranges.element(), PAGE_KEYS, wantValues);
+        final byte[] end = ranges.remove().end();
+        final byte[] next = page.next();
+        records.addAll(page.entries());
+        if (next != null) {
+            ranges.addFirst(new Range(next, end));
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.quorate.node.internal.cleanup;
+
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerEntry;
+import io.quorate.node.PeerNetwork;
+import io.quorate.node.ReplySink;
+import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.StoreTally;
+import io.quorate.ring.AtomicNames;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.transport.AtomicStates;
+import io.quorate.version.Version;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees the values of atomic keys that have expired, and that nobody reads again. It replaces each by a tombstone, which
+ * {@link AtomicPurge} drops later.
+ *
+ * <p><b>Why it needs no round.</b> The tombstone has the next step of the state's ballot, which no client takes. So all
+ * nodes write the same record, and any later ballot beats it. The record is never just dropped: that would uncover an
+ * older value on another replica.
+ *
+ * <p>A value has expired when the clocks of a majority of its replicas say so, so one wrong clock frees nothing early.
+ *
+ * <p><b>Threads.</b> That of the {@link PeerNetwork}.
+ */
+final class ExpirySweep implements Stage {
+    private static final Logger LOG = LoggerFactory.getLogger(ExpirySweep.class);
+    private static final byte[] NO_BYTES = {};
+
+    private final LocalStore store;
+    private final DueCursor cursor;
+    private final AtomicLong expiredCount = new AtomicLong();
+
+    /** Each member's wall clock, by its index in the ring; 0 if it has not answered. */
+    private long[] clocksMs = {};
+
+    ExpirySweep(final LocalStore store) {
+        this.store = store;
+        this.cursor = new DueCursor(store, store.due().expiries(), true);
+    }
+
+    @Override
+    public DueCursor cursor() {
+        return cursor;
+    }
+
+    @Override
+    public boolean isDue() {
+        return cursor.hasDue(store.wallMs());
+    }
+
+    @Override
+    public boolean beginPass(final Members members) {
+        clocksMs = members.ring().nodes().stream()
+                .mapToLong(node -> clockOf(node.name(), members))
+                .toArray();
+        // No key's replicas can agree on a later time, so a clock that is ahead causes no needless visits.
+        final long[] sorted = Arrays.stream(clocksMs).sorted().toArray();
+        cursor.beginPass(sorted[sorted.length - 1 - members.ring().replicaCount() / 2]);
+        return true;
+    }
+
+    private long clockOf(final String member, final Members members) {
+        if (member.equals(members.self())) {
+            return store.wallMs();
+        }
+        final PeerAnswer answer = members.answers().get(member);
+        return answer == null ? 0 : answer.wallMs();
+    }
+
+    @Override
+    public void clean(final List<PeerEntry> batch, final Members members, final Consumer<Boolean> then) {
+        final List<PeerEntry> expired = new ArrayList<>();
+        for (final PeerEntry state : batch) {
+            if (state.tombstone() || !AtomicNames.isState(state.key())) {
+                continue;
+            }
+            if (AtomicStates.expiresAtMs(state.value()) <= majorityTimeMs(state.key(), members.ring())) {
+                expired.add(state);
+            } else {
+                store.due().note(state);
+            }
+        }
+        StoreTally.run(expired, this::expire, tally -> {
+            expiredCount.addAndGet(tally.changedCount());
+            if (tally.refusedCount() > 0) {
+                expired.forEach(store.due()::note);
+            }
+            then.accept(true);
+        });
+    }
+
+    private void expire(final PeerEntry state, final ReplySink sink) {
+        final Version after = AtomicStates.afterExpiry(new Version(state.timestamp(), state.writerId()));
+        store.put(new PeerEntry(state.key(), true, after.timestamp(), after.writerId(), NO_BYTES), sink);
+    }
+
+    /** The latest time that the clocks of a majority of a key's replicas have reached. */
+    private long majorityTimeMs(final byte[] name, final RingSnapshot ring) {
+        final int slot = ring.slotOf(ring.hash(name, 0, name.length));
+        final long[] clocks = new long[ring.replicaCount()];
+        for (int i = 0; i < clocks.length; i++) {
+            clocks[i] = clocksMs[ring.replica(slot, i)];
+        }
+        Arrays.sort(clocks);
+        return clocks[(clocks.length - 1) / 2];
+    }
+
+    @Override
+    public boolean report() {
+        final long count = expiredCount.getAndSet(0);
+        if (count > 0) {
+            LOG.info(
+                    "{} has freed the values of {} expired keys", store.config().selfName(), count);
+        }
+        return count > 0;
+    }
+}

@@ -1,0 +1,85 @@
+package io.quorate.node.internal.cleanup;
+
+import io.quorate.node.PeerEntry;
+import io.quorate.node.internal.store.PurgeSteps;
+import io.quorate.ring.AtomicNames;
+import io.quorate.version.Versions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The states that all members have reported for a batch. Its methods take a key's promise or tombstone. Not thread-safe. */
+final class HeldStates {
+    private final Members members;
+
+    /** By key, then by member. */
+    private final Map<byte[], Map<String, PeerEntry>> states = new TreeMap<>(HeldStates::compareKeys);
+
+    HeldStates(final Members members, final List<PeerEntry> own) {
+        this.members = members;
+        add(members.self(), own);
+        members.answers().forEach((member, answer) -> add(member, answer.entries()));
+    }
+
+    /** Names the state of each key. The two records of a key are neighbours, and share a question. */
+    static List<PeerEntry> questionsFor(final List<PeerEntry> records) {
+        final List<PeerEntry> questions = new ArrayList<>();
+        for (final PeerEntry record : records) {
+            if (questions.isEmpty()
+                    || compareKeys(questions.get(questions.size() - 1).key(), record.key()) != 0) {
+                questions.add(new PeerEntry(
+                        AtomicNames.stateOf(AtomicNames.keyOf(record.key())), true, 0, 0, record.value()));
+            }
+        }
+        return questions;
+    }
+
+    /** The names of a promise and a state differ only in their last byte. */
+    private static int compareKeys(final byte[] one, final byte[] other) {
+        return Arrays.compare(one, 0, one.length - 1, other, 0, other.length - 1);
+    }
+
+    private void add(final String member, final List<PeerEntry> held) {
+        held.forEach(state ->
+                states.computeIfAbsent(state.key(), key -> new TreeMap<>()).put(member, state));
+    }
+
+    private Map<String, PeerEntry> statesOf(final PeerEntry record) {
+        return states.getOrDefault(record.key(), Collections.emptyMap());
+    }
+
+    boolean isNoneBehind(final PeerEntry record) {
+        return members.ring().nodes().stream().noneMatch(node -> isBehind(node.name(), record));
+    }
+
+    /** A replica without a state is behind, since a page with an older value may be on its way there. */
+    boolean isBehind(final String member, final PeerEntry record) {
+        final PeerEntry state = statesOf(record).get(member);
+        return state == null
+                ? members.isReplica(member, record.key())
+                : Versions.compare(state.timestamp(), state.writerId(), record.timestamp(), record.writerId()) < 0;
+    }
+
+    boolean isAbsentEverywhere(final PeerEntry record) {
+        return statesOf(record).isEmpty();
+    }
+
+    boolean hasAnyValue(final PeerEntry record) {
+        return !statesOf(record).values().stream().allMatch(PeerEntry::tombstone);
+    }
+
+    boolean isDamagedAnywhere(final PeerEntry record) {
+        return statesOf(record).values().stream().anyMatch(state -> state.timestamp() == PurgeSteps.DAMAGED);
+    }
+
+    boolean hasState(final String member, final PeerEntry record) {
+        return statesOf(record).containsKey(member);
+    }
+
+    boolean mayHold(final String member, final PeerEntry record) {
+        return members.isReplica(member, record.key()) || hasState(member, record);
+    }
+}

@@ -1,0 +1,5 @@
+/** Frees the space of atomic keys that have expired or are deleted. */
+@NullMarked
+package io.quorate.node.internal.cleanup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,80 @@
+package io.quorate.node.internal.store;
+
+import io.quorate.node.NodeConfig;
+import io.quorate.node.internal.history.PurgeLimits;
+import io.quorate.time.Env;
+import io.quorate.version.HybridLogicalClock;
+
+/**
+ * The timestamp up to which a store refuses ballots. It stands in for all purged promises, and keeps a paused client from
+ * bringing back a value whose tombstone is gone.
+ *
+ * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None for requests.
+ */
+public final class BallotFloor {
+    private final Env env;
+    private final InFlight writes = new InFlight();
+    private volatile long floor;
+
+    /** No write of a ballot up to this timestamp is in flight. */
+    private volatile long settledFloor;
+
+    private volatile long graceMs;
+    private volatile long horizonMs = NodeConfig.KEEP_TOMBSTONES;
+
+    BallotFloor(final long graceMs, final Env env) {
+        this.graceMs = graceMs;
+        this.env = env;
+    }
+
+    /** No record of an atomic key with a higher timestamp has been purged. */
+    public long get() {
+        return floor;
+    }
+
+    public synchronized void set(final long timestamp) {
+        if (timestamp != floor) {
+            floor = timestamp;
+            writes.afterCurrent(() -> settledFloor = timestamp);
+        }
+    }
+
+    /** Call it before {@link #isTooOld}, and leave when the write has ended. */
+    public InFlight.Group beginWrite() {
+        return writes.enter();
+    }
+
+    /** Whether no client can store a value up to this timestamp any more, however long a thread or the disk has stalled. */
+    public boolean hasSettledAt(final long timestamp) {
+        return Long.compareUnsigned(settledFloor, timestamp) >= 0;
+    }
+
+    public boolean isTooOld(final long timestamp) {
+        // Members of older releases purge by their grace, and rely on the second limit.
+        return Long.compareUnsigned(timestamp, floor) <= 0
+                || env.wallMs() - HybridLogicalClock.wallMsOf(timestamp) > graceMs / 2;
+    }
+
+    /** A timestamp for a client to beat whose ballot is too old. It is not below that ballot's. */
+    public long youngTimestampAbove(final long timestamp) {
+        return PurgeLimits.max(HybridLogicalClock.of(Math.max(0, env.wallMs()), 0), PurgeLimits.max(floor, timestamp));
+    }
+
+    /** How far the floor stays behind the clocks; {@link NodeConfig#KEEP_TOMBSTONES} if nothing is purged. */
+    public long horizonMs() {
+        return Math.min(horizonMs, graceMs);
+    }
+
+    public void setHorizonMs(final long newHorizonMs) {
+        horizonMs = newHorizonMs;
+    }
+
+    /** The tombstone grace for the records of atomic keys, which may be finite where that of plain keys is not. */
+    long graceMs() {
+        return graceMs;
+    }
+
+    public void setGraceMs(final long newGraceMs) {
+        graceMs = newGraceMs;
+    }
+}

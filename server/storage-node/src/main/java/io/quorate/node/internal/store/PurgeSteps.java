@@ -1,0 +1,64 @@
+package io.quorate.node.internal.store;
+
+import io.quorate.node.PeerEntry;
+import io.quorate.node.Reserve;
+import io.quorate.ring.AtomicNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Does the {@link PurgeStep}s on one store, for its own purge and for those of its peers.
+ *
+ * <p><b>Threads.</b> Thread-safe. Only {@link #confirm} waits for the disk.
+ */
+public final class PurgeSteps {
+    /** The timestamp that stands for a state that cannot be read. */
+    public static final long DAMAGED = 0;
+
+    private final LocalStore store;
+
+    public PurgeSteps(final LocalStore store) {
+        this.store = store;
+    }
+
+    /** The versions that the store holds of some states; null while a write up to the floor may still be in flight. */
+    public @Nullable List<PeerEntry> confirm(final List<PeerEntry> states, final long floor) {
+        if (!store.ballots().hasSettledAt(floor)) {
+            return null;
+        }
+        final List<PeerEntry> held = new ArrayList<>();
+        for (final PeerEntry state : states) {
+            try {
+                store.lookUp(List.of(state), held);
+            } catch (final IllegalStateException damaged) {
+                // It may be any value, so it counts as the oldest. Other keys must not wait for it.
+                held.add(new PeerEntry(state.key(), false, DAMAGED, 0, new byte[0]));
+            }
+        }
+        return held;
+    }
+
+    /** Does not wait: the next purge asks for them. */
+    public void store(final List<PeerEntry> tombstones, final long floor) {
+        StoreTally.run(
+                upTo(floor, tombstones), (tombstone, sink) -> store.put(tombstone, Reserve.ALL, sink), tally -> {});
+    }
+
+    /** A page that was requested before the confirmation may hold a deleted value. So it must still meet the tombstone. */
+    public void drop(final List<PeerEntry> records, final long floor, final Consumer<StoreTally> then) {
+        store.pulls().pages().afterCurrent(() -> StoreTally.run(upTo(floor, records), store::drop, then));
+    }
+
+    private static List<PeerEntry> upTo(final long floor, final List<PeerEntry> records) {
+        return records.stream().filter(record -> mayPurge(record, floor)).toList();
+    }
+
+    /** Whether a record is a promise or a tombstone of an atomic key, and not above the floor. */
+    public static boolean mayPurge(final PeerEntry record, final long floor) {
+        return record.tombstone()
+                && AtomicNames.isReserved(record.key(), 0, record.key().length)
+                && Long.compareUnsigned(record.timestamp(), floor) <= 0;
+    }
+}

@@ -1,0 +1,371 @@
+package io.quorate.testkit.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.node.ClusterHistory;
+import io.quorate.node.MemberChange;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.RepairScope;
+import io.quorate.node.StoreOrigin;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.Envelope;
+import io.quorate.quorum.internal.atomic.Lineage;
+import io.quorate.ring.RingConfig;
+import io.quorate.ring.RingSnapshot;
+import io.quorate.ring.RingState;
+import io.quorate.testkit.TestRequest;
+import io.quorate.transport.AtomicStates;
+import io.quorate.transport.ReplicaReply;
+import io.quorate.transport.ReplicaRequest;
+import io.quorate.version.HybridLogicalClock;
+import io.quorate.version.Version;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Each rule of the purge of dead atomic keys, on nodes that never repair by themselves. {@link AtomicBug} names their bugs. */
+@ExtendWith(QuietLogs.class)
+final class PurgeScriptsTest {
+    private static final byte[] KEY = {'k'};
+    private static final byte[] NONE = {};
+    private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
+
+    private final SimulatedWorld world = new SimulatedWorld(1, null);
+    private final List<ScriptedNode> nodes = new ArrayList<>();
+    private long graceMs = NodeConfig.KEEP_TOMBSTONES;
+    private int ballotCount;
+
+    /** The replicas of the key come first. */
+    private void start(final int count) {
+        IntStream.range(0, count).forEach(i -> nodes.add(new ScriptedNode(world, "node-" + i + ":1", nodes)));
+        nodes.forEach(node -> node.start(graceMs));
+        runSeconds(5);
+        final RingSnapshot ring = RingSnapshot.of(node(0).node.ringState(), RingConfig.DEFAULT);
+        nodes.sort(Comparator.comparing(
+                node -> ring.rankOf(ring.slotOf(ring.hash(KEY, 0, 1)), ring.indexOf(node.name)) < 0));
+    }
+
+    private ScriptedNode node(final int number) {
+        return nodes.get(number);
+    }
+
+    private void runSeconds(final long seconds) {
+        world.runUntil(world.nowNs() + TimeUnit.SECONDS.toNanos(seconds));
+    }
+
+    private void awaitPurge() {
+        runSeconds(240);
+    }
+
+    private Version ballot() {
+        return new Version(HybridLogicalClock.of(node(0).clock.wallMs(), ++ballotCount), 0);
+    }
+
+    /** Both phases of a put, on some nodes. */
+    private TestRequest put(final byte[] key, final long expiresAtMs, final int... numbers) {
+        final Version ballot = ballot();
+        final Version step = new Version(ballot.timestamp(), 1);
+        final byte[] state = new Envelope(
+                        new Entry(key, step, expiresAtMs), new Lineage(List.of(step), Version.NONE), expiresAtMs)
+                .encode();
+        final TestRequest accept = TestRequest.of(ReplicaRequest.ACCEPT, key, state, step);
+        for (final int number : numbers) {
+            assertEquals(
+                    ballot,
+                    node(number)
+                            .ask(TestRequest.of(ReplicaRequest.PREPARE, key, NONE, ballot))
+                            .version());
+            node(number).ask(accept);
+        }
+        return accept;
+    }
+
+    private TestRequest putForEver(final int... numbers) {
+        return put(KEY, AtomicStates.NEVER, numbers);
+    }
+
+    private void letDie(final int... numbers) {
+        put(KEY, node(0).clock.wallMs() + 1_000, numbers);
+    }
+
+    private int stateOf(final int number) {
+        return node(number)
+                .ask(TestRequest.of(ReplicaRequest.READ_PAIR, KEY, NONE, Version.NONE))
+                .previous();
+    }
+
+    private void assertAllEmpty() {
+        nodes.forEach(node -> assertEquals(0, node.keys.entryCount(), node.name));
+    }
+
+    private void repair(final int number) {
+        node(number).node.repair(RepairScope.DEFAULT);
+        runSeconds(5);
+    }
+
+    @Test
+    void shouldPurgeWithoutARepairWhenOneReplicaHasMissedTheDeath() {
+        start(3);
+        putForEver(0, 1, 2);
+        letDie(0, 1);
+
+        awaitPurge();
+
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldFreeOnlyTheValueWhenAFormerReplicaIsDown() {
+        start(4);
+        putForEver(0, 1, 2, 3);
+        node(3).isUp = false;
+        letDie(0, 1, 2);
+
+        runSeconds(15);
+        assertEquals(ReplicaReply.TOMBSTONE, stateOf(0));
+        awaitPurge();
+        assertEquals(ReplicaReply.TOMBSTONE, stateOf(0));
+
+        node(3).start(graceMs);
+        awaitPurge();
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldFindDeadKeysWhenAllNodesHaveRestarted() {
+        start(3);
+        letDie(0, 1, 2);
+
+        nodes.forEach(node -> node.start(graceMs));
+        awaitPurge();
+
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldRefuseAValueWhenItsClientWasPausedBeyondTheHorizon() {
+        start(3);
+        final TestRequest late = putForEver();
+        letDie(0, 1, 2);
+        awaitPurge();
+        nodes.forEach(node -> node.start(graceMs));
+        runSeconds(5);
+
+        assertNotNull(node(2).ask(late));
+
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldKeepTheTombstoneWhenAnOlderWriteHasStalled() {
+        start(3);
+        node(2).stallsNextWrite = true;
+        node(2).ask(putForEver());
+        letDie(0, 1, 2);
+        awaitPurge();
+
+        assertEquals(1, node(2).resume());
+        awaitPurge();
+
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldBringNothingBackWhenAPageWithTheOldValueHasStalled() {
+        start(3);
+        putForEver(0, 1);
+        node(2).stallsAnswer = call -> call.limitCount() > 0;
+        repair(2);
+        letDie(0, 1);
+        awaitPurge();
+
+        assertTrue(node(2).resume() > 0);
+        awaitPurge();
+
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldPurgeWhenARepairNeverEnds() {
+        start(3);
+        letDie(0, 1, 2);
+        node(2).stallsAnswer = call -> call.digests() != null;
+        repair(2);
+
+        awaitPurge();
+
+        assertTrue(node(2).node.repair(null).isRunning());
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldDiscardTheValueWhenAFolderOfTheSameRunComesBack() {
+        start(3);
+        final TestRequest value = putForEver(0, 1, 2);
+        final SimulatedFacts oldFacts = node(2).facts.copy();
+        letDie(0, 1, 2);
+        awaitPurge();
+
+        node(2).facts = oldFacts;
+        node(2).plant(value);
+        node(2).start(graceMs);
+        runSeconds(30);
+
+        assertEquals(ReplicaReply.ABSENT, stateOf(2));
+    }
+
+    @Test
+    void shouldPurgeNothingWhenAMemberRunsAnOlderRelease() {
+        start(3);
+        node(2).node.setAtomicHorizonMs(NodeConfig.KEEP_TOMBSTONES);
+        node(2).answering = one -> new PeerAnswer(
+                one.self(),
+                one.standing(),
+                one.isNew(),
+                one.hasVoted(),
+                one.remembered(),
+                one.knowsAsker(),
+                one.stores(),
+                one.ringEpoch(),
+                one.isHelp(),
+                one.entries(),
+                one.next(),
+                one.checksum(),
+                one.equalParts(),
+                one.tombstoneGraceMs(),
+                one.isDamaged(),
+                one.fingerprint(),
+                one.history(),
+                one.wallMs());
+        letDie(0, 1, 2);
+
+        awaitPurge();
+
+        assertEquals(ReplicaReply.TOMBSTONE, stateOf(0));
+        assertEquals(0, StoreOrigin.of(node(0).facts).atomicPurgedUpTo());
+    }
+
+    @Test
+    void shouldPurgeNothingWhenMembersAreChanging() {
+        start(4);
+        letDie(0, 1, 2);
+        final RingState ring = node(0).node.ringState();
+        final RingState changing = MemberChange.begin(
+                ring,
+                ring.nodes().stream()
+                        .filter(member -> !member.name().equals(node(2).name))
+                        .toList(),
+                0);
+
+        nodes.forEach(node -> node.node.updateRing(changing.reportedBy(node.name)));
+        awaitPurge();
+
+        assertEquals(ReplicaReply.TOMBSTONE, stateOf(0));
+    }
+
+    @Test
+    void shouldTakeAYoungBallotWhenMostClocksWereAhead() {
+        start(3);
+        final TestRequest young = putForEver();
+        put(new byte[] {'x'}, 1, 0, 1, 2);
+        node(1).clock.jump(HOUR_NS);
+        node(2).clock.jump(HOUR_NS);
+        runSeconds(60);
+
+        node(0).ask(young);
+
+        assertEquals(ReplicaReply.VALUE, stateOf(0));
+    }
+
+    @Test
+    void shouldTakeNewBallotsWhenAllClocksWereAheadDuringAPurge() {
+        start(3);
+        letDie(0, 1, 2);
+        nodes.forEach(node -> node.clock.jump(HOUR_NS));
+        awaitPurge();
+        assertAllEmpty();
+        nodes.forEach(node -> node.clock.jump(-HOUR_NS));
+
+        putForEver(0, 1, 2);
+
+        assertEquals(ReplicaReply.VALUE, stateOf(0));
+    }
+
+    @Test
+    void shouldConfirmAFloorWhenEveryMemberHasReportedItTwice() {
+        start(3);
+        final List<ClusterHistory> reported = new ArrayList<>();
+        node(2).answering = answer -> {
+            reported.add(answer.history());
+            return answer;
+        };
+        node(0).ask(TestRequest.of(ReplicaRequest.PREPARE, KEY, NONE, ballot()));
+
+        awaitPurge();
+
+        assertAllEmpty();
+        assertEquals(
+                2,
+                reported.stream()
+                        .filter(history -> history.purgedUpTo() != 0 && history.confirmedFloor() == 0)
+                        .count());
+    }
+
+    @Test
+    void shouldKeepTheGraceOfPlainKeysWhenAtomicKeysArePurged() {
+        graceMs = TimeUnit.DAYS.toMillis(10);
+        start(3);
+        final TestRequest delete = TestRequest.delete(KEY, ballot());
+        nodes.forEach(node -> node.ask(delete));
+        nodes.forEach(node -> node.clock.jump(11 * 24 * HOUR_NS));
+        repair(0);
+        assertAllEmpty();
+        final TestRequest resumed = TestRequest.of(ReplicaRequest.STORE, KEY, KEY, ballot());
+        letDie(0, 1, 2);
+        awaitPurge();
+        assertAllEmpty();
+
+        assertNotNull(node(0).ask(resumed));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldVisitOnlyTheDeadWhenAMillionKeysNeverExpire() {
+        start(1);
+        final Version version = ballot();
+        final byte[] lasting = new Envelope(
+                        new Entry(KEY, version, AtomicStates.NEVER),
+                        new Lineage(List.of(), Version.NONE),
+                        AtomicStates.NEVER)
+                .encode();
+        for (int i = 0; i < 1_000_000; i++) {
+            node(0).ask(
+                            i % 4 == 0
+                                    ? TestRequest.of(ReplicaRequest.ACCEPT, keyOf(i), lasting, version)
+                                    : TestRequest.of(ReplicaRequest.STORE, keyOf(i), KEY, version));
+        }
+
+        for (int i = 1; i <= 1_000; i++) {
+            put(keyOf(-i), node(0).clock.wallMs() + 30_000, 0);
+            runSeconds(1);
+        }
+        awaitPurge();
+
+        System.out.println("records visited for 1,000 dead keys: " + node(0).visitCount);
+        assertEquals(1_000_000, node(0).keys.entryCount());
+        assertTrue(node(0).visitCount < 10_000, "visits: " + node(0).visitCount);
+    }
+
+    private static byte[] keyOf(final int number) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+    }
+}

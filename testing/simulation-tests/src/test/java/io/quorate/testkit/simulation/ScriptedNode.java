@@ -1,0 +1,176 @@
+package io.quorate.testkit.simulation;
+
+import io.quorate.node.MemoryEngine;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeReply;
+import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerCall;
+import io.quorate.node.PeerNetwork;
+import io.quorate.node.ReplySink;
+import io.quorate.node.StorageNode;
+import io.quorate.node.StoreFacts;
+import io.quorate.node.StoreSync;
+import io.quorate.node.SyncOptions;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
+import io.quorate.testkit.ForwardingEngine;
+import io.quorate.testkit.TestReply;
+import io.quorate.testkit.TestRequest;
+import io.quorate.transport.ReplicaRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** A memory node whose writes and calls a test can hold up. Its store outlives restarts. */
+final class ScriptedNode {
+    static final long HORIZON_MS = 120_000;
+    private static final long DELAY_NS = 1_000_000;
+
+    final String name;
+    final SimulatedClock clock;
+    StorageNode node;
+    SimulatedFacts facts = new SimulatedFacts();
+    final MemoryEngine keys;
+    boolean isUp;
+    boolean stallsNextWrite;
+    long visitCount;
+
+    /** Which of its calls get their answers only at {@link #resume}. */
+    Predicate<PeerCall> stallsAnswer = call -> false;
+
+    /** Changes what it answers. */
+    UnaryOperator<PeerAnswer> answering = answer -> answer;
+
+    private final SimulatedWorld world;
+    private final SimulatedEnv env;
+    private final List<ScriptedNode> all;
+    private final List<Runnable> stalled = new ArrayList<>();
+
+    ScriptedNode(final SimulatedWorld world, final String name, final List<ScriptedNode> all) {
+        this.world = world;
+        this.name = name;
+        this.all = all;
+        this.clock = new SimulatedClock(world, name, 0);
+        this.env = new SimulatedEnv(world, name, new SimulatedProcess(world, name), clock, world.random(name));
+        this.keys = new MemoryEngine(env);
+    }
+
+    void start(final long graceMs) {
+        facts.countStart();
+        final List<NodeDescriptor> members =
+                all.stream().map(other -> NodeDescriptor.of(other.name)).toList();
+        node = new StorageNode(NodeConfig.of(name, members).withTombstoneGraceMs(graceMs), new Engine(), env);
+        node.setAtomicHorizonMs(HORIZON_MS);
+        isUp = true;
+        new StoreSync(
+                        node,
+                        new Network(),
+                        SimulatedNode.DEFAULT_OPTIONS.withUpkeep(SyncOptions.NEVER, SyncOptions.NEVER),
+                        env)
+                .start();
+    }
+
+    /** Returns how many writes and answers had been held up. */
+    int resume() {
+        stallsAnswer = call -> false;
+        final List<Runnable> due = List.copyOf(stalled);
+        stalled.clear();
+        due.forEach(Runnable::run);
+        return due.size();
+    }
+
+    /** Returns null if the request fails, or stalls. */
+    TestReply ask(final TestRequest request) {
+        final RingState ring = node.ringState();
+        return ask(
+                node,
+                request.withRingEpoch(ring.epoch()).withRoster(ring.roster().number()));
+    }
+
+    /** Writes past the node's checks, as if the store had never lost the record. */
+    void plant(final TestRequest request) {
+        ask(new StorageNode(node.config(), keys, env), request);
+    }
+
+    private static TestReply ask(final StorageNode asked, final TestRequest request) {
+        final TestReply[] answer = new TestReply[1];
+        asked.handle(request, new NodeReply(), new ReplySink() {
+            @Override
+            public void onReply(final NodeReply reply) {
+                answer[0] = TestReply.copyOf(reply);
+            }
+
+            @Override
+            public void onFailure(final NodeReply reply, final int fate, final int code, final String detail) {}
+        });
+        return answer[0];
+    }
+
+    private final class Engine extends ForwardingEngine {
+        Engine() {
+            super(keys);
+        }
+
+        @Override
+        public StoreFacts facts() {
+            return facts;
+        }
+
+        @Override
+        public void store(final ReplicaRequest request, final NodeReply reply) {
+            if (stallsNextWrite) {
+                stallsNextWrite = false;
+                stalled.add(() -> super.store(request, reply));
+            } else {
+                super.store(request, reply);
+            }
+        }
+
+        @Override
+        public byte[] scan(
+                final byte[] start,
+                final byte[] end,
+                final int limitCount,
+                final boolean wantValues,
+                final Visitor visitor) {
+            return super.scan(start, end, limitCount, wantValues, (key, entry) -> {
+                visitCount++;
+                return visitor.visit(key, entry);
+            });
+        }
+    }
+
+    private final class Network implements PeerNetwork {
+        private final StorageNode owner = node;
+
+        @Override
+        public void after(final long delayNs, final Runnable action) {
+            world.after(delayNs, () -> {
+                if (isUp && node == owner) {
+                    action.run();
+                }
+            });
+        }
+
+        @Override
+        public void call(final String member, final PeerCall call, final Callback callback) {
+            final ScriptedNode other = all.stream()
+                    .filter(one -> one.name.equals(member))
+                    .findFirst()
+                    .orElseThrow();
+            after(DELAY_NS, () -> {
+                if (!other.isUp) {
+                    callback.onFailure("is down");
+                    return;
+                }
+                final PeerAnswer answer = other.answering.apply(other.node.answer(call));
+                if (stallsAnswer.test(call)) {
+                    stalled.add(() -> callback.onAnswer(answer));
+                } else {
+                    callback.onAnswer(answer);
+                }
+            });
+        }
+    }
+}
