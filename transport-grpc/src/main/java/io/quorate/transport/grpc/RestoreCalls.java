@@ -53,13 +53,40 @@ public final class RestoreCalls implements AutoCloseable {
      *
      * @param store the UUID of its store
      * @param history the history ID of its cluster; null if it has none
-     * @param tombstoneGraceMs for how long the cluster remembers a deleted key, in milliseconds; 0 if it has never
+     * @param tombstoneGraceMs for how long the cluster remembers a deleted plain key, in milliseconds; 0 if it has never
      *     purged any
      * @param maxKeyBytes the longest key that it takes
      * @param maxValueBytes the longest value
+     * @param atomicPurgedUpTo no record of an atomic key with a higher timestamp has been purged; 0 if none has, or the
+     *     release does not tell
+     * @param hasAtomicKeys whether it has, or has had, such records; false if the release does not tell
      */
     public record Description(
-            UUID store, @Nullable UUID history, long tombstoneGraceMs, int maxKeyBytes, int maxValueBytes) {}
+            UUID store,
+            @Nullable UUID history,
+            long tombstoneGraceMs,
+            int maxKeyBytes,
+            int maxValueBytes,
+            long atomicPurgedUpTo,
+            boolean hasAtomicKeys) {
+        /**
+         * Describes a node without atomic keys.
+         *
+         * @param store as above
+         * @param history as above
+         * @param tombstoneGraceMs as above
+         * @param maxKeyBytes as above
+         * @param maxValueBytes as above
+         */
+        public Description(
+                final UUID store,
+                final @Nullable UUID history,
+                final long tombstoneGraceMs,
+                final int maxKeyBytes,
+                final int maxValueBytes) {
+            this(store, history, tombstoneGraceMs, maxKeyBytes, maxValueBytes, 0, false);
+        }
+    }
 
     /**
      * Some records of a node.
@@ -146,14 +173,18 @@ public final class RestoreCalls implements AutoCloseable {
         final DescribeResponse said = call(
                 "it is of a release that cannot restore: upgrade it", deadline -> RestoreGrpc.newBlockingStub(channel)
                         .withDeadline(deadline)
-                        .describe(DescribeRequest.getDefaultInstance()));
+                        .describe(DescribeRequest.newBuilder()
+                                .setChecksAtomicKeys(true)
+                                .build()));
         try {
             return new Description(
                     sameStore(said.getNode()),
                     said.getHistory().isEmpty() ? null : UUID.fromString(said.getHistory()),
                     said.getTombstoneGraceMs(),
                     said.getMaxKeyBytes(),
-                    said.getMaxValueBytes());
+                    said.getMaxValueBytes(),
+                    said.getAtomicPurgedUpTo(),
+                    said.getHasAtomicKeys());
         } catch (final IllegalArgumentException e) {
             throw new IOException("its history ID cannot be read", e);
         }
@@ -167,8 +198,23 @@ public final class RestoreCalls implements AutoCloseable {
      * @throws IOException if the node has not taken them all
      */
     public void write(final RingState ring, final List<PeerEntry> records) throws IOException {
-        final ImportRequest.Builder builder = ImportRequest.newBuilder()
-                .setRingEpoch(ring.epoch())
+        write(ImportRequest.newBuilder(), ring, records);
+    }
+
+    /**
+     * Like {@link #write}, for a backup of the node's own cluster.
+     *
+     * @param ring as for {@link #write}
+     * @param records as for {@link #write}
+     * @throws IOException also if one of them {@link RecordImport#mayBeDeleted}; none is stored then
+     */
+    public void writeUnlessDeleted(final RingState ring, final List<PeerEntry> records) throws IOException {
+        write(ImportRequest.newBuilder().setRefuseDeleted(true), ring, records);
+    }
+
+    private void write(final ImportRequest.Builder builder, final RingState ring, final List<PeerEntry> records)
+            throws IOException {
+        builder.setRingEpoch(ring.epoch())
                 .setFingerprint(Objects.requireNonNull(ring.fingerprintText(), "the ring has no fingerprint"));
         records.forEach(record -> builder.addEntries(RecordMessages.of(record)));
         final ImportRequest request = builder.build();

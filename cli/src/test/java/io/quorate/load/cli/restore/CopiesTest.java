@@ -11,6 +11,9 @@ import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StoreReader.DamageListener;
+import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.Envelope;
+import io.quorate.quorum.internal.atomic.Lineage;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.ClusterFacts;
 import io.quorate.ring.NodeDescriptor;
@@ -19,7 +22,9 @@ import io.quorate.ring.RingFingerprint;
 import io.quorate.ring.RingMember;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
+import io.quorate.transport.AtomicStates;
 import io.quorate.transport.grpc.RestoreCalls.Description;
+import io.quorate.version.Version;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +91,7 @@ class CopiesTest {
 
     private static List<Merge.Merged> merged(final Source source) throws IOException {
         final List<Merge.Merged> keys = new ArrayList<>();
-        final Merge merge = new Merge(source, new byte[0]);
+        final Merge merge = new Merge(source, new byte[0], record -> false);
         for (Merge.Merged key = merge.next(); key != null; key = merge.next()) {
             keys.add(key);
         }
@@ -150,10 +155,19 @@ class CopiesTest {
     @Test
     void shouldNotTakeAnAtomicKeyForDeletedWhenOnlyAMinorityLacksIt() throws IOException {
         final PeerEntry plain = value("k", 100);
-        final PeerEntry atomic =
-                new PeerEntry(AtomicNames.stateOf(plain.key()), false, plain.timestamp(), 0, plain.value());
+        final PeerEntry atomic = new PeerEntry(
+                AtomicNames.stateOf(plain.key()),
+                false,
+                plain.timestamp(),
+                0,
+                new Envelope(
+                                new Entry(plain.value(), Version.NONE, AtomicStates.NEVER),
+                                new Lineage(List.of(), Version.NONE),
+                                AtomicStates.NEVER)
+                        .encode());
+        final Copy.Age purged = new Copy.Age(TestRecords.NOW_MS, true, GRACE_MS, plain.timestamp());
         final List<Copy> copies = List.of(
-                copy(THREE, "m0:1", daysOld(30), List.of(plain, atomic)), copy(THREE, "m1:1", daysOld(0), List.of()));
+                copy(THREE, "m0:1", daysOld(30), List.of(plain, atomic)), copy(THREE, "m1:1", purged, List.of()));
 
         assertEquals(
                 List.of(Merge.Fate.DELETED, Merge.Fate.DOUBTFUL),

@@ -78,7 +78,8 @@ final class Backups implements AutoCloseable {
                     new Copy.Age(
                             label.time().toEpochMilli(),
                             label.isTimeExact(),
-                            origin.mayHavePurged() ? graceMs : NodeConfig.KEEP_TOMBSTONES),
+                            origin.mayHavePurged() ? graceMs : NodeConfig.KEEP_TOMBSTONES,
+                            origin.atomicPurgedUpTo()),
                     recordsOf(reader)));
         });
         return copies;

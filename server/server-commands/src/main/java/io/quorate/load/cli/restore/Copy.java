@@ -30,10 +30,15 @@ final class Copy {
      *
      * @param isExact false if the copy may be older than {@code timeMs}
      * @param graceMs the time after which its cluster may have purged a tombstone
+     * @param atomicPurgedUpTo its cluster had purged no record of an atomic key with a higher timestamp
      */
-    record Age(long timeMs, boolean isExact, long graceMs) {
+    record Age(long timeMs, boolean isExact, long graceMs, long atomicPurgedUpTo) {
         /** The age of a running node. Its cluster purges a tombstone only when no replica has an older version. */
         static final Age LIVE = new Age(0, true, NodeConfig.KEEP_TOMBSTONES);
+
+        Age(final long timeMs, final boolean isExact, final long graceMs) {
+            this(timeMs, isExact, graceMs, 0);
+        }
     }
 
     private final String name;

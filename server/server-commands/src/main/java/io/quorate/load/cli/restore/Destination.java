@@ -9,6 +9,7 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.transport.grpc.RestoreCalls;
 import io.quorate.transport.grpc.RestoreCalls.Description;
+import io.quorate.version.HybridLogicalClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 
 /**
  * The cluster that receives the records. Each record goes to all replicas of its key, so that no repair is needed
@@ -33,6 +35,7 @@ final class Destination implements AutoCloseable {
 
     private final RingState state;
     private final RingSnapshot ring;
+    private final long connectedMs = System.currentTimeMillis();
     /** By node index. */
     private final List<Member> members = new ArrayList<>();
 
@@ -72,6 +75,21 @@ final class Destination implements AutoCloseable {
         return members.stream().map(member -> member.description).toList();
     }
 
+    boolean isOriginOf(final Source source) {
+        return descriptions().stream().anyMatch(node -> source.isOf(node.history()));
+    }
+
+    /** Tells which records of a source this cluster may have deleted without a trace. */
+    Predicate<PeerEntry> forgottenOf(final Source source) {
+        final boolean isOrigin = isOriginOf(source);
+        final long purgedUpTo = descriptions().stream()
+                .map(Description::atomicPurgedUpTo)
+                .max(Long::compareUnsigned)
+                .orElseThrow();
+        return record -> isOrigin
+                && RecordImport.mayBeDeleted(record, purgedUpTo, connectedMs - HybridLogicalClock.DEFAULT_MAX_AHEAD_MS);
+    }
+
     List<String> names() {
         return members.stream().map(member -> member.name).toList();
     }
@@ -94,11 +112,15 @@ final class Destination implements AutoCloseable {
         }
     }
 
-    /** Returns when every added record is durable on all its replicas. Each call to a member has its own deadline. */
-    void flush() throws IOException, InterruptedException {
+    /**
+     * Returns when every added record is durable on all its replicas. Each call to a member has its own deadline.
+     *
+     * @param refusesDeleted whether to fail if the cluster has forgotten more than {@link #forgottenOf} knows
+     */
+    void flush(final boolean refusesDeleted) throws IOException, InterruptedException {
         final List<Callable<Member>> calls = members.stream()
                 .filter(member -> !member.batch.isEmpty())
-                .<Callable<Member>>map(member -> () -> member.send(state))
+                .<Callable<Member>>map(member -> () -> member.send(state, refusesDeleted))
                 .toList();
         for (final Future<Member> call : callers.invokeAll(calls)) {
             try {
@@ -155,9 +177,13 @@ final class Destination implements AutoCloseable {
             bytes += sizeOf(record);
         }
 
-        Member send(final RingState ring) throws IOException {
+        Member send(final RingState ring, final boolean refusesDeleted) throws IOException {
             try {
-                calls.write(ring, batch);
+                if (refusesDeleted) {
+                    calls.writeUnlessDeleted(ring, batch);
+                } else {
+                    calls.write(ring, batch);
+                }
             } catch (final IOException e) {
                 throw new IOException(name + " takes no records: " + e.getMessage(), e);
             }

@@ -9,6 +9,10 @@ enum DoubtfulKeys {
     static final String OPTION = "--doubtful-keys";
 
     boolean restores(final Merge.Fate fate) {
-        return fate == Merge.Fate.CERTAIN || (fate == Merge.Fate.DOUBTFUL && this == KEEP);
+        return switch (fate) {
+            case CERTAIN, CHANGING -> true;
+            case DOUBTFUL, FORGOTTEN -> this == KEEP;
+            case DELETED -> false;
+        };
     }
 }

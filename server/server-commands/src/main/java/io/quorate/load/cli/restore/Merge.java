@@ -1,6 +1,7 @@
 package io.quorate.load.cli.restore;
 
 import io.quorate.node.PeerEntry;
+import io.quorate.node.RecordImport;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.KeyHash;
 import io.quorate.version.HybridLogicalClock;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *       was deleted or never acknowledged. If fewer lack it, they may simply have missed the write, so the key is
  *       doubtful.
  * </ul>
+ *
+ * <p>Atomic keys are purged within minutes, so the backups of one night often differ like that. Such a key keeps the value
+ * that it had in the older backup, which is all that a restore promises.
  */
 final class Merge {
 
@@ -33,8 +39,14 @@ final class Merge {
     enum Fate {
         /** This is the key's latest version. */
         CERTAIN,
+
+        /** An atomic key that may have been deleted between backups of one day. It is restored. */
+        CHANGING,
         /** The key may have been deleted since this version. */
         DOUBTFUL,
+
+        /** The cluster to restore into has had this atomic key, and would not remember its delete. */
+        FORGOTTEN,
         /** The key has been deleted since this version. */
         DELETED
     }
@@ -47,6 +59,9 @@ final class Merge {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Head(Copy copy, long token, byte[] position, PeerEntry record) {}
 
+    private static final long SAME_DAY_MS = TimeUnit.DAYS.toMillis(1);
+
+    private final Predicate<PeerEntry> isForgotten;
     private final Source source;
     private final KeyHash hash;
     private final byte[] after;
@@ -55,7 +70,8 @@ final class Merge {
     private long unownedCount;
 
     /** Starts after a position; the empty position precedes all keys. */
-    Merge(final Source source, final byte[] after) throws IOException {
+    Merge(final Source source, final byte[] after, final Predicate<PeerEntry> isForgotten) throws IOException {
+        this.isForgotten = isForgotten;
         this.source = source;
         this.hash = source.hash();
         this.after = after;
@@ -80,7 +96,11 @@ final class Merge {
             highest = isHigher(head.record(), highest.record()) ? head : highest;
             advance(head.copy(), position);
         }
-        return new Merged(position, highest.record(), fateOf(highest, holders));
+        final Fate fate = fateOf(highest, holders);
+        return new Merged(
+                position,
+                highest.record(),
+                fate != Fate.DELETED && isForgotten.test(highest.record()) ? Fate.FORGOTTEN : fate);
     }
 
     /** {@return how many records were left out so far because their member did not own them} */
@@ -132,6 +152,9 @@ final class Merge {
         if (highest.record().tombstone() || holders.size() == source.copies().size()) {
             return Fate.CERTAIN;
         }
+        if (AtomicNames.isState(highest.record().key())) {
+            return fateOfState(highest, holders);
+        }
         final List<Copy> witnesses = new ArrayList<>();
         for (final Copy copy : source.copies()) {
             if (!holders.contains(copy) && mayHavePurgedKey(copy, highest, holders)) {
@@ -144,11 +167,32 @@ final class Merge {
         witnesses.removeIf(witness -> !witness.age().isExact());
         final boolean isOrderKnown =
                 holders.stream().allMatch(holder -> holder.age().isExact());
-        final int neededCopies =
-                AtomicNames.isState(highest.record().key()) ? source.neededCopies() : source.neededPlainCopies();
-        return isOrderKnown && Coverage.membersAt(witnesses, highest.token()).size() >= neededCopies
+        return isOrderKnown && Coverage.membersAt(witnesses, highest.token()).size() >= source.neededPlainCopies()
                 ? Fate.DELETED
                 : Fate.DOUBTFUL;
+    }
+
+    /** A store refuses the ballots that it may have purged. So a witness cannot get this state later, whichever copy is older. */
+    private Fate fateOfState(final Head state, final List<Copy> holders) {
+        final List<Copy> witnesses = source.copies().stream()
+                .filter(copy -> !holders.contains(copy)
+                        && copy.vouchesFor(state.token())
+                        && RecordImport.mayBeDeleted(
+                                state.record(),
+                                copy.age().atomicPurgedUpTo(),
+                                copy.age().timeMs()))
+                .toList();
+        if (witnesses.isEmpty()) {
+            return Fate.CERTAIN;
+        }
+        if (Coverage.membersAt(witnesses, state.token()).size() >= source.neededCopies()) {
+            return Fate.DELETED;
+        }
+        return newestMs(witnesses) - newestMs(holders) > SAME_DAY_MS ? Fate.DOUBTFUL : Fate.CHANGING;
+    }
+
+    private static long newestMs(final List<Copy> copies) {
+        return copies.stream().mapToLong(copy -> copy.age().timeMs()).max().orElseThrow();
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,8 +98,30 @@ final class Preflight {
         return age.isExact() ? null : relation + ", and does not tell its age, so keys that were deleted since may";
     }
 
+    /** A second copy of a running cluster cannot carry the deletes of atomic keys that were purged since the first. */
+    void checkRepetition(final Source source, final List<Description> destination) throws IOException {
+        if (doubtful != DoubtfulKeys.KEEP
+                && destination.stream().anyMatch(Description::hasAtomicKeys)
+                && hasPurgedAtomicKeys(source)) {
+            throw refusal("the cluster to restore into has atomic keys already. If they were copied from "
+                    + RunningCluster.OPTION
+                    + " while it had writers, those that were deleted since would stay: restore into an empty cluster. Otherwise add "
+                    + DoubtfulKeys.OPTION + "=keep");
+        }
+    }
+
+    private static boolean hasPurgedAtomicKeys(final Source source) throws IOException {
+        for (final Copy copy : source.copies()) {
+            final Description node = copy.records().describe();
+            if (node != null && node.hasAtomicKeys() && node.atomicPurgedUpTo() != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Reads the backups completely, and returns how many keys would be restored. */
-    long checkBackups(final Source source) throws IOException {
+    long checkBackups(final Source source, final Predicate<PeerEntry> isForgotten) throws IOException {
         final List<String> incomplete = source.copies().stream()
                 .filter(copy -> !copy.origin().isComplete())
                 .map(Copy::name)
@@ -111,13 +134,20 @@ final class Preflight {
             // Fail now, rather than after hours of reading. But only reading shows that no plain key is lost.
             checkCoverage(source);
         }
-        final Survey survey = survey(source);
+        final Survey survey = survey(source, isForgotten);
         for (final Copy copy : source.copies()) {
             copy.damage().forEach((range, why) -> say.accept(copy.name() + " is damaged in " + range + ": " + why));
         }
         checkCoverage(source);
         survey.print();
         checkReservedKeys(source, Preflight::refusal);
+        if (survey.forgottenCount > 0 && doubtful == DoubtfulKeys.REFUSE) {
+            throw refusal("the backups are of this very cluster, which no longer knows whether "
+                    + Numbers.counted(survey.forgottenCount, "atomic key")
+                    + " in them got deleted: restore into a new cluster, or add " + DoubtfulKeys.OPTION
+                    + "=drop so that no deleted key comes back, or " + DoubtfulKeys.OPTION
+                    + "=keep so that no key is lost");
+        }
         if (survey.doubtfulCount > 0 && doubtful == DoubtfulKeys.REFUSE) {
             throw refusal("newer backups lack " + Numbers.counted(survey.doubtfulCount, "key")
                     + " of older ones, which may have been deleted in between: use backups of one day, or add "
@@ -180,9 +210,9 @@ final class Preflight {
         }
     }
 
-    private Survey survey(final Source source) throws IOException {
+    private Survey survey(final Source source, final Predicate<PeerEntry> isForgotten) throws IOException {
         final Survey survey = new Survey();
-        final Merge merge = new Merge(source, Checkpoint.Point.START.position());
+        final Merge merge = new Merge(source, Checkpoint.Point.START.position(), isForgotten);
         long readCount = 0;
         for (Merge.Merged key = merge.next(); key != null; key = merge.next()) {
             survey.count(key);
@@ -204,6 +234,8 @@ final class Preflight {
         private long restoredCount;
         private long tombstoneCount;
         private long doubtfulCount;
+        private long forgottenCount;
+        private long changingCount;
         private long deletedCount;
         private long unownedCount;
 
@@ -211,6 +243,8 @@ final class Preflight {
             restoredCount += doubtful.restores(key.fate()) ? 1 : 0;
             tombstoneCount += key.record().tombstone() ? 1 : 0;
             doubtfulCount += key.fate() == Merge.Fate.DOUBTFUL ? 1 : 0;
+            forgottenCount += key.fate() == Merge.Fate.FORGOTTEN ? 1 : 0;
+            changingCount += key.fate() == Merge.Fate.CHANGING ? 1 : 0;
             deletedCount += key.fate() == Merge.Fate.DELETED ? 1 : 0;
         }
 
@@ -223,9 +257,13 @@ final class Preflight {
             if (deletedCount > 0) {
                 say.accept("left out: " + Numbers.counted(deletedCount, "key") + " deleted since the older backups");
             }
-            if (doubtfulCount > 0 && doubtful != DoubtfulKeys.REFUSE) {
+            if (changingCount > 0) {
+                say.accept("included: " + Numbers.counted(changingCount, "atomic key")
+                        + " that only some of the backups have");
+            }
+            if (doubtfulCount + forgottenCount > 0 && doubtful != DoubtfulKeys.REFUSE) {
                 say.accept((doubtful == DoubtfulKeys.KEEP ? "included: " : "left out: ")
-                        + Numbers.counted(doubtfulCount, "key") + " that may have been deleted");
+                        + Numbers.counted(doubtfulCount + forgottenCount, "key") + " that may have been deleted");
             }
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.load.cli.restore;
 
 import io.quorate.node.PeerEntry;
 import io.quorate.node.StoreReader.DamageListener;
+import io.quorate.transport.grpc.RestoreCalls;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,5 +22,10 @@ interface Records {
      */
     default boolean isPlain(final long token) {
         return false;
+    }
+
+    /** What a running node says of itself; null for a backup, and for a release without atomic keys. */
+    default RestoreCalls.@Nullable Description describe() throws IOException {
+        return null;
     }
 }

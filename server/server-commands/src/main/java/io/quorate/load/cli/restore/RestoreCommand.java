@@ -235,6 +235,9 @@ public final class RestoreCommand implements Callable<Integer> {
             throws IOException {
         if (from.folders().isEmpty()) {
             sources.forEach(preflight::checkCoverage);
+            if (destination != null) {
+                preflight.checkRepetition(sources.get(0), destination.descriptions());
+            }
             return OptionalLong.empty();
         }
         long totalCount = 0;
@@ -245,7 +248,8 @@ public final class RestoreCommand implements Callable<Integer> {
             if (sources.size() > 1) {
                 say("the cluster of " + source.names() + ":");
             }
-            totalCount += preflight.checkBackups(source);
+            totalCount += preflight.checkBackups(
+                    source, destination == null ? record -> false : destination.forgottenOf(source));
         }
         return OptionalLong.of(totalCount);
     }

@@ -202,6 +202,11 @@ final class RunningCluster {
         }
 
         @Override
+        public RestoreCalls.@Nullable Description describe() throws IOException {
+            return predatesAtomicKeys ? null : calls.describe();
+        }
+
+        @Override
         public boolean isPlain(final long token) {
             return predatesAtomicKeys;
         }

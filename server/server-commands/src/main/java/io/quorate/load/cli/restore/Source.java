@@ -9,6 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The copies of one cluster, which are merged.
@@ -38,6 +40,12 @@ record Source(List<Copy> copies, Order order, int writeQuorum, SortedMap<byte[],
             }
         }
         return sources;
+    }
+
+    /** Whether the copies are of the cluster with this history ID. */
+    boolean isOf(final @Nullable UUID history) {
+        return history != null
+                && copies.stream().anyMatch(copy -> history.equals(copy.origin().history()));
     }
 
     KeyHash hash() {

@@ -25,6 +25,7 @@ final class Transfer {
     private Checkpoint.Point written = Checkpoint.Point.START;
 
     private long batchBeganNs;
+    private boolean refusesDeleted;
 
     /**
      * Prepares a transfer.
@@ -59,9 +60,11 @@ final class Transfer {
         try {
             for (int index = start.source(); index < sources.size(); index++) {
                 final Checkpoint.Point from = index == start.source() ? start : Checkpoint.Point.START;
-                copy(index, new Merge(sources.get(index), from.position()));
+                final Source source = sources.get(index);
+                refusesDeleted = doubtful != DoubtfulKeys.KEEP && destination.isOriginOf(source);
+                copy(index, new Merge(source, from.position(), destination.forgottenOf(source)));
+                flush();
             }
-            flush();
         } catch (final IOException e) {
             checkpoint.save(written);
             throw e;
@@ -89,7 +92,7 @@ final class Transfer {
 
     private void flush() throws IOException, InterruptedException {
         final long minDurationNs = (long) (unflushedCount() / keysPerS * TimeUnit.SECONDS.toNanos(1));
-        destination.flush();
+        destination.flush(refusesDeleted);
         written = added;
         if (progress.isDue()) {
             checkpoint.save(written);

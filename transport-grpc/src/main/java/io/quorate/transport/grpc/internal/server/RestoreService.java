@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.quorate.internal.net.PeerText;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.PeerEntry;
 import io.quorate.node.RecordImport;
 import io.quorate.node.StorageNode;
 import io.quorate.node.StoreOrigin;
@@ -12,6 +13,7 @@ import io.quorate.proto.v1.DescribeResponse;
 import io.quorate.proto.v1.ImportRequest;
 import io.quorate.proto.v1.ImportResponse;
 import io.quorate.proto.v1.RestoreGrpc;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,10 +36,17 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
         final StoreOrigin origin = records.origin();
         final UUID history = origin.history();
         final NodeConfig config = node.config();
+        final long atomicPurgedUpTo = origin.atomicPurgedUpTo();
+        final long plainGraceMs = origin.mayHavePurged() ? config.tombstoneGraceMs() : 0;
+        // The commands of older releases know one grace, which must then hold for all keys.
+        final boolean isHorizonTheGrace =
+                !request.getChecksAtomicKeys() && atomicPurgedUpTo != 0 && records.hasAtomicKeys();
         observer.onNext(DescribeResponse.newBuilder()
                 .setNode(ReplicaMethods.infoOf(node))
                 .setHistory(history == null ? "" : history.toString())
-                .setTombstoneGraceMs(origin.mayHavePurged() ? config.tombstoneGraceMs() : 0)
+                .setTombstoneGraceMs(isHorizonTheGrace ? records.atomicHorizonMs() : plainGraceMs)
+                .setAtomicPurgedUpTo(atomicPurgedUpTo)
+                .setHasAtomicKeys(records.hasAtomicKeys())
                 .setMaxKeyBytes(config.maxKeyBytes())
                 .setMaxValueBytes(config.maxValueBytes())
                 .build());
@@ -46,11 +55,15 @@ public final class RestoreService extends RestoreGrpc.RestoreImplBase {
 
     @Override
     public void importRecords(final ImportRequest request, final StreamObserver<ImportResponse> observer) {
-        records.take(
-                request.getRingEpoch(),
-                request.getFingerprint(),
-                request.getEntriesList().stream().map(RecordMessages::of).toList(),
-                refusal -> answer(observer, refusal));
+        final List<PeerEntry> entries =
+                request.getEntriesList().stream().map(RecordMessages::of).toList();
+        if (request.getRefuseDeleted()) {
+            records.takeUnlessDeleted(
+                    request.getRingEpoch(), request.getFingerprint(), entries, refusal -> answer(observer, refusal));
+        } else {
+            records.take(
+                    request.getRingEpoch(), request.getFingerprint(), entries, refusal -> answer(observer, refusal));
+        }
     }
 
     /** Never throws: it may run on the thread that writes all stores. */
