@@ -562,7 +562,7 @@ public final class QuorateClientBuilder {
                 timing,
                 limits,
                 new EngineConfig.Reads(readFanOut, zone, largeValueBytes),
-                new EngineConfig.Start(EnumSet.copyOf(adopted), connectInBackground, attemptTimeout == null));
+                new EngineConfig.Start(EnumSet.copyOf(adopted), connectInBackground, attemptTimeout == null, true));
         final int batch =
                 batchConcurrency == null ? Math.min(DEFAULT_BATCH_CONCURRENCY, maxInFlight) : batchConcurrency;
         return new ClientConfig(engine, used, closesIt, env, listener, batch);

@@ -16,6 +16,7 @@ import io.quorate.ring.RingConfig;
 import io.quorate.validation.KeyValuePolicy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -96,7 +97,8 @@ class QuorateClientBuilderTest {
                         policy,
                         new EngineConfig.Timing(11, 13, 12, 14, 15, 16, 18, 17, 19, 20),
                         new EngineConfig.Limits(31, 3_200, 33, 34, 35, 36),
-                        new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37)),
+                        new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
+                        new EngineConfig.Start(Set.of(), false, false, true)),
                 config.engine());
         assertSame(env, config.env());
         assertSame(listener, config.listener());

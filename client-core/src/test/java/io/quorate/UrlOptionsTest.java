@@ -60,7 +60,7 @@ class UrlOptionsTest {
                                 11_000, 13_000, 12_000, 14, 15_000, 16_000, 18_000, 17_000, 19_000, 20_000),
                         new EngineConfig.Limits(31, 3_072, 33, 34, 35, 36),
                         new EngineConfig.Reads(ReadFanOut.QUORUM, "eu-1a", 37),
-                        new EngineConfig.Start(Set.of(), true, false)),
+                        new EngineConfig.Start(Set.of(), true, false, true)),
                 config.engine());
         assertEquals(30, config.batchConcurrency());
         final Set<Parameter> ofClient = Arrays.stream(Parameter.values())

@@ -1,6 +1,7 @@
 package io.quorate.engine;
 
 import io.quorate.metrics.LatencySnapshot;
+import io.quorate.ring.NodeSpace;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastProblem cause of the last disconnect or failed dial, or null
  * @param noVote what the node waits for or how far it is, if it lacks data and has no vote in reads yet; null if it votes
  * @param replyLatency reply latencies, in nanoseconds
+ * @param space how full the node was when it last told its ring; null if it is not connected, or does not tell
  */
 public record NodeStatus(
         String name,
@@ -27,7 +29,47 @@ public record NodeStatus(
         long lastSuccessAgoNs,
         @Nullable String lastProblem,
         @Nullable String noVote,
-        LatencySnapshot replyLatency) {
+        LatencySnapshot replyLatency,
+        @Nullable NodeSpace space) {
+
+    /**
+     * Creates the status of a node that says nothing of its space.
+     *
+     * @param name as in the canonical constructor
+     * @param address as in the canonical constructor
+     * @param connected as in the canonical constructor
+     * @param olderServer as in the canonical constructor
+     * @param sick as in the canonical constructor
+     * @param failuresInRow as in the canonical constructor
+     * @param lastSuccessAgoNs as in the canonical constructor
+     * @param lastProblem as in the canonical constructor
+     * @param noVote as in the canonical constructor
+     * @param replyLatency as in the canonical constructor
+     */
+    public NodeStatus(
+            final String name,
+            final String address,
+            final boolean connected,
+            final boolean olderServer,
+            final boolean sick,
+            final int failuresInRow,
+            final long lastSuccessAgoNs,
+            final @Nullable String lastProblem,
+            final @Nullable String noVote,
+            final LatencySnapshot replyLatency) {
+        this(
+                name,
+                address,
+                connected,
+                olderServer,
+                sick,
+                failuresInRow,
+                lastSuccessAgoNs,
+                lastProblem,
+                noVote,
+                replyLatency,
+                null);
+    }
 
     /**
      * Creates the status of a node that votes.

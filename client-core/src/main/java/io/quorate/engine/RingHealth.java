@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param healthy whether the ring was confirmed recently, nothing contradicts it, and no thread of the client is stuck
  * @param problem why it is not healthy, or null
- * @param warning what operators should know of members that work, for example that a server may lose writes in a crash,
- *     or null
+ * @param warning what operators should know of members that work, for example that a store is nearly full, or that
+ *     a server may lose writes in a crash; or null
  * @param epoch epoch of the current ring, 0 if it is the user's own server list
  * @param members number of members
  * @param lastUpdatedWallMs time when this ring was adopted, in milliseconds since 1970

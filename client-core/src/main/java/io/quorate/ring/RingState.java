@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param updatedAtMs time of the ring's last change on the node's wall clock, in milliseconds since 1970; 0 if unknown
  * @param roster what the node says of its own and other stores; null if it does not keep track of them
  * @param cluster what the node says of its cluster; null if it says nothing
+ * @param space how full the node is; null if it was not asked, or does not tell
  */
 public record RingState(
         boolean legacy,
@@ -32,7 +33,8 @@ public record RingState(
         @Nullable String fingerprintText,
         long updatedAtMs,
         @Nullable Roster roster,
-        @Nullable ClusterFacts cluster) {
+        @Nullable ClusterFacts cluster,
+        @Nullable NodeSpace space) {
 
     /** Checks the ranges and copies the list. */
     public RingState {
@@ -46,6 +48,32 @@ public record RingState(
         former = List.copyOf(former);
         checkNames(members.stream().map(RingMember::node).toList());
         checkNames(former);
+    }
+
+    /**
+     * Creates the state of a node that says nothing of its space.
+     *
+     * @param legacy as in the canonical constructor
+     * @param epoch as in the canonical constructor
+     * @param selfName as in the canonical constructor
+     * @param members as in the canonical constructor
+     * @param former as in the canonical constructor
+     * @param fingerprintText as in the canonical constructor
+     * @param updatedAtMs as in the canonical constructor
+     * @param roster as in the canonical constructor
+     * @param cluster as in the canonical constructor
+     */
+    public RingState(
+            final boolean legacy,
+            final long epoch,
+            final @Nullable String selfName,
+            final List<RingMember> members,
+            final List<NodeDescriptor> former,
+            final @Nullable String fingerprintText,
+            final long updatedAtMs,
+            final @Nullable Roster roster,
+            final @Nullable ClusterFacts cluster) {
+        this(legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, cluster, null);
     }
 
     /**
@@ -110,7 +138,7 @@ public record RingState(
      */
     public RingState withRoster(final @Nullable Roster newRoster) {
         return new RingState(
-                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, newRoster, cluster);
+                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, newRoster, cluster, space);
     }
 
     /**
@@ -121,7 +149,18 @@ public record RingState(
      */
     public RingState withCluster(final @Nullable ClusterFacts newCluster) {
         return new RingState(
-                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, newCluster);
+                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, newCluster, space);
+    }
+
+    /**
+     * The same state with other figures of the node's space.
+     *
+     * @param newSpace how full the node is; null for nothing
+     * @return a copy
+     */
+    public RingState withSpace(final @Nullable NodeSpace newSpace) {
+        return new RingState(
+                legacy, epoch, selfName, members, former, fingerprintText, updatedAtMs, roster, cluster, newSpace);
     }
 
     /**
@@ -161,6 +200,7 @@ public record RingState(
      * @return the state
      */
     public RingState reportedBy(final @Nullable String name) {
-        return new RingState(legacy, epoch, name, members, former, fingerprintText, updatedAtMs, roster, cluster);
+        return new RingState(
+                legacy, epoch, name, members, former, fingerprintText, updatedAtMs, roster, cluster, space);
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  format 1, big-endian; text = u16 length, then that many bytes of ASCII
  *  u8  format      u8 flags: 1 legacy, 2 has own name, 4 has fingerprint, 8 has roster, 16 has former members,
- *                            32 has facts of the cluster
+ *                            32 has facts of the cluster, 64 has space
  *  i64 epoch       i64 updatedAtMs
  *  [text own name] [text fingerprint]
  *  i32 number of members, then for each:
@@ -27,10 +27,12 @@ import org.jspecify.annotations.Nullable;
  *  [roster: i32 number    u8 standing    text progress    i32 number of stores, then for each:
  *    text member    i64 high    i64 low    i32 generation    i64 startCount    i64 start]
  *  [facts of the cluster: i64 i64 history, both 0 if unknown    u8 safe write quorum]
+ *  [space: i64 usedBytes    i64 allowedBytes    i64 liveCount    i64 deadCount, the last three -1 if unknown
+ *    text purge obstacle, empty for none]
  * </pre>
  *
  * <p>A reader refuses flags that it does not know. So a node sends the facts of the cluster only to a client that asks for them, with
- * {@code ReplicaRequest.FLAG_WANT_CLUSTER}.
+ * {@code ReplicaRequest.FLAG_WANT_CLUSTER}, and its space only with {@code FLAG_WANT_SPACE}.
  */
 public final class RingStateCodec {
     /** Longest text of a fingerprint, in bytes. */
@@ -43,7 +45,9 @@ public final class RingStateCodec {
     private static final int HAS_ROSTER = 8;
     private static final int HAS_FORMER = 16;
     private static final int HAS_CLUSTER = 32;
-    private static final int KNOWN_FLAGS = LEGACY | HAS_SELF | HAS_FINGERPRINT | HAS_ROSTER | HAS_FORMER | HAS_CLUSTER;
+    private static final int HAS_SPACE = 64;
+    private static final int KNOWN_FLAGS =
+            LEGACY | HAS_SELF | HAS_FINGERPRINT | HAS_ROSTER | HAS_FORMER | HAS_CLUSTER | HAS_SPACE;
     private static final int CLUSTER_BYTES = 2 * Long.BYTES + Byte.BYTES;
     private static final int ACTIVE = 1;
     private static final int HEADER_BYTES = 2 * Byte.BYTES + 2 * Long.BYTES + Integer.BYTES;
@@ -70,6 +74,8 @@ public final class RingStateCodec {
             }
         }
         length += state.cluster() == null ? 0 : CLUSTER_BYTES;
+        final NodeSpace space = state.space();
+        length += space == null ? 0 : NodeSpaceCodec.encodedLength(space);
         final Roster roster = state.roster();
         return roster == null ? length : length + RosterCodec.encodedLength(roster);
     }
@@ -120,6 +126,7 @@ public final class RingStateCodec {
                 | (fingerprint != null ? HAS_FINGERPRINT : 0)
                 | (state.roster() != null ? HAS_ROSTER : 0)
                 | (state.cluster() != null ? HAS_CLUSTER : 0)
+                | (state.space() != null ? HAS_SPACE : 0)
                 | (state.former().isEmpty() ? 0 : HAS_FORMER)));
         out.putLong(state.epoch()).putLong(state.updatedAtMs());
         if (self != null) {
@@ -145,6 +152,10 @@ public final class RingStateCodec {
         final ClusterFacts cluster = state.cluster();
         if (cluster != null) {
             putCluster(out, cluster);
+        }
+        final NodeSpace space = state.space();
+        if (space != null) {
+            NodeSpaceCodec.encode(space, out);
         }
         return length;
     }
@@ -204,11 +215,21 @@ public final class RingStateCodec {
                     : List.of();
             final Roster roster = (flags & HAS_ROSTER) != 0 ? RosterCodec.decode(in) : null;
             final ClusterFacts cluster = (flags & HAS_CLUSTER) != 0 ? getCluster(in) : null;
+            final NodeSpace space = (flags & HAS_SPACE) != 0 ? NodeSpaceCodec.decode(in) : null;
             if (in.hasRemaining()) {
                 throw malformed(in.remaining() + " bytes follow its end", null);
             }
             return new RingState(
-                    (flags & LEGACY) != 0, epoch, self, members, former, fingerprint, updatedAtMs, roster, cluster);
+                    (flags & LEGACY) != 0,
+                    epoch,
+                    self,
+                    members,
+                    former,
+                    fingerprint,
+                    updatedAtMs,
+                    roster,
+                    cluster,
+                    space);
         } catch (final RingStateFormatException e) {
             throw e;
         } catch (final IllegalArgumentException e) {

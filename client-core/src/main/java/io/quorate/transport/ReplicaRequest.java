@@ -59,6 +59,9 @@ public interface ReplicaRequest {
     /** Flag of {@link #RING_STATE}: the state may include {@link io.quorate.ring.ClusterFacts}. A replica may ignore it. */
     int FLAG_WANT_CLUSTER = 1 << 3;
 
+    /** Flag of {@link #RING_STATE}: the state may include {@link io.quorate.ring.NodeSpace}. A replica may ignore it. */
+    int FLAG_WANT_SPACE = 1 << 4;
+
     /**
      * The kind of request.
      *

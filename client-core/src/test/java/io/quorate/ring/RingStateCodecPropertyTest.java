@@ -65,7 +65,17 @@ class RingStateCodecPropertyTest {
                         new RingMember(new NodeDescriptor(name, address, weight, zone), active));
         final Arbitrary<List<RingMember>> lists =
                 members.list().uniqueElements(member -> member.node().name()).ofMaxSize(8);
-        return Combinators.combine(
+        final Arbitrary<Long> figure = Arbitraries.longs().greaterOrEqual(NodeSpace.UNKNOWN);
+        final Arbitrary<NodeSpace> spaces = Combinators.combine(
+                        Arbitraries.longs().greaterOrEqual(0),
+                        figure,
+                        figure,
+                        figure,
+                        Arbitraries.strings()
+                                .ofMaxLength(2 * NodeSpace.MAX_OBSTACLE_CHARS)
+                                .injectNull(0.5))
+                .as(NodeSpace::new);
+        final Arbitrary<RingState> rings = Combinators.combine(
                         Arbitraries.of(true, false),
                         Arbitraries.longs().greaterOrEqual(0),
                         text.ofMaxLength(50).injectNull(0.3),
@@ -73,5 +83,6 @@ class RingStateCodecPropertyTest {
                         text.ofMaxLength(200).injectNull(0.3),
                         Arbitraries.longs().greaterOrEqual(0))
                 .as(RingState::new);
+        return Combinators.combine(rings, spaces.injectNull(0.5)).as(RingState::withSpace);
     }
 }

@@ -90,10 +90,12 @@ public record EngineConfig(
      * @param adopted the settings that it takes from the cluster
      * @param inBackground whether it tries for ever, while callers already have the client
      * @param allowsSlowRing whether a node may take longer than the attempt timeout to tell its ring
+     * @param watchesSpace whether it goes on asking every member for its space. The simulation does not, since more
+     *     messages would give its seeds other runs
      */
-    public record Start(Set<Adopted> adopted, boolean inBackground, boolean allowsSlowRing) {
+    public record Start(Set<Adopted> adopted, boolean inBackground, boolean allowsSlowRing, boolean watchesSpace) {
         /** Adopts nothing, and gives up. */
-        public static final Start DEFAULT = new Start(Collections.emptySet(), false, false);
+        public static final Start DEFAULT = new Start(Collections.emptySet(), false, false, false);
     }
 
     /**

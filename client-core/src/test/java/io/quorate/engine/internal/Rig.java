@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -182,8 +183,17 @@ final class Rig implements AutoCloseable {
     }
 
     Rig begin(final StartHandler handler) {
-        final EngineConfig config =
-                new EngineConfig(seeds, ring, readQuorum, writeQuorum, consistency, policy, timing, limits, reads);
+        final EngineConfig config = new EngineConfig(
+                seeds,
+                ring,
+                readQuorum,
+                writeQuorum,
+                consistency,
+                policy,
+                timing,
+                limits,
+                reads,
+                new EngineConfig.Start(Set.of(), false, false, true));
         engine = new QuorumEngine(config, env, transport, listener);
         if (!scripted) {
             capabilities(Capabilities.QUORATE_NODE);

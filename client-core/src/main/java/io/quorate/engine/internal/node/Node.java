@@ -8,6 +8,7 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.LatencySnapshot;
 import io.quorate.metrics.NodeLatency;
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.NodeSpace;
 import io.quorate.time.Env;
 import io.quorate.transport.Capabilities;
 import io.quorate.transport.ReplicaConnection;
@@ -77,6 +78,7 @@ public final class Node {
     private volatile boolean ringAnswered;
 
     private volatile @Nullable String ringProblem;
+    private volatile @Nullable NodeSpace space;
     private final ProbeSchedule probes;
 
     /** For each shard, and only used by it: whether it has sent since its last flush. */
@@ -502,6 +504,15 @@ public final class Node {
         rings.refreshSoonFrom(this);
     }
 
+    public void spaceReported(final @Nullable NodeSpace reported) {
+        space = reported;
+    }
+
+    /** What the node last said of its space on this connection, or null. */
+    public @Nullable NodeSpace space() {
+        return connected && !trust.isForeign() ? space : null;
+    }
+
     public NodeStatus status(final long nowNs) {
         final LatencySnapshot replyLatency = latency.reply();
         return new NodeStatus(
@@ -514,7 +525,8 @@ public final class Node {
                 health.everSucceeded() ? Math.max(0, nowNs - health.lastSuccessNs()) : -1,
                 lastProblem(),
                 trust.noVote(),
-                replyLatency);
+                replyLatency,
+                space());
     }
 
     private void onConnected(final Route by, final @Nullable String warning) {
@@ -527,6 +539,7 @@ public final class Node {
             isReliable = by.connection.isReliable();
             everConnected = true;
             ringAnswered = false;
+            space = null;
             connected = true;
         }
         lastProblem = null;

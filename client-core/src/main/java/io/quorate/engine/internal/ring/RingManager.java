@@ -53,6 +53,7 @@ public final class RingManager implements RingWatcher {
     private final PendingRingRequests asks = new PendingRingRequests();
     private final Members members;
     private final RingAdoption adoption;
+    private final SpaceWatch spaces;
     private boolean closed;
     private long refreshAtNs;
     private long lastAskedNs;
@@ -92,6 +93,7 @@ public final class RingManager implements RingWatcher {
         this.trust = new RingTrust(env, metrics, listener);
         this.start = new ClusterStart(config, replication, env);
         this.members = new Members(config.seeds(), env, longestTimeoutNs, this.newNode);
+        this.spaces = new SpaceWatch(config);
         this.adoption = new RingAdoption(
                 config, replication, metrics, listener, topology, members, trust, start, onRingChanged);
     }
@@ -105,6 +107,7 @@ public final class RingManager implements RingWatcher {
         synchronized (this) {
             seeds.forEach(members::add);
             start.begin(handler, nowNs);
+            spaces.begin(nowNs);
             lastAskedNs = nowNs;
         }
         env.wakeAt(nowNs + config.timing().dialTimeoutNs());
@@ -245,8 +248,12 @@ public final class RingManager implements RingWatcher {
         metrics.increment(Counter.RING_REFRESHES);
         final Node first = preferred;
         preferred = null;
-        for (final Node node : members.someConnected(first)) {
+        final List<Node> asked = members.someConnected(first);
+        for (final Node node : asked) {
             toAsk.add(new Ask(node, asks.enter(true)));
+        }
+        for (final Node node : spaces.takeDue(members.all(), asked, nowNs)) {
+            toAsk.add(new Ask(node, asks.enter(false)));
         }
         if (toAsk.isEmpty()) {
             trust.refreshFailed("no node is connected");
@@ -269,6 +276,7 @@ public final class RingManager implements RingWatcher {
         String problem;
         try {
             final RingState state = RingStateCodec.decode(reply.bytes(), reply.valueOffset(), reply.valueLength());
+            node.spaceReported(state.space());
             problem = adopt(node, state, new StoreId(reply.incarnationHigh(), reply.incarnationLow()));
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
             problem = "its ring state is invalid: " + e.getMessage();

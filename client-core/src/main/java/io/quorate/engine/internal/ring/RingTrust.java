@@ -138,6 +138,7 @@ final class RingTrust {
                     + TimeUnit.NANOSECONDS.toSeconds(STALE_NS) + " s";
         }
         final List<String> all = new ArrayList<>(warnings.values());
+        all.addAll(SpaceWatch.warningsOf(topology));
         if (clusterWarning != null) {
             all.add(clusterWarning);
         }
