@@ -3,7 +3,9 @@ package io.quorate.node;
 import io.quorate.node.internal.ring.NodeRing;
 import io.quorate.node.internal.ring.ServedRing;
 import io.quorate.node.internal.store.LocalStore;
+import io.quorate.node.internal.store.SpaceFigures;
 import io.quorate.ring.AtomicNames;
+import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Standing;
 import io.quorate.time.Env;
@@ -120,9 +122,7 @@ public final class StorageNode implements AutoCloseable {
                     handleAtomic(request, reply, current);
                 case ReplicaRequest.RING_STATE -> {
                     reply.setHeld(ReplicaReply.VALUE, 0, 0);
-                    final ByteBuffer encoded = (request.flags() & ReplicaRequest.FLAG_WANT_CLUSTER) == 0
-                            ? current.encoded
-                            : current.encodedWithCluster;
+                    final ByteBuffer encoded = current.encodedFor(request.flags(), this::space);
                     reply.setValue(encoded, 0, encoded.limit());
                     reply.complete();
                 }
@@ -341,6 +341,11 @@ public final class StorageNode implements AutoCloseable {
         return engine.usedBytes();
     }
 
+    /** {@return how full the store is now} */
+    public NodeSpace space() {
+        return SpaceFigures.of(engine, store.purgeObstacle());
+    }
+
     /** {@return the node's wall clock, in milliseconds since 1970} */
     public long wallMs() {
         return env.wallMs();
@@ -373,6 +378,26 @@ public final class StorageNode implements AutoCloseable {
                         "bytes",
                         "Space in use, as the limit of the storage engine counts it.",
                         engine::usedBytes),
+                NodeMeter.gauge(
+                        "quorate.node.allowed",
+                        "bytes",
+                        "Space in use from which new data is refused; NaN if unknown.",
+                        () -> SpaceFigures.orNaN(space().allowedBytes())),
+                NodeMeter.gauge(
+                        "quorate.node.records.live",
+                        null,
+                        "Records with a value, expired ones included until they are cleaned; NaN if unknown.",
+                        () -> SpaceFigures.orNaN(space().liveCount())),
+                NodeMeter.gauge(
+                        "quorate.node.records.dead",
+                        null,
+                        "Tombstones, the promises of atomic keys included; NaN if unknown.",
+                        () -> SpaceFigures.orNaN(space().deadCount())),
+                NodeMeter.gauge(
+                        "quorate.node.purge.blocked",
+                        null,
+                        "1 if dead atomic keys cannot be purged, else 0. 'quorate ring' tells why.",
+                        () -> store.purgeObstacle() == null ? 0 : 1),
                 NodeMeter.counter(
                         "quorate.node.pulled.writes",
                         "Writes that the node lacked and has pulled: in repairs, rebuilds and changes of members.",

@@ -1,6 +1,7 @@
 package io.quorate.node.internal.ring;
 
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
 import io.quorate.ring.Roster;
@@ -11,6 +12,7 @@ import io.quorate.transport.ReplicaRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A ring with everything that replies need from it, precomputed. */
@@ -20,9 +22,9 @@ public final class ServedRing {
     public final RingState state;
     public final long epoch;
     /** The state without the cluster's facts, which older clients cannot read. */
-    public final ByteBuffer encoded;
+    private final ByteBuffer encoded;
 
-    public final ByteBuffer encodedWithCluster;
+    private final ByteBuffer encodedWithCluster;
     /**
      * The epoch of a ring that the node has refused, or {@link #NONE_REFUSED}. That ring expects keys that the node
      * lacks.
@@ -40,10 +42,11 @@ public final class ServedRing {
     public final boolean hasLeft;
 
     ServedRing(final RingState state, final long refusedEpoch) {
-        this.state = state;
+        // A ring that was read from another node may carry that node's figures.
+        this.state = state.space() == null ? state : state.withSpace(null);
         this.epoch = state.epoch();
-        this.encoded = RingStateCodec.encode(state.withCluster(null));
-        this.encodedWithCluster = state.cluster() == null ? encoded : RingStateCodec.encode(state);
+        this.encoded = RingStateCodec.encode(this.state.withCluster(null));
+        this.encodedWithCluster = state.cluster() == null ? encoded : RingStateCodec.encode(this.state);
         this.refusedEpoch = refusedEpoch;
         final Roster roster = state.roster();
         this.rosterNumber = roster == null ? 0 : roster.number();
@@ -55,6 +58,15 @@ public final class ServedRing {
                 && standing == Standing.VOTES
                 && !wasMember
                 && (!isMember || roster.completeEpoch() < epoch);
+    }
+
+    /** The state with only the parts that a request's flags ask for, since older clients refuse others. */
+    public ByteBuffer encodedFor(final int flags, final Supplier<NodeSpace> space) {
+        final boolean wantsCluster = (flags & ReplicaRequest.FLAG_WANT_CLUSTER) != 0;
+        if ((flags & ReplicaRequest.FLAG_WANT_SPACE) == 0) {
+            return wantsCluster ? encodedWithCluster : encoded;
+        }
+        return RingStateCodec.encode((wantsCluster ? state : state.withCluster(null)).withSpace(space.get()));
     }
 
     /** Whether a name is that of a member, before or after a change that is under way. */
