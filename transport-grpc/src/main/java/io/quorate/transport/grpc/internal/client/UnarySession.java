@@ -114,7 +114,9 @@ final class UnarySession implements Session {
                 start(
                         newCall(correlationId, request, deadline, ByteString.EMPTY, Answers::ringState),
                         KVStoreGrpc.getGetRingStateMethod(),
-                        RingStateRequest.getDefaultInstance());
+                        RingStateRequest.newBuilder()
+                                .setWantSpace(!peer.older() && (request.flags() & ReplicaRequest.FLAG_WANT_SPACE) != 0)
+                                .build());
             default ->
                 newCall(correlationId, request, deadline, ByteString.EMPTY, Answers::ringState)
                         .fail(Failure.refused(

@@ -17,6 +17,7 @@ import io.quorate.proto.kvstore.RingStateResponse;
 import io.quorate.proto.kvstore.StoreResult;
 import io.quorate.proto.v1.Ring;
 import io.quorate.ring.ClusterFacts;
+import io.quorate.ring.NodeSpace;
 import io.quorate.ring.RingMember;
 import io.quorate.ring.RingState;
 import io.quorate.ring.RingStateCodec;
@@ -30,6 +31,7 @@ import io.quorate.transport.grpc.internal.wire.BadAnswerException;
 import io.quorate.transport.grpc.internal.wire.Failure;
 import io.quorate.transport.grpc.internal.wire.RingMessages;
 import io.quorate.transport.grpc.internal.wire.RosterMessages;
+import io.quorate.transport.grpc.internal.wire.SpaceMessages;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
@@ -165,7 +167,10 @@ public final class KvStoreMethods {
     private static final class GetRingState implements NodeMethod<RingStateRequest, RingStateResponse> {
         @Override
         public NodeRequest request(final RingStateRequest message) {
-            return new NodeRequest().begin(ReplicaRequest.RING_STATE).flags(ReplicaRequest.FLAG_WANT_CLUSTER);
+            return new NodeRequest()
+                    .begin(ReplicaRequest.RING_STATE)
+                    .flags(ReplicaRequest.FLAG_WANT_CLUSTER
+                            | (message.getWantSpace() ? ReplicaRequest.FLAG_WANT_SPACE : 0));
         }
 
         @Override
@@ -195,6 +200,10 @@ public final class KvStoreMethods {
             final ClusterFacts cluster = state.cluster();
             if (cluster != null) {
                 out.setCluster(RingMessages.clusterOf(cluster));
+            }
+            final NodeSpace space = state.space();
+            if (space != null) {
+                out.setSpace(SpaceMessages.of(space));
             }
             return out.build();
         }

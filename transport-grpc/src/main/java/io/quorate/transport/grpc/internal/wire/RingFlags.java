@@ -15,8 +15,8 @@ public final class RingFlags {
     /** What every client reads: older server, own name and fingerprint. */
     private static final int OF_EVERY_CLIENT = 0x07;
 
-    /** Also the roster, the former members and the facts of the cluster. */
-    private static final int OF_THIS_CLIENT = 0x3f;
+    /** Also the roster, the former members, the facts of the cluster and the node's space. */
+    private static final int OF_THIS_CLIENT = 0x7f;
 
     private static final int FLAGS_AT = 1;
 

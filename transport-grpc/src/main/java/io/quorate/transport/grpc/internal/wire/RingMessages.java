@@ -46,7 +46,8 @@ public final class RingMessages {
                 ring.getFingerprint().isEmpty() ? null : ring.getFingerprint(),
                 Math.max(0, TimeUnit.SECONDS.toMillis(response.getUpdatedAt())),
                 response.hasRoster() ? RosterMessages.of(response.getRoster()) : null,
-                response.hasCluster() ? clusterOf(response.getCluster()) : null);
+                response.hasCluster() ? clusterOf(response.getCluster()) : null,
+                response.hasSpace() ? SpaceMessages.of(response.getSpace()) : null);
     }
 
     public static io.quorate.proto.v1.ClusterFacts clusterOf(final ClusterFacts cluster) {
