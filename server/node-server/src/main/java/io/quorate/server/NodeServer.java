@@ -53,6 +53,7 @@ public final class NodeServer implements AutoCloseable {
 
     private final NodeSettings settings;
     private final SystemEnv env = new SystemEnv("quorate-node-timer");
+    private final SystemEnv spaceTimer = new SystemEnv("quorate-node-space");
 
     // Set in this order while the node starts, and before any other thread sees it.
     private @Nullable RingSource source;
@@ -157,6 +158,7 @@ public final class NodeServer implements AutoCloseable {
         if (follower != null) {
             follower.follow(node);
         }
+        SpaceLog.watch(node, spaceTimer);
         serveMetrics(node, server);
     }
 
@@ -282,6 +284,7 @@ public final class NodeServer implements AutoCloseable {
         final boolean wasInterrupted = Thread.interrupted();
         close(server, GrpcNodeServer::close);
         close(metrics, MetricsEndpoint.Running::close);
+        spaceTimer.close();
         close(follower, RingFollower::close);
         close(source, RingSource::close);
         close(sync, StoreSync::close);
