@@ -46,6 +46,9 @@ import picocli.CommandLine.Spec;
                     + " member is shown as down if it has not answered within the dial timeout, or 2 s if that is"
                     + " shorter.",
             "",
+            "The lines 'space' show how full each node is, and 'purge' what keeps it from purging dead atomic keys."
+                    + " A full node counts as healthy: see docs/capacity.md.",
+            "",
             "The last lines show the commit that each node was built from. It is unknown for a node that is down, is"
                     + " embedded in an application, or runs release 1b7e5a47 or an older one."
         })
@@ -118,6 +121,7 @@ public final class RingCommand implements Callable<Integer> {
             }
             // Last, so that the other lines stay where scripts expect them.
             if (reach.transportKind() != TransportKind.REDIS) {
+                SpaceLines.print(out, nodes);
                 commits(out, nodes);
             }
             out.flush();

@@ -1,0 +1,35 @@
+package io.quorate.load.cli.operation;
+
+import io.quorate.engine.NodeStatus;
+import io.quorate.ring.NodeSpace;
+import java.io.PrintWriter;
+import java.util.List;
+
+/** What {@code quorate ring} says of each member's space. It avoids "up" and "down", which scripts search for. */
+final class SpaceLines {
+    private SpaceLines() {}
+
+    static void print(final PrintWriter out, final List<NodeStatus> nodes) {
+        for (final NodeStatus node : nodes) {
+            final NodeSpace space = node.space();
+            out.println("space    " + node.name() + "  " + (space == null ? "unknown" : text(space)));
+        }
+        for (final NodeStatus node : nodes) {
+            final NodeSpace space = node.space();
+            if (space != null && space.purgeObstacle() != null) {
+                out.println("purge    " + node.name() + "  blocked: " + space.purgeObstacle());
+            }
+        }
+    }
+
+    private static String text(final NodeSpace space) {
+        final String records = space.liveCount() == NodeSpace.UNKNOWN || space.deadCount() == NodeSpace.UNKNOWN
+                ? "records not counted"
+                : space.liveCount() + " live and " + space.deadCount() + " dead records";
+        final String figures = space.usageText() + "  " + records;
+        if (!space.isNearlyFull()) {
+            return figures;
+        }
+        return figures + (space.isFull() ? "  full" : "  nearly full") + ": see docs/capacity.md";
+    }
+}
