@@ -13,10 +13,12 @@ import io.micrometer.tracing.test.simple.SimpleTracer;
 import io.quorate.QuorateClient;
 import io.quorate.engine.Replication;
 import io.quorate.error.ClientClosedException;
+import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.direct.DirectTransport;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.transport.inprocess.EmbeddedNode;
@@ -187,6 +189,28 @@ class StarterTest {
             cluster.node(1).crash();
             assertEquals(Status.DOWN, health.health().getStatus());
         });
+    }
+
+    @Test
+    void shouldWarnAndStayUpWhenEveryNodeIsFull() {
+        runner.withBean(EmbeddedCluster.class, () -> EmbeddedCluster.builder()
+                        .storeLimits(1_000, 1 << 20)
+                        .start())
+                .withPropertyValues("quorate.ring-refresh-interval=50ms", "quorate.ring-refresh-gap=10ms")
+                .run(context -> {
+                    final QuorateClient client = context.getBean(QuorateClient.class);
+                    final HealthIndicator health = context.getBean(HealthIndicator.class);
+                    assertThrows(QuorateException.class, () -> {
+                        for (int i = 0; i < 1_000; i++) {
+                            client.put("key" + i, "v".repeat(4_000));
+                        }
+                    });
+
+                    Poll.until("a warning", () -> String.valueOf(
+                                    health.health().getDetails().get("warning"))
+                            .contains("its store is full"));
+                    assertEquals(Status.UP, health.health().getStatus());
+                });
     }
 
     @Test
