@@ -19,6 +19,14 @@ tests:
       - {series: 'quorate_node_requests_seconds_bucket{node="b", outcome="answered", le="0.1"}', values: "0+500x30"}
       - {series: 'quorate_node_requests_seconds_bucket{node="b", outcome="answered", le="0.25"}', values: "0+1000x30"}
       - {series: 'quorate_node_requests_seconds_bucket{node="b", outcome="answered", le="+Inf"}', values: "0+1000x30"}
+      - {series: 'quorate_node_used_bytes{node="a"}', values: "80x30"}
+      - {series: 'quorate_node_used_bytes{node="b"}', values: "79x30"}
+      - {series: 'quorate_node_used_bytes{node="c"}', values: "99x30"}
+      - {series: 'quorate_node_allowed_bytes{node="a"}', values: "100x30"}
+      - {series: 'quorate_node_allowed_bytes{node="b"}', values: "100x30"}
+      - {series: 'quorate_node_allowed_bytes{node="c"}', values: "_x15 NaN NaN NaN NaN NaN NaN"}
+      - {series: 'quorate_node_purge_blocked{node="a"}', values: "0x10 1x20"}
+      - {series: 'quorate_node_purge_blocked{node="b"}', values: "1x30"}
       - {series: 'quorate_node_certificate_remaining_seconds{node="a"}', values: "1209599x30"}
       - {series: 'quorate_node_certificate_remaining_seconds{node="b"}', values: "1300000x30"}
       - {series: 'quorate_client_operations_total{instance="app", operation="get"}', values: "0+1000x30"}
@@ -41,6 +49,8 @@ tests:
           - {labels: '{alertname="QuorateRingsDiffer"}', value: 1}
           - {labels: '{alertname="QuorateNodeFailsRequests", node="a"}', value: 1}
           - {labels: '{alertname="QuorateNodeOverloaded", node="b"}', value: 1}
+          - {labels: '{alertname="QuorateNodeNearlyFull", node="a"}', value: 1}
+          - {labels: '{alertname="QuoratePurgeBlocked", node="b"}', value: 1}
           - {labels: '{alertname="QuorateNodeSlow", node="b"}', value: 1}
           - {labels: '{alertname="QuorateCertificateExpires", node="a"}', value: 1}
           - {labels: '{alertname="QuorateOperationsFail", instance="bad"}', value: 1}

@@ -39,6 +39,20 @@ groups:
         annotations:
           summary: "{{ $labels.node }} refuses {{ $value | humanizePercentage }} of its requests"
           description: "It has no space left, or more requests than it can take."
+      - alert: QuorateNodeNearlyFull
+        expr: quorate_node_used_bytes / quorate_node_allowed_bytes >= 0.8
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its space"
+          description: "At 100% it refuses new data. Delete keys or add space: see docs/capacity.md."
+      - alert: QuoratePurgeBlocked
+        expr: quorate_node_purge_blocked == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} has been unable to purge dead atomic keys for 15 minutes"
+          description: "Their records pile up. 'quorate ring' names the obstacle: see docs/capacity.md."
       - alert: QuorateNodeSlow
         expr: >
           histogram_quantile(0.99, sum by (node, le) (rate(quorate_node_requests_seconds_bucket{outcome="answered"}[5m]))) > 0.1
