@@ -19,6 +19,9 @@ final class RangeScan {
     /** Long scans must not empty the cache. Short ones need it, or each would read the whole index of its files again. */
     private static final int FEW_KEYS = 8;
 
+    /** A range of so few tokens has few keys, whatever its limit. */
+    private static final long FEW_TOKENS = 1L << 32;
+
     private RangeScan() {}
 
     static byte @Nullable [] run(
@@ -29,17 +32,52 @@ final class RangeScan {
             final int limitCount,
             final boolean wantValues,
             final Visitor visitor) {
-        try (Slice bound = new Slice(end);
-                ReadOptions options =
-                        new ReadOptions().setFillCache(limitCount <= FEW_KEYS).setSnapshot(snapshot);
-                // Without the bound, it would step over all dropped keys behind the range in search of the next one.
-                RocksIterator at =
-                        database.db().newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound))) {
-            at.seek(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
-            return page(at, limitCount, wantValues, visitor);
+        try {
+            if (snapshot == null && isOnePlace(start, end)) {
+                return lookUp(database, start, wantValues, visitor);
+            }
+            try (Slice bound = new Slice(end);
+                    ReadOptions options = new ReadOptions()
+                            .setFillCache(limitCount <= FEW_KEYS || isNarrow(start, end))
+                            .setSnapshot(snapshot);
+                    // Without the bound, it would step over all dropped keys behind the range to find the next one.
+                    RocksIterator at = database.db()
+                            .newIterator(end.length == 0 ? options : options.setIterateUpperBound(bound))) {
+                at.seek(start.length < Long.BYTES ? Arrays.copyOf(start, Long.BYTES) : start);
+                return page(at, limitCount, wantValues, visitor);
+            }
         } catch (final RocksDBException | DamagedRecordException e) {
             throw new IllegalStateException("the scan meets a damaged record: " + e.getMessage(), e);
         }
+    }
+
+    private static boolean isOnePlace(final byte[] start, final byte[] end) {
+        return start.length >= Long.BYTES
+                && end.length == start.length + 1
+                && end[start.length] == 0
+                && Arrays.mismatch(start, end) == start.length;
+    }
+
+    private static boolean isNarrow(final byte[] start, final byte[] end) {
+        return start.length >= Long.BYTES
+                && end.length >= Long.BYTES
+                && Long.compareUnsigned(RingPlace.tokenOf(end) - RingPlace.tokenOf(start), FEW_TOKENS) <= 0;
+    }
+
+    /** A get asks the filters, while an iterator reads a block of each level. */
+    private static byte @Nullable [] lookUp(
+            final Database database, final byte[] place, final boolean wantValue, final Visitor visitor)
+            throws RocksDBException, DamagedRecordException {
+        final byte[] found = database.db().get(database.everywhere(), place);
+        if (found == null) {
+            return null;
+        }
+        final StoredRecord record = new StoredRecord().check(ByteBuffer.wrap(place), ByteBuffer.wrap(found));
+        final NodeReply shown = new NodeReply();
+        record.showIn(shown, wantValue);
+        return record.state() == ReplicaReply.ABSENT || visitor.visit(RingPlace.keyOf(place), shown)
+                ? null
+                : place.clone();
     }
 
     private static byte @Nullable [] page(
