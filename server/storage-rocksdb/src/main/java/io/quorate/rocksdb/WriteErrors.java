@@ -1,5 +1,6 @@
 package io.quorate.rocksdb;
 
+import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -10,10 +11,13 @@ import org.rocksdb.Status;
  * behind it, unless {@linkplain LogPadding#canComplete padding completes it}.
  *
  * <p>A sync that fails is another matter: the batch may be whole on the disk, and no later sync tells whether it is, because the kernel
- * reports a lost page once and then clears the error. So any error other than a refused append counts as "may have happened".
+ * reports a lost page once and then clears the error. So any other error of the log counts as "may have happened".
+ *
+ * <p>After a flush has found the disk full, RocksDB answers writes with that error, and does not begin them.
  */
 final class WriteErrors {
-    private static final String APPENDING = "While appending to file";
+    private static final Pattern NOT_WRITTEN = Pattern.compile(
+            "While appending to file|While open a file for appending|(\\d\\.sst|\\d\\.dbtmp|MANIFEST-\\d+): ");
 
     private WriteErrors() {}
 
@@ -22,6 +26,7 @@ final class WriteErrors {
     }
 
     static boolean isSurelyNotWritten(final RocksDBException e) {
-        return isDiskFull(e) && String.valueOf(e.getStatus().getState()).contains(APPENDING);
+        return isDiskFull(e)
+                && NOT_WRITTEN.matcher(String.valueOf(e.getStatus().getState())).find();
     }
 }
