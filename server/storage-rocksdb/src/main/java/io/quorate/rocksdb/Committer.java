@@ -3,6 +3,7 @@ package io.quorate.rocksdb;
 import io.quorate.node.HashTree;
 import io.quorate.node.NodeReply;
 import io.quorate.node.ReplyBatch;
+import io.quorate.node.Reserve;
 import io.quorate.node.StorageEngine;
 import io.quorate.node.SyncMode;
 import io.quorate.ring.AtomicNames;
@@ -13,7 +14,6 @@ import io.quorate.version.Versions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.rocksdb.RocksDBException;
@@ -47,8 +47,7 @@ final class Committer implements Runnable {
     private final Database database;
     private final LogPadding padding;
     private final DiskSpace space;
-    /** Whether the batch may take disk space. */
-    private boolean hasSpace;
+    private final BatchRoom room;
 
     private final boolean syncs;
     private final Damages damages;
@@ -81,7 +80,7 @@ final class Committer implements Runnable {
     /** What each store of the batch does to the tree, once it is written. */
     private final long[] treeChanges = new long[StoreBatch.MAX_STORES];
 
-    private final AtomicLong droppedCount = new AtomicLong();
+    private final DeadData dead = new DeadData();
 
     private final long bootCount;
     private volatile long keyCount;
@@ -107,6 +106,7 @@ final class Committer implements Runnable {
         this.padding = padding;
         this.syncs = mode.equals(SyncMode.ALWAYS);
         this.space = space;
+        this.room = new BatchRoom(space);
         this.bootCount = stored.bootCount();
         this.keyCount = stored.keyCount();
         this.damages = damages;
@@ -183,9 +183,8 @@ final class Committer implements Runnable {
         return tree;
     }
 
-    /** About how many keys were dropped since the start. */
-    long droppedCount() {
-        return droppedCount.get();
+    DeadData dead() {
+        return dead;
     }
 
     boolean isFailed() {
@@ -273,7 +272,7 @@ final class Committer implements Runnable {
             answerAll(batch, ReplicaListener.OVERLOADED, "the disk has failed");
             return;
         }
-        hasSpace = space.isEnough();
+        final boolean hasSpace = room.begin();
         final int count = batch.count();
         final long keys;
         try {
@@ -290,12 +289,7 @@ final class Committer implements Runnable {
         }
         if (writes.count() > 0) {
             if (!write()) {
-                space.reportFull();
-                final boolean mayBeWhole = syncs && LogPadding.canComplete(writes);
-                answerAll(
-                        batch,
-                        mayBeWhole ? ReplicaListener.MAYBE_APPLIED : ReplicaListener.OVERLOADED,
-                        space.problem());
+                answerAsFull(batch);
                 return;
             }
             keyCount = keys;
@@ -307,7 +301,8 @@ final class Committer implements Runnable {
                     batch.addTo(recent, changed[slot] - 1);
                 }
             }
-            space.written(writes.getDataSize());
+            dead.commitBatch();
+            space.noteWritten(writes.getDataSize());
             commits++;
             commitCount = commits;
         }
@@ -347,12 +342,25 @@ final class Committer implements Runnable {
         }
     }
 
+    private void answerAsFull(final StoreBatch batch) throws RocksDBException {
+        space.noteRefusal();
+        final String problem = space.problem(Reserve.ALL);
+        if (syncs && LogPadding.canComplete(writes)) {
+            answerAll(batch, ReplicaListener.MAYBE_APPLIED, problem);
+            return;
+        }
+        for (int store = 0; store < batch.count(); store++) {
+            refuseAsFull(batch, store, problem);
+        }
+    }
+
     /** Collects what to write. Returns how many keys there are then. */
     private long decideAll(final StoreBatch batch) throws RocksDBException {
         final long before = keyCount;
         long keys = before;
         startTable(batch.count());
         writes.clear();
+        dead.beginBatch();
         for (int store = 0; store < batch.count(); store++) {
             recent.prefetch(batch.token(store));
         }
@@ -373,12 +381,6 @@ final class Committer implements Runnable {
     private int decide(final StoreBatch batch, final int store) throws RocksDBException {
         final NodeReply reply = batch.reply(store);
         final boolean isDrop = (batch.requestFlags(store) & StorageEngine.FLAG_FORGET) != 0;
-        // Dropping a key frees space, so it may use the disk's reserve.
-        if (!hasSpace && !isDrop) {
-            batch.takeReply(store);
-            refuse(reply, ReplicaListener.CODE_NODE_FAULT, space.problem());
-            return 0;
-        }
         final int slot = slotOf(batch, store);
         final StoredRecord held;
         try {
@@ -402,12 +404,26 @@ final class Committer implements Runnable {
         if (!replaces(batch, store, held, order, reply)) {
             return 0;
         }
-        treeChanges[store] =
-                held.digest(batch.token(store)) ^ batch.record(store, sent).digest(batch.token(store));
+        final StoredRecord next = batch.record(store, sent);
+        final boolean freesValue = next.state() != ReplicaReply.VALUE && held.state() == ReplicaReply.VALUE;
+        if (!takeRoom(batch, store, next.length(), freesValue ? Reserve.ALL : reply.reserve())) {
+            return 0;
+        }
+        dead.countWrite(batch.placeLength(store), held, next);
+        treeChanges[store] = held.digest(batch.token(store)) ^ next.digest(batch.token(store));
         batch.write(store, writes);
         recent.evict(batch.token(store));
         changed[slot] = store + 1;
         return isNewKey ? 1 : 0;
+    }
+
+    /** False if there is none. The store is refused then. */
+    private boolean takeRoom(final StoreBatch batch, final int store, final long recordBytes, final Reserve reserve) {
+        if (room.tryTake(batch.placeLength(store) + recordBytes, reserve)) {
+            return true;
+        }
+        refuseAsFull(batch, store, space.problem(reserve));
+        return false;
     }
 
     private StoredRecord stored(final StoreBatch batch, final int store)
@@ -440,8 +456,11 @@ final class Committer implements Runnable {
             reply.setHeld(ReplicaReply.KEPT_NEWER, held.timestamp(), held.writerId());
             return 0;
         }
+        if (!takeRoom(batch, store, 0, Reserve.ALL)) {
+            return 0;
+        }
+        dead.countDrop(batch.placeLength(store), held);
         treeChanges[store] = held.digest(batch.token(store));
-        droppedCount.incrementAndGet();
         batch.drop(store, writes);
         recent.evict(batch.token(store));
         changed[slot] = store + 1;
@@ -556,6 +575,13 @@ final class Committer implements Runnable {
             if (reply != null) {
                 reply.fail(fate, ReplicaListener.CODE_NODE_FAULT, detail);
             }
+        }
+    }
+
+    private static void refuseAsFull(final StoreBatch batch, final int store, final String detail) {
+        final NodeReply reply = batch.takeReply(store);
+        if (reply != null) {
+            reply.failAsFull(ReplicaListener.CODE_NODE_FAULT, detail);
         }
     }
 

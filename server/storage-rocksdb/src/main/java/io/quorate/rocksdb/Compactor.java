@@ -1,129 +1,183 @@
 package io.quorate.rocksdb;
 
+import io.quorate.node.Reserve;
 import io.quorate.node.RingPlace;
-import java.io.File;
-import java.io.IOException;
+import io.quorate.time.Env;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.BooleanSupplier;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.TableProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the space of dropped keys back. RocksDB compacts only as writes come, so a quiet store would keep it for ever.
+ * Gives the space of dead data back, by rewriting the store when the {@link RewriteSchedule} says so. RocksDB compacts
+ * by the bytes that are written, and a tombstone has few, so it might keep a dead value for ever.
  *
- * <p>It rewrites the store when a tenth of the keys are gone and no more are going. So a dropped key costs at most nine rewritten ones.
- *
- * <p>It also rewrites the files of older releases, whose filters and indexes are not partitioned.
+ * <p>It also rewrites the files of older releases, whose filters and indexes are not partitioned. One thread.
  */
 final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
-    private static final long QUIET_S = 2;
-    private static final long AGAIN_S = 600;
-    private static final int KEPT_PER_DROPPED = 9;
-    /** The old files of a slice stay until the new ones are complete. */
-    private static final long SLICE_BYTES = 256L << 20;
-    /** RocksDB's limit for one compaction, with a margin. A small file may span the ring, and draws the files below it into a slice. */
-    private static final long LARGEST_COMPACTION_BYTES = 2L << 30;
+    private static final long LOOK_MS = 250;
+
+    /** Space returns with each slice. But each also flushes, and compacts level 0, so they must not be small. */
+    private static final long SLICE_BYTES = 1L << 30;
+
+    private static final byte[] FIRST_PLACE = {0};
 
     private final Database database;
-    private final Committer committer;
-    private final Damages damages;
-    private final LongSupplier spareBytes;
+    private final DiskSpace space;
+    private final CompactionGuard guard;
+    private final DeadData dead;
+    private final BooleanSupplier mayCompact;
+    private final Env env;
+    private final FileDivider divider;
+    private final RewriteSchedule schedule;
     private final CompactRangeOptions options;
     private final Set<String> oldFiles = new HashSet<>();
+    private long rawBytesAtStart;
+    private long packedBytesAtStart;
 
     Compactor(
-            final Database database, final Committer committer, final Damages damages, final LongSupplier spareBytes) {
-        this.damages = damages;
-        this.spareBytes = spareBytes;
+            final Database database,
+            final DiskSpace space,
+            final CompactionGuard guard,
+            final DeadData dead,
+            final BooleanSupplier mayCompact,
+            final Env env) {
         this.database = database;
-        this.committer = committer;
+        this.space = space;
+        this.guard = guard;
+        this.dead = dead;
+        this.mayCompact = mayCompact;
+        this.env = env;
+        this.divider = new FileDivider(database, guard);
+        this.schedule = new RewriteSchedule(env.nowNs());
         this.options = database.own(new CompactRangeOptions())
                 .setExclusiveManualCompaction(false)
                 .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)
                 .setCanceled(false);
     }
 
-    void run(final CountDownLatch closing) throws InterruptedException {
-        long compacted = 0;
-        for (final Map.Entry<String, TableProperties> file : filesAtStart().entrySet()) {
-            compacted -= file.getValue().getNumDeletions();
-            if (file.getValue().getIndexPartitions() == 0) {
-                oldFiles.add(nameOf(file.getKey()));
-            }
-        }
-        long seen = 0;
-
-        long pauseS = QUIET_S;
-        while (!closing.await(pauseS, TimeUnit.SECONDS) && !committer.isFailed() && !damages.hasDamagedBlock()) {
-            final long dropped = committer.droppedCount();
-            pauseS = QUIET_S;
-            try {
-                if (dropped == seen && (dropped - compacted) * KEPT_PER_DROPPED > committer.keyCount()) {
-                    compact(false);
-                    compacted = dropped;
-                } else if (!oldFiles.isEmpty()) {
-                    compact(true);
-                }
-                oldFiles.clear();
-            } catch (final RocksDBException | IOException e) {
-                LOG.warn("dropped keys keep their space for now, and files their layout: {}", e.getMessage());
-                pauseS = AGAIN_S;
-            }
-            seen = dropped;
-        }
-    }
-
-    private Map<String, TableProperties> filesAtStart() {
+    /** To be called right after the start. */
+    void surveyFiles() {
         try {
-            return database.db().getPropertiesOfAllTables();
+            database.db().getPropertiesOfAllTables().forEach((path, file) -> {
+                rawBytesAtStart += file.getRawKeySize() + file.getRawValueSize();
+                packedBytesAtStart += file.getDataSize();
+                if (file.getIndexPartitions() == 0) {
+                    oldFiles.add(FileDivider.nameOf(path));
+                }
+            });
         } catch (final RocksDBException e) {
-            LOG.warn("keys that were dropped before the start may keep their space: {}", e.getMessage());
-            return Map.of();
+            LOG.warn("what was deleted before the start may keep its space: {}", e.getMessage());
         }
     }
 
-    private void compact(final boolean onlyOldFiles) throws RocksDBException, IOException {
-        final long bytes = database.db().getLongProperty("rocksdb.total-sst-files-size");
-        final long slices = 1 + bytes / SLICE_BYTES;
+    /** Whether the store needs it so soon that nothing should delay it. */
+    boolean isUrgent() {
+        return guard.isHolding() || RewriteSchedule.isNearlyFull(space.usedBytes(), space.roomBytes(Reserve.NONE));
+    }
+
+    /**
+     * Works until the store closes.
+     *
+     * @param liveBytesAtStart of all records, before compression. The rest of what the files had is dead
+     */
+    void run(final long liveBytesAtStart, final CountDownLatch closing) throws InterruptedException {
+        if (rawBytesAtStart > liveBytesAtStart) {
+            dead.addBytes((long) (packedBytesAtStart * (1 - (double) liveBytesAtStart / rawBytesAtStart)));
+        }
+        while (!closing.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
+            try {
+                if (schedule.mayTry(env.nowNs()) && divideFiles()) {
+                    rewriteIfDue();
+                }
+            } catch (final RocksDBException e) {
+                schedule.noteFailure(env.nowNs());
+                if (mayCompact.getAsBoolean()) {
+                    LOG.warn("deleted values keep their space for now: {}", e.getMessage());
+                }
+            }
+        }
+    }
+
+    /** False if compactions must end. */
+    private boolean divideFiles() throws RocksDBException {
+        while (mayCompact.getAsBoolean()) {
+            if (!divider.step()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void rewriteIfDue() throws RocksDBException {
+        final SpaceReading reading = space.measure();
+        final long beganNs = env.nowNs();
+        if (schedule.isDue(beganNs, reading, dead.bytes(), guard.isHolding() ? 0 : guard.upperBytes())) {
+            if (mayFit(reading)) {
+                freeDeadData();
+                schedule.noteSuccess(beganNs, env.nowNs());
+            }
+        } else if (!oldFiles.isEmpty() && !isUrgent()) {
+            rewrite(true);
+        }
+    }
+
+    /** A compaction that is too large for the disk may still fit, since it writes only what is alive. */
+    private boolean mayFit(final SpaceReading reading) throws RocksDBException {
+        final double liveShare = Math.max(0, 1 - (double) dead.bytes() / Math.max(1, reading.usedBytes()));
+        final long spareBytes = reading.freeBytes() - 2 * SpaceReading.LAST_BYTES;
+        return spareBytes > 0
+                && (!guard.isHolding()
+                        || (guard.largestFileBytes() * liveShare < spareBytes && !new Levels(database).isCompacting()));
+    }
+
+    private void freeDeadData() throws RocksDBException {
+        // Before the rewrite, which may miss what dies while it runs.
+        final long deadBytes = dead.takeBytes();
+        try {
+            rewrite(false);
+        } catch (final RocksDBException e) {
+            dead.addBytes(deadBytes);
+            throw e;
+        } finally {
+            space.noteRewrite();
+        }
+    }
+
+    private void rewrite(final boolean onlyOldFiles) throws RocksDBException {
+        final long slices = 1 + database.fileBytes() / SLICE_BYTES;
         final long tokens = Long.divideUnsigned(-1, slices);
-        final long neededBytes = Math.min(2 * bytes, LARGEST_COMPACTION_BYTES);
         for (long slice = 0; slice < slices; slice++) {
-            final byte[] start = RingPlace.of(slice * tokens);
+            final byte[] start = slice == 0 ? FIRST_PLACE : RingPlace.of(slice * tokens);
             final byte[] end = RingPlace.of((slice + 1) * tokens);
             if (onlyOldFiles && !hasOldFile(start, end)) {
                 continue;
             }
-            if (damages.hasDamagedBlock()) {
-                throw new IOException("a rewrite would meet the damaged block");
-            }
-            if (spareBytes.getAsLong() < neededBytes) {
-                throw new IOException("the disk needs " + neededBytes + " spare bytes to rewrite their files");
+            // The compaction would flush too, but then the divider would not see that file.
+            database.flush();
+            if (!divideFiles()) {
+                return;
             }
             database.db().compactRange(null, start, end, options);
         }
+        oldFiles.clear();
     }
 
     private boolean hasOldFile(final byte[] start, final byte[] end) {
         return database.db().getLiveFilesMetaData().stream()
-                .anyMatch(file -> oldFiles.contains(nameOf(file.fileName()))
+                .anyMatch(file -> oldFiles.contains(FileDivider.nameOf(file.fileName()))
                         && Arrays.compareUnsigned(file.smallestKey(), end) <= 0
                         && Arrays.compareUnsigned(file.largestKey(), start) >= 0);
     }
 
-    private static String nameOf(final String path) {
-        return new File(path).getName();
-    }
-
-    /** Ends a compaction that is under way. The database must be open. */
+    /** Ends a compaction that is under way. On any thread; the database must be open. */
     void cancel() {
         options.setCanceled(true);
     }

@@ -27,13 +27,15 @@ import org.rocksdb.WriteOptions;
 
 /** An open RocksDB with everything native that belongs to it. Thread-safe but for {@link #close()}, after which no call may follow. */
 final class Database implements AutoCloseable {
+    static final CompressionType COMPRESSION = CompressionType.LZ4_COMPRESSION;
+
     private static final int COPY_TRIES = 5;
 
     private static final int OPEN_FILES = 512;
     private static final int BLOOM_BITS = 10;
     private static final int LOG_FILES = 3;
     private static final long LOG_FILE_BYTES = 1 << 20;
-    private static final long LARGEST_WRITE_BUFFER_BYTES = 64L << 20;
+    private static final long MANIFEST_BYTES = 1 << 20;
     private static final long BYTES_PER_SYNC = 1 << 20;
     private static final int DEFAULT_SHARDS = -1;
 
@@ -51,7 +53,16 @@ final class Database implements AutoCloseable {
     private final WriteOptions synced;
     private final WriteOptions unsynced;
 
+    private final long memoryBytes;
+
     private volatile boolean compacts;
+    private volatile FileSizes sizes;
+
+    /** Whether compactions wait for space. */
+    private boolean isHeld;
+
+    /** False after a failed change, which RocksDB may or may not have applied. */
+    private boolean areOptionsKnown = true;
 
     /** What to do with a folder. */
     enum Access {
@@ -69,12 +80,17 @@ final class Database implements AutoCloseable {
         boolean ok = false;
         logs = new LogSync(folder);
         compacts = access != Access.OPEN_DAMAGED;
+        this.memoryBytes = memoryBytes;
+        final long freeBytes = folder.toFile().getUsableSpace();
+        sizes = FileSizes.of(freeBytes, DiskSpace.reserveBytes(freeBytes, memoryBytes));
+        // Until the CompactionGuard has seen the files.
+        isHeld = !sizes.isAmple();
         try {
             everywhere = own(new ReadOptions());
             cached = own(new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER));
             synced = own(new WriteOptions().setSync(true));
             unsynced = own(new WriteOptions());
-            final Options options = options(access, memoryBytes);
+            final Options options = options(access);
             db = own(
                     access == Access.READ_ONLY
                             ? RocksDB.openReadOnly(options, folder.toString())
@@ -95,10 +111,9 @@ final class Database implements AutoCloseable {
         return new Database(folder, access, memoryBytes);
     }
 
-    private Options options(final Access access, final long memoryBytes) {
+    private Options options(final Access access) {
         // The cache is charged for everything, so that memoryBytes bounds the whole.
         final Cache cache = own(new LRUCache(memoryBytes, DEFAULT_SHARDS, false, HIGH_PRIORITY_SHARE));
-        final long writeBuffer = Math.min(LARGEST_WRITE_BUFFER_BYTES, memoryBytes / 8);
         final BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setCacheIndexAndFilterBlocks(true)
@@ -110,6 +125,7 @@ final class Database implements AutoCloseable {
                 .setPinL0FilterAndIndexBlocksInCache(true)
                 .setFilterPolicy(own(new BloomFilter(BLOOM_BITS)));
         final Options options = own(new Options());
+        sizes.applyTo(options, memoryBytes);
         if (access == Access.READ_ONLY) {
             // RocksDB's default logger would write a file into the folder.
             options.setLogger(own(new SilentLogger()));
@@ -117,16 +133,19 @@ final class Database implements AutoCloseable {
         return options.setCreateIfMissing(access == Access.CREATE)
                 .setErrorIfExists(access == Access.CREATE)
                 .setParanoidChecks(true)
-                .setDisableAutoCompactions(!compacts)
+                .setDisableAutoCompactions(!compacts || isHeld)
+                // Each new log would take the space of a whole write buffer at once, or all that the disk has left.
+                .setAllowFAllocate(false)
+                // It grows with each flush, by default to 1 GiB. RocksDB raises this limit for a store of many files.
+                .setMaxManifestFileSize(MANIFEST_BYTES)
                 // A crash may tear the log's last write, which was never acknowledged. WriteAheadLogs detects damage
                 // earlier in the log.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setWriteBufferManager(own(new WriteBufferManager(memoryBytes / 4, cache)))
-                .setWriteBufferSize(writeBuffer)
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 .setTableFormatConfig(table)
-                .setCompressionType(CompressionType.LZ4_COMPRESSION)
+                .setCompressionType(COMPRESSION)
                 .setMaxOpenFiles(OPEN_FILES)
                 .setMaxBackgroundJobs(2)
                 .setBytesPerSync(BYTES_PER_SYNC)
@@ -181,11 +200,37 @@ final class Database implements AutoCloseable {
     }
 
     /** Lets RocksDB begin compactions, or not. Without them, it does not hold writes back for them either. */
-    void setCompacting(final boolean isWanted) throws RocksDBException {
-        db.setOptions(MutableColumnFamilyOptions.builder()
-                .setDisableAutoCompactions(!isWanted)
-                .build());
+    synchronized void setCompacting(final boolean isWanted) throws RocksDBException {
         compacts = isWanted;
+        applyOptions();
+    }
+
+    FileSizes sizes() {
+        return sizes;
+    }
+
+    /** Sets the sizes of new files, and whether RocksDB's own compactions wait for space. */
+    synchronized void limit(final FileSizes newSizes, final boolean holds) throws RocksDBException {
+        if (!areOptionsKnown || holds != isHeld || !newSizes.equals(sizes)) {
+            sizes = newSizes;
+            isHeld = holds;
+            applyOptions();
+        }
+    }
+
+    private void applyOptions() throws RocksDBException {
+        final var options = MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!compacts || isHeld);
+        sizes.applyTo(options, memoryBytes);
+        areOptionsKnown = false;
+        db.setOptions(options.build());
+        areOptionsKnown = true;
+    }
+
+    /** Moves everything to the sorted files. */
+    void flush() throws RocksDBException {
+        try (FlushOptions options = new FlushOptions().setWaitForFlush(true)) {
+            db.flush(options);
+        }
     }
 
     /** Keeps RocksDB from making and deleting files, whose names may lead into another store by now. Waits for what it is doing. */
@@ -222,8 +267,8 @@ final class Database implements AutoCloseable {
 
     /** Moves everything to the sorted files, so that the next start has no log to read, and closes. */
     void closeCleanly() throws RocksDBException {
-        try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
-            db.flush(flush);
+        try {
+            flush();
         } finally {
             close();
         }

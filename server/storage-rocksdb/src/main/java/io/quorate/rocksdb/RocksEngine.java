@@ -22,6 +22,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -39,7 +40,7 @@ final class RocksEngine implements StorageEngine {
     private static final long CLOSE_TIMEOUT_MS = 30_000;
     private static final long COPY_REQUESTS_MS = 250;
     private static final long WATCH_MS = 250;
-    private static final long SMALLEST_RESERVE_BYTES = 32L << 20;
+    private static final int KEEPERS = 3;
 
     private final StoreFolder folder;
     private final Database database;
@@ -55,9 +56,8 @@ final class RocksEngine implements StorageEngine {
     private final TreeBuilder treeBuilder;
     private final Compactor compactor;
     private final CountDownLatch closing = new CountDownLatch(1);
-
-    /** A write buffer's filter and first block, which are no data. */
-    private final long emptyBufferBytes;
+    private final DiskSpace space;
+    private final CompactionGuard guard;
 
     /** Takes over an accepted folder and its open database, and closes both in the end. */
     @SuppressWarnings("FutureReturnValueIgnored") // repeated tasks report their failures themselves
@@ -68,17 +68,19 @@ final class RocksEngine implements StorageEngine {
             final KeyHash ringHash,
             final DiskOptions options,
             final Env env,
-            final IntFunction<ByteBuffer> allocator)
+            final IntFunction<ByteBuffer> allocator,
+            final LongSupplier freeBytes)
             throws IOException {
         this.folder = folder;
         this.database = database;
         this.ringHash = ringHash;
-        this.emptyBufferBytes = database.writeBufferBytes();
+        this.space = new DiskSpace(folder.path(), database, freeBytes, options.memoryBytes());
+        this.guard = new CompactionGuard(database, space);
+        guard.adjust();
         this.users = new Users(this::closeNatives);
         this.damages = new Damages(database, folder.damageMark());
         this.watch = new FolderWatch(folder.path(), folder.database());
         folder.identity().guardBy(watch);
-        final long reserveBytes = Math.max(SMALLEST_RESERVE_BYTES, options.memoryBytes() / 4);
         this.diskReaders = new ThreadPoolExecutor(
                 DISK_READERS,
                 DISK_READERS,
@@ -92,7 +94,7 @@ final class RocksEngine implements StorageEngine {
                 new LogPadding(folder.database(), watch, allocator),
                 options.sync(),
                 options.memoryBytes() / 8,
-                new DiskSpace(folder.path(), reserveBytes),
+                space,
                 summary,
                 damages,
                 watch,
@@ -103,10 +105,9 @@ final class RocksEngine implements StorageEngine {
                 allocator);
         this.lookups = new LookupPool(allocator);
         this.committing = threads("quorate-commit").newThread(this::commit);
-        // Two threads, so that a long backup does not delay the periodic sync.
-        this.keeper = Executors.newScheduledThreadPool(2, threads("quorate-store"));
-        this.compactor = new Compactor(
-                database, committer, damages, () -> folder.path().toFile().getUsableSpace() - reserveBytes);
+        // Several threads, so that neither a long backup nor a change of options delays the periodic sync.
+        this.keeper = Executors.newScheduledThreadPool(KEEPERS, threads("quorate-store"));
+        this.compactor = new Compactor(database, space, guard, committer.dead(), this::mayCompact, env);
         this.treeBuilder = new TreeBuilder(database, committer.tree().adder(ringHash), damages);
         users.enter();
         threads("quorate-upkeep").newThread(() -> keepUp(env)).start();
@@ -280,14 +281,17 @@ final class RocksEngine implements StorageEngine {
     /** {@return the size of the data's files and of what is not in them yet, in bytes} */
     @Override
     public long usedBytes() {
-        if (!users.enter()) {
-            return 0;
-        }
-        try {
-            return database.fileBytes() + Math.max(0, database.writeBufferBytes() - emptyBufferBytes);
-        } finally {
-            users.leave();
-        }
+        return space.usedBytes();
+    }
+
+    @Override
+    public long allowedBytes() {
+        return space.allowedBytes();
+    }
+
+    @Override
+    public long tombstoneCount() {
+        return committer.dead().tombstoneCount();
     }
 
     /** {@return how many batches were written; in the mode that always syncs, the number of syncs} */
@@ -322,15 +326,21 @@ final class RocksEngine implements StorageEngine {
     /** In this order, since the snapshot for the tree keeps dropped keys on disk. */
     private void keepUp(final Env env) {
         try {
-            treeBuilder.run(env, closing);
+            compactor.surveyFiles();
+            treeBuilder.run(env, compactor::isUrgent, closing);
             if (treeBuilder.isDone()) {
-                compactor.run(closing);
+                committer.dead().addTombstonesAtStart(treeBuilder.tombstoneCount());
+                compactor.run(treeBuilder.liveBytes(), closing);
             }
         } catch (final InterruptedException e) {
             LOG.warn("the upkeep of a store is not to be interrupted: close the engine instead", e);
         } finally {
             users.leave();
         }
+    }
+
+    private boolean mayCompact() {
+        return closing.getCount() > 0 && !committer.isFailed() && !damages.hasDamagedBlock() && watch.glance() == null;
     }
 
     private void commit() {
@@ -376,6 +386,9 @@ final class RocksEngine implements StorageEngine {
             try {
                 if (!stopIfFolderIsLost()) {
                     damages.contain();
+                    if (!committer.isFailed()) {
+                        guard.adjust();
+                    }
                 }
             } catch (final Throwable e) {
                 // An uncaught exception would cancel this periodic task.

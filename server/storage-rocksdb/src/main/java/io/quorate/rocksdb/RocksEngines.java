@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 
 /**
  * Stores on RocksDB.
@@ -27,7 +29,7 @@ public final class RocksEngines implements DiskEngines {
     @Override
     public StorageEngine open(final Path folder, final NodeConfig config, final DiskOptions options, final Env env)
             throws IOException {
-        return openRocks(folder, config, options, env, ByteBuffer::allocateDirect);
+        return openRocks(folder, config, options, env, ByteBuffer::allocateDirect, DiskSpace::gaugeOf);
     }
 
     static RocksEngine openRocks(
@@ -35,7 +37,8 @@ public final class RocksEngines implements DiskEngines {
             final NodeConfig config,
             final DiskOptions options,
             final Env env,
-            final IntFunction<ByteBuffer> allocator)
+            final IntFunction<ByteBuffer> allocator,
+            final Function<Path, LongSupplier> gauges)
             throws IOException {
         final StoreFolder opened = StoreFolder.open(folder, config, env);
         Database database = null;
@@ -45,7 +48,14 @@ public final class RocksEngines implements DiskEngines {
             final StoreSummary summary =
                     opened.countBoot(database, options.sync().equals(SyncMode.ALWAYS));
             final RocksEngine engine = new RocksEngine(
-                    opened, database, summary, config.placement().hash(), options, env, allocator);
+                    opened,
+                    database,
+                    summary,
+                    config.placement().hash(),
+                    options,
+                    env,
+                    allocator,
+                    gauges.apply(folder));
             ok = true;
             return engine;
         } finally {

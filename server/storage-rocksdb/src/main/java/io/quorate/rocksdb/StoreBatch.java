@@ -121,6 +121,10 @@ final class StoreBatch {
         return bytes.getLong(fields[store * FIELDS + PLACE_AT]);
     }
 
+    int placeLength(final int store) {
+        return fields[store * FIELDS + PLACE_LENGTH];
+    }
+
     boolean hasSamePlace(final int store, final int other) {
         return place(places, store).equals(place(records, other));
     }

@@ -134,6 +134,10 @@ final class StoredRecord {
         return bytes;
     }
 
+    int length() {
+        return length;
+    }
+
     int valueAt() {
         return at + HEADER_BYTES + purgedBytes();
     }

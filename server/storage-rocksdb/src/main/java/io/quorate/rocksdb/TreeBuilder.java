@@ -2,13 +2,15 @@ package io.quorate.rocksdb;
 
 import io.quorate.node.StorageEngine;
 import io.quorate.time.Env;
+import io.quorate.transport.ReplicaReply;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.rocksdb.Snapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds the keys that a store had at its start to its hash tree, slowly, while the {@link Committer} adds what changes. */
+/** Adds the keys that a store had at its start to its hash tree and counts them, slowly, while the {@link Committer} adds what changes. */
 final class TreeBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(TreeBuilder.class);
     private static final int PAGE_KEYS = 1_000;
@@ -22,6 +24,8 @@ final class TreeBuilder {
     private final StorageEngine.Visitor adder;
     private final Damages damages;
     private volatile boolean isDone;
+    private long tombstoneCount;
+    private long liveBytes;
 
     /** To be created before the first store. {@link #run} must follow before the database is closed. */
     TreeBuilder(final Database database, final StorageEngine.Visitor adder, final Damages damages) {
@@ -31,14 +35,15 @@ final class TreeBuilder {
         this.adder = adder;
     }
 
-    void run(final Env env, final CountDownLatch closing) throws InterruptedException {
+    /** Makes no pauses while {@code isUrgent}, since no space is freed before it has ended. */
+    void run(final Env env, final BooleanSupplier isUrgent, final CountDownLatch closing) throws InterruptedException {
         try {
             byte[] next = NO_BOUND;
             long pauseNs = 0;
             while (next != null && !closing.await(pauseNs, TimeUnit.NANOSECONDS)) {
                 final long beganNs = env.nowNs();
-                next = RangeScan.run(database, atStart, next, NO_BOUND, PAGE_KEYS, false, adder);
-                pauseNs = PAUSE_FACTOR * (env.nowNs() - beganNs);
+                next = RangeScan.run(database, atStart, next, NO_BOUND, PAGE_KEYS, true, this::add);
+                pauseNs = isUrgent.getAsBoolean() ? 0 : PAUSE_FACTOR * (env.nowNs() - beganNs);
             }
             isDone = next == null;
             if (isDone) {
@@ -57,6 +62,23 @@ final class TreeBuilder {
                 database.own(this::release);
             }
         }
+    }
+
+    private boolean add(final byte[] key, final ReplicaReply entry) {
+        tombstoneCount += entry.result() == ReplicaReply.TOMBSTONE ? 1 : 0;
+        liveBytes +=
+                Long.BYTES + key.length + DeadData.KEY_TRAILER_BYTES + StoredRecord.HEADER_BYTES + entry.valueLength();
+        return adder.visit(key, entry);
+    }
+
+    /** At the start. For the thread that ran it. */
+    long tombstoneCount() {
+        return tombstoneCount;
+    }
+
+    /** Of all records at the start, as RocksDB counts them before compression. For the thread that ran it. */
+    long liveBytes() {
+        return liveBytes;
     }
 
     private void release() {

@@ -140,6 +140,7 @@ class RocksEngineTest {
             }
         }
         try (Stores store = Stores.open(data)) {
+            store.env.advanceNs(TimeUnit.MINUTES.toNanos(1));
             Poll.until("the space is free", () -> store.engine.usedBytes() < fullBytes / 10);
             assertEquals(1, store.engine.entryCount());
         }

@@ -7,6 +7,8 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeReply;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.ReplySink;
+import io.quorate.node.Reserve;
+import io.quorate.node.ReserveWrites;
 import io.quorate.node.StorageNode;
 import io.quorate.node.SyncMode;
 import io.quorate.ring.NodeDescriptor;
@@ -24,7 +26,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,7 @@ final class Stores implements AutoCloseable {
     final RocksEngine engine;
     final CompletableFuture<String> failure = new CompletableFuture<>();
     final StorageNode node;
+    final FakeEnv env;
 
     private Stores(
             final Path folder,
@@ -43,8 +48,21 @@ final class Stores implements AutoCloseable {
             final long seed,
             final IntFunction<ByteBuffer> allocator)
             throws IOException {
-        final DiskOptions options = new DiskOptions(sync, DiskOptions.LEAST_MEMORY_BYTES, failure::complete);
-        engine = RocksEngines.openRocks(folder, config, options, new FakeEnv(seed, 0), allocator);
+        this(folder, config, sync, seed, allocator, DiskOptions.LEAST_MEMORY_BYTES, DiskSpace::gaugeOf);
+    }
+
+    private Stores(
+            final Path folder,
+            final NodeConfig config,
+            final SyncMode sync,
+            final long seed,
+            final IntFunction<ByteBuffer> allocator,
+            final long memoryBytes,
+            final Function<Path, LongSupplier> gauges)
+            throws IOException {
+        final DiskOptions options = new DiskOptions(sync, memoryBytes, failure::complete);
+        env = new FakeEnv(seed, 0);
+        engine = RocksEngines.openRocks(folder, config, options, env, allocator, gauges);
         node = new StorageNode(config, engine, new FakeEnv());
     }
 
@@ -58,6 +76,10 @@ final class Stores implements AutoCloseable {
 
     static Stores open(final Path folder, final SyncMode sync) throws IOException {
         return new Stores(folder, CONFIG, sync, 1, ByteBuffer::allocateDirect);
+    }
+
+    static Stores open(final Path folder, final long memoryBytes, final LongSupplier freeBytes) throws IOException {
+        return new Stores(folder, CONFIG, SyncMode.NONE, 1, ByteBuffer::allocateDirect, memoryBytes, path -> freeBytes);
     }
 
     static Stores openWithSeed(final Path folder, final long seed) throws IOException {
@@ -80,6 +102,12 @@ final class Stores implements AutoCloseable {
         final CompletableFuture<Object> answer = new CompletableFuture<>();
         node.forget(new PeerEntry(key, false, timestamp, 1, new byte[0]), sinkOf(answer));
         return answer;
+    }
+
+    Object put(final PeerEntry entry, final Reserve reserve) throws Exception {
+        final CompletableFuture<Object> answer = new CompletableFuture<>();
+        ReserveWrites.put(node, entry, reserve, sinkOf(answer));
+        return answer.get(60, TimeUnit.SECONDS);
     }
 
     private static ReplySink sinkOf(final CompletableFuture<Object> answer) {
