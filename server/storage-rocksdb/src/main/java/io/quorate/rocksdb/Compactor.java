@@ -100,7 +100,10 @@ final class Compactor {
             } catch (final RocksDBException e) {
                 schedule.noteFailure(env.nowNs());
                 if (mayCompact.getAsBoolean()) {
-                    LOG.warn("deleted values keep their space for now: {}", e.getMessage());
+                    LOG.warn(
+                            "deleted values keep their space until the next try: if the disk is full, delete more"
+                                    + " keys or enlarge it. RocksDB says: {}",
+                            e.getMessage());
                 }
             }
         }
