@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
  * <p><b>Allocation.</b> None, except for refusals.
  */
 final class AtomicCommand {
-    private static final int KEYS = 5;
+    static final int KEYS = 5;
     private static final int ARGUMENTS = 3;
     private static final byte[] STATE_SUFFIX = AtomicNames.stateOf(new byte[0]);
     private static final byte[] PROMISE_SUFFIX = AtomicNames.promiseOf(new byte[0]);
@@ -33,7 +33,7 @@ final class AtomicCommand {
     /** Encodes a request. Returns where the command has the store's identity. */
     static int encode(
             final RespWriter writer, final ReplicaRequest request, final byte[] keyPrefix, final StoreId store) {
-        Script.ATOMIC.call(writer, KEYS, ARGUMENTS).text(Script.ID_KEY).text(Script.ATOMIC_KEY);
+        Script.ATOMIC.usual().call(writer, KEYS, ARGUMENTS).text(Script.ID_KEY).text(Script.ATOMIC_KEY);
         name(writer, request, keyPrefix, STATE_SUFFIX);
         name(writer, request, keyPrefix, PROMISE_SUFFIX);
         writer.text(Script.LEDGER_KEY);

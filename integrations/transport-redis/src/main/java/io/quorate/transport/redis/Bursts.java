@@ -78,7 +78,10 @@ final class Bursts {
 
         @Override
         public void beforeKeys(final RespWriter writer, final int calls) {
-            Script.BURST.call(writer, 1 + calls, SHARED_ARGUMENTS + calls).text(Script.ID_KEY);
+            Script.BURST
+                    .usual()
+                    .call(writer, 1 + calls, SHARED_ARGUMENTS + calls)
+                    .text(Script.ID_KEY);
         }
 
         @Override

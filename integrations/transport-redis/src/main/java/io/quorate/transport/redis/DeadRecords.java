@@ -1,6 +1,5 @@
 package io.quorate.transport.redis;
 
-import io.quorate.redis.RespReply;
 import io.quorate.ring.AtomicNames;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.redis.ExpiredValues.Tombstone;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +84,7 @@ final class DeadRecords {
         for (final Server server : servers) {
             String cursor = StoreFiller.FIRST_PAGE;
             do {
-                final StoreFiller.Page page = ask(
-                        server,
+                final StoreFiller.Page page = server.run(
                         Script.OLD,
                         StoreFiller.Page::read,
                         cursor.getBytes(StandardCharsets.US_ASCII),
@@ -122,8 +119,7 @@ final class DeadRecords {
         if (obstacle != null) {
             return obstacle;
         }
-        final long count =
-                ask(server, Script.DELETE, reply -> reply.number(0), MarkerCommands.bytes(floor), pack(dead));
+        final long count = server.run(Script.DELETE, reply -> reply.number(0), MarkerCommands.bytes(floor), pack(dead));
         deleted += Math.max(0, count);
         return count < 0 ? "the user may not delete keys on " + server.address() + ": grant +del" : null;
     }
@@ -183,8 +179,7 @@ final class DeadRecords {
 
     private static ByteBuffer raiseAndRead(final Server server, final long floor, final List<byte[]> names)
             throws IOException, InterruptedException {
-        return ask(
-                server, Script.FLOOR, reply -> StoreFiller.bytes(reply, 0), MarkerCommands.bytes(floor), pack(names));
+        return server.run(Script.FLOOR, reply -> StoreFiller.bytes(reply, 0), MarkerCommands.bytes(floor), pack(names));
     }
 
     private static byte[] pack(final List<byte[]> names) {
@@ -192,19 +187,5 @@ final class DeadRecords {
                 names.stream().mapToInt(name -> Integer.BYTES + name.length).sum());
         names.forEach(name -> packed.putInt(name.length).put(name));
         return packed.array();
-    }
-
-    private static <T> T ask(
-            final Server server, final Script script, final Function<RespReply, T> reader, final byte[]... arguments)
-            throws IOException, InterruptedException {
-        final byte[] id = server.marker().requireStore().bytes();
-        return server.link()
-                .ask(
-                        writer -> MarkerCommands.arguments(
-                                MarkerCommands.arguments(script.callOnMarker(writer), id), arguments),
-                        reply -> {
-                            StoreFiller.checkStore(reply);
-                            return reader.apply(reply);
-                        });
     }
 }

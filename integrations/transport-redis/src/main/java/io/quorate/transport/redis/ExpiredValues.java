@@ -1,7 +1,6 @@
 package io.quorate.transport.redis;
 
 import io.quorate.redis.RespReply;
-import io.quorate.redis.RespWriter;
 import io.quorate.transport.AtomicStates;
 import io.quorate.version.Version;
 import java.io.IOException;
@@ -39,7 +38,6 @@ final class ExpiredValues {
             clocksMs.put(
                     server.node().name(),
                     server.link().ask(writer -> writer.command(1).text("TIME"), Session::wallMs));
-            server.link().ask(Script.STORE::load, RespReply::size);
         }
         long freed = 0;
         for (final Server server : servers) {
@@ -120,19 +118,13 @@ final class ExpiredValues {
         if (tombstones.isEmpty()) {
             return;
         }
-        final byte[] id = target.marker().requireStore().bytes();
-        target.link()
-                .ask(
-                        writer -> tombstones.forEach(one -> encode(writer, id, one)),
-                        tombstones.size(),
-                        StoreFiller::checkStore);
-    }
-
-    private static void encode(final RespWriter writer, final byte[] id, final Tombstone tombstone) {
-        MarkerCommands.arguments(Script.STORE.call(writer), tombstone.name()).text(Script.ID_KEY);
-        MarkerCommands.arguments(writer, id).begin(Records.HEADER_BYTES);
-        Records.writeHeader(
-                writer, tombstone.version().timestamp(), tombstone.version().writerId(), true);
-        writer.end().text(Records.lastIndex(false));
+        final ByteBuffer packed = ByteBuffer.allocate(tombstones.stream()
+                .mapToInt(one -> Integer.BYTES + one.name().length + Records.VERSION_BYTES)
+                .sum());
+        for (final Tombstone one : tombstones) {
+            packed.putInt(one.name().length).put(one.name());
+            packed.putLong(one.version().timestamp()).putLong(one.version().writerId());
+        }
+        target.run(Script.TOMBSTONES, RespReply::size, packed.array());
     }
 }

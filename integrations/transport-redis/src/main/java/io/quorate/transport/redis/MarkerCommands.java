@@ -46,19 +46,25 @@ final class MarkerCommands {
     }
 
     /** Gives a store a ring of a higher epoch; does nothing if it has one of this epoch. */
-    static Consumer<RespWriter> raise(final StoreId store, final RingState ring) {
-        return writer -> arguments(Script.RING.callOnMarker(writer), uuid(store), bytes(ring.epoch()), encode(ring));
+    static Consumer<RespWriter> raise(final Overdraft overdraft, final StoreId store, final RingState ring) {
+        return writer -> arguments(
+                Script.RING.with(overdraft).callOnMarker(writer), uuid(store), bytes(ring.epoch()), encode(ring));
     }
 
     /** Updates a store's marks, and its facts unless they are null. */
     static Consumer<RespWriter> note(
+            final Overdraft overdraft,
             final StoreId store,
             final long process,
             final Step step,
             final Collection<Sighting> news,
             final @Nullable Facts facts) {
         return writer -> {
-            arguments(Script.MARKS.callOnMarker(writer), uuid(store), Marks.start(store), bytes(process))
+            arguments(
+                            Script.MARKS.with(overdraft).callOnMarker(writer),
+                            uuid(store),
+                            Marks.start(store),
+                            bytes(process))
                     .text(step == Step.NEWS_ONLY ? "0" : "1")
                     .text(step == Step.MARK_AND_VOUCH ? "1" : "0");
             arguments(writer, Sighting.encode(news)).text(facts == null ? "" : facts.text(store));
@@ -66,9 +72,9 @@ final class MarkerCommands {
     }
 
     /** Sets a store's vote on atomic keys. */
-    static Consumer<RespWriter> vote(final StoreId store, final AtomicVote vote) {
-        return writer ->
-                arguments(Script.VOTE.callOnMarker(writer), uuid(store)).text(vote.letter());
+    static Consumer<RespWriter> vote(final Overdraft overdraft, final StoreId store, final AtomicVote vote) {
+        return writer -> arguments(Script.VOTE.with(overdraft).callOnMarker(writer), uuid(store))
+                .text(vote.letter());
     }
 
     static RespWriter arguments(final RespWriter writer, final byte[]... arguments) {

@@ -236,8 +236,8 @@ final class RedisReplica implements ReplicaConnection {
 
         private void beginHandshake(
                 final RedisConnection connection, final RedisInfo info, final Marker marker, final long wallMs) {
-            final Witness witness = new Witness(
-                    transport, connection, ServerChecks.process(info), marker, why -> refuse(connection, info, why));
+            final Witness witness =
+                    new Witness(transport, connection, info, marker, why -> refuse(connection, info, why));
             handshakeWitness = witness;
             final long probedNs = System.nanoTime();
             final Consumer<String> admitted = keyPrefix -> {

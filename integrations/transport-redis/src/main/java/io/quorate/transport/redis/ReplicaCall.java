@@ -54,6 +54,9 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
     /** Where the command has the store's identity. */
     private int idOffset;
 
+    /** The script that the command calls since a full server has refused it; null before that. */
+    private @Nullable ScriptText overdrawing;
+
     private int resends;
     private int countedBytes;
 
@@ -125,6 +128,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
         writerId = request.writerId();
         deadlineNs = SoftDeadline.endIfSilentNs(request, newDeadlineNs);
         resends = 0;
+        overdrawing = null;
         hasHeader = false;
         headerError = null;
         final int replies = encode(on, request);
@@ -189,7 +193,7 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
     private void encodeStore(final Bursts bursts, final ReplicaRequest request) {
         final boolean isPurge = (flags & ReplicaRequest.FLAG_PURGE) != 0;
         final Script script = isPurge ? Script.PURGE : Script.STORE;
-        final RespWriter writer = script.call(newCommand());
+        final RespWriter writer = script.usual().call(newCommand());
         final int keyStart = writer.length();
         final int keyEnd = key(writer, request).length();
         writer.text(Script.ID_KEY).begin(StoreId.BYTES);
@@ -404,9 +408,21 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
     private void onError(final Session current, final RespReply error) {
         if (error.isError("NOSCRIPT")) {
             // Not executed: the server's script cache was flushed, or has evicted the script.
-            Session.loadScripts(connection(), deadlineNs);
+            if (overdrawing == null) {
+                Session.loadScripts(connection(), deadlineNs);
+            } else {
+                SideCall.send(
+                        connection(), overdrawing::load, deadlineNs - System.nanoTime(), RespReply::size, size -> {});
+            }
             resend();
             return;
+        }
+        if (overdrawing == null && ServerError.isFull(error)) {
+            overdrawing = current.witness().overdraft().redirect(lastCommand(), kind, flags);
+            if (overdrawing != null) {
+                sendAgain();
+                return;
+            }
         }
         final ServerError cause = ServerError.of(error);
         final String shown = error.shown();

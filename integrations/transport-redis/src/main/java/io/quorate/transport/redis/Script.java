@@ -1,14 +1,10 @@
 package io.quorate.transport.redis;
 
 import io.quorate.redis.RespWriter;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** The Lua scripts that servers run, and the keys that they use beside those of the records. */
@@ -21,6 +17,12 @@ enum Script {
     PURGE(2, "purge.lua"),
     /** Serves a request for an atomic key. */
     ATOMIC(3, "record.lua", "above.lua", "ledger.lua", "atomic.lua"),
+    /** {@link #STORE} with an {@link Overdraft}, for tombstones and copies. */
+    FULL_STORE(3, "record.lua", "reserve.lua", "full-store.lua", "store.lua"),
+    /** {@link #ATOMIC} with an {@link Overdraft}. */
+    FULL_ATOMIC(3, "record.lua", "above.lua", "ledger.lua", "reserve.lua", "full-atomic.lua", "atomic.lua"),
+    /** Stores the tombstones of a sweep. */
+    TOMBSTONES(2, "record.lua", "reserve.lua", "tombstones.lua"),
     /** Reads the marker. */
     MARKER(0, "ledger.lua", "marker.lua"),
     /** Gives a server a new identity. */
@@ -72,71 +74,32 @@ enum Script {
     /** The scripts that requests call by hash. */
     static final List<Script> OF_REQUESTS = List.of(STORE, BURST, PURGE, ATOMIC);
 
-    private static final int KEYS = 2;
-
-    private final String text;
-    private final String hash;
-    private final int arguments;
-
     @SuppressWarnings("ImmutableEnumChecker") // nobody changes it
-    private final byte[] call;
+    private final ScriptText usual;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a cache, since most of these forms are never sent
+    private final Map<Overdraft, ScriptText> overdrawing = new ConcurrentHashMap<>();
 
     Script(final int arguments, final String... files) {
-        this.text = Arrays.stream(files).map(Script::read).collect(Collectors.joining());
-        this.hash = sha1(text);
-        this.arguments = arguments;
-        this.call = RespWriter.encode(3 + KEYS + arguments, "EVALSHA", hash, Integer.toString(KEYS));
+        final String text = Arrays.stream(files).map(ScriptText::read).collect(Collectors.joining());
+        this.usual = new ScriptText(text, arguments);
     }
 
-    /** Begins a call by hash; two keys and the arguments must follow. */
-    RespWriter call(final RespWriter writer) {
-        return writer.encoded(call);
+    /** The form whose writes a full server refuses. */
+    ScriptText usual() {
+        return usual;
     }
 
-    /** Begins a call by hash; so many keys and arguments must follow. */
-    RespWriter call(final RespWriter writer, final int keyCount, final int argumentCount) {
-        return writer.command(3 + keyCount + argumentCount)
-                .text("EVALSHA")
-                .text(hash)
-                .number(keyCount);
+    /** The form that writes on a full server too. The script itself must bound what it adds. */
+    ScriptText with(final Overdraft overdraft) {
+        return overdrawing.computeIfAbsent(overdraft, way -> usual.after(way.prelude()));
     }
 
-    /** Begins a call with the script itself and the keys of the marker; the arguments must follow. */
     RespWriter callOnMarker(final RespWriter writer) {
-        callWithText(writer, MARKER_KEYS.size());
-        MARKER_KEYS.forEach(writer::text);
-        return writer;
+        return usual.callOnMarker(writer);
     }
 
-    private RespWriter callWithText(final RespWriter writer, final int keys) {
-        return writer.command(3 + keys + arguments).text("EVAL").text(text).text(Integer.toString(keys));
-    }
-
-    /** Makes the server know the script, without effect: no store has an identity of one byte. One reply. */
     void load(final RespWriter writer) {
-        callWithText(writer, KEYS).text(ID_KEY).text(ID_KEY).text("?");
-        for (int i = 1; i < arguments; i++) {
-            writer.text("");
-        }
-    }
-
-    private static String read(final String file) {
-        try (InputStream source = Script.class.getResourceAsStream(file)) {
-            if (source == null) {
-                throw new IllegalStateException("the jar lacks " + file);
-            }
-            return new String(source.readAllBytes(), StandardCharsets.US_ASCII);
-        } catch (final IOException e) {
-            throw new IllegalStateException("cannot read " + file, e);
-        }
-    }
-
-    private static String sha1(final String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.US_ASCII)));
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        usual.load(writer);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.transport.redis;
 
 import io.quorate.redis.RedisInfo;
+import io.quorate.redis.RespReply;
 import io.quorate.redis.RespWriter;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,23 @@ final class Server {
 
     RedisInfo info() {
         return info;
+    }
+
+    Overdraft overdraft() {
+        return Overdraft.of(info);
+    }
+
+    /** Runs a script whose first argument is the store's identity, even on a full server. Fails if the identity is another. */
+    <T> T run(final Script script, final Function<RespReply, T> reader, final byte[]... arguments)
+            throws IOException, InterruptedException {
+        final byte[] id = marker.requireStore().bytes();
+        return link.ask(
+                writer -> MarkerCommands.arguments(
+                        MarkerCommands.arguments(script.with(overdraft()).callOnMarker(writer), id), arguments),
+                reply -> {
+                    StoreFiller.checkStore(reply);
+                    return reader.apply(reply);
+                });
     }
 
     /** As after the last change. */
@@ -109,7 +128,7 @@ final class Server {
 
     /** Gives the store a ring of a higher epoch; does nothing if it has one of this epoch. */
     void raise(final RingState ring) throws IOException, InterruptedException {
-        changeStore(MarkerCommands.raise(marker.requireStore(), ring.reportedBy(node().name())));
+        changeStore(MarkerCommands.raise(overdraft(), marker.requireStore(), ring.reportedBy(node().name())));
         refuseIf(marker.isOf(ring) ? null : OTHER_RING);
     }
 
@@ -118,7 +137,7 @@ final class Server {
     }
 
     void setAtomicVote(final AtomicVote vote) throws IOException, InterruptedException {
-        changeStore(MarkerCommands.vote(marker.requireStore(), vote));
+        changeStore(MarkerCommands.vote(overdraft(), marker.requireStore(), vote));
     }
 
     /** Reads the marker again, and fails if the store or its ring is another. */
@@ -130,18 +149,20 @@ final class Server {
 
     /** Records a sweep that has left so many states that expire later. */
     void noteSweep(final long left) throws IOException, InterruptedException {
-        changeStore(writer -> Script.SWEPT.callOnMarker(writer).text(Long.toString(left)));
+        changeStore(
+                writer -> Script.SWEPT.with(overdraft()).callOnMarker(writer).text(Long.toString(left)));
     }
 
     /** Records that no program of an earlier release is in use any more. */
     void noteUpgrade() throws IOException, InterruptedException {
-        changeStore(Script.UPGRADED::callOnMarker);
+        changeStore(Script.UPGRADED.with(overdraft())::callOnMarker);
     }
 
     /** Updates the store's marks, and its facts unless they are null. */
     void note(final Step step, final Collection<Sighting> news, final @Nullable Facts facts)
             throws IOException, InterruptedException {
-        changeStore(MarkerCommands.note(marker.requireStore(), ServerChecks.process(info), step, news, facts));
+        changeStore(
+                MarkerCommands.note(overdraft(), marker.requireStore(), ServerChecks.process(info), step, news, facts));
     }
 
     /**

@@ -51,6 +51,11 @@ enum ServerError {
         return UNKNOWN;
     }
 
+    /** Whether the server has refused a write because it is at its {@code maxmemory}. */
+    static boolean isFull(final RespReply error) {
+        return of(error) == BUSY && error.text(0).contains("OOM command not allowed");
+    }
+
     int fate() {
         return fate;
     }

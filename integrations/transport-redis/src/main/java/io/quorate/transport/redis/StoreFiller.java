@@ -8,13 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Copies records into a store that has no vote yet. Every command checks the store that it goes to: neither end may lose its data meanwhile. */
+/** Copies records into a store. Every command checks the store that it goes to: neither end may lose its data meanwhile. */
 final class StoreFiller {
     static final String FIRST_PAGE = "0";
     private static final String CHANGED = "its data was lost, or somebody else changes the ring: try again";
 
     private final OperatorLink target;
     private final byte[] targetId;
+    private final ScriptText storeScript;
+    private final ScriptText purgeScript;
     private final byte[] pattern;
     private final Predicate<byte[]> isWanted;
 
@@ -22,14 +24,17 @@ final class StoreFiller {
      * Creates a filler.
      *
      * @param target the server to fill
-     * @param store its store
      * @param pattern matches the names of the records to copy
      * @param isWanted whether the store is to have the record of this name
      */
-    StoreFiller(
-            final OperatorLink target, final StoreId store, final byte[] pattern, final Predicate<byte[]> isWanted) {
-        this.target = target;
-        this.targetId = store.bytes();
+    StoreFiller(final Server target, final byte[] pattern, final Predicate<byte[]> isWanted) {
+        this.target = target.link();
+        this.targetId = target.marker().requireStore().bytes();
+        // A full server would refuse even the records that it has already.
+        final boolean hasLimit =
+                target.info().field("maxmemory") != null && !target.info().is("maxmemory", "0");
+        this.storeScript = hasLimit ? Script.FULL_STORE.with(target.overdraft()) : Script.STORE.usual();
+        this.purgeScript = Script.PURGE.with(target.overdraft());
         this.pattern = pattern;
         this.isWanted = isWanted;
     }
@@ -38,8 +43,8 @@ final class StoreFiller {
     long copyFrom(final OperatorLink source, final StoreId store) throws IOException, InterruptedException {
         target.ask(
                 writer -> {
-                    Script.STORE.load(writer);
-                    Script.PURGE.load(writer);
+                    storeScript.load(writer);
+                    purgeScript.load(writer);
                 },
                 2,
                 RespReply::size);
@@ -123,7 +128,7 @@ final class StoreFiller {
     }
 
     /** A record as another server has it. */
-    private static final class CopiedRecord {
+    private final class CopiedRecord {
         private final byte[] name;
         private final ByteBuffer record;
 
@@ -139,7 +144,7 @@ final class StoreFiller {
         /** What clients would send to bring a server to this state. */
         void encode(final RespWriter writer, final byte[] id) {
             for (int i = 0; i < Records.purgedCount(record); i++) {
-                key(Script.PURGE.call(writer), id)
+                key(purgeScript.call(writer), id)
                         .begin(Records.VERSION_BYTES)
                         .part(record, Records.purgedOffset(i), Records.VERSION_BYTES)
                         .end();
@@ -147,7 +152,7 @@ final class StoreFiller {
             if (Records.holdsVersion(record)) {
                 final int valueOffset = Records.valueOffset(record, 0);
                 final int length = record.limit() - valueOffset;
-                key(Script.STORE.call(writer), id).begin(Records.HEADER_BYTES + length);
+                key(storeScript.call(writer), id).begin(Records.HEADER_BYTES + length);
                 Records.writeHeader(writer, record.getLong(0), record.getLong(Long.BYTES), Records.isTombstone(record));
                 writer.part(record, valueOffset, length).end().text(Records.lastIndex(false));
             }

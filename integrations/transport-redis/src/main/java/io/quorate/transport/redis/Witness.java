@@ -1,6 +1,7 @@
 package io.quorate.transport.redis;
 
 import io.quorate.redis.RedisConnection;
+import io.quorate.redis.RedisInfo;
 import io.quorate.redis.RespWriter;
 import io.quorate.transport.redis.MarkerCommands.Step;
 import java.util.List;
@@ -17,6 +18,7 @@ final class Witness {
     private final Witnesses all;
     private final RedisConnection connection;
     private final long process;
+    private final Overdraft overdraft;
     private final long timeoutNs;
     private final Consumer<String> refuse;
     private final AtomicBoolean dismissed = new AtomicBoolean();
@@ -28,26 +30,31 @@ final class Witness {
      *
      * @param transport whose connection it is
      * @param connection the connection to the server
-     * @param process the server's process
+     * @param info what it says about itself
      * @param marker its marker
      * @param refuse ends the connection, and tells why the server must not be used
      */
     Witness(
             final RedisTransport transport,
             final RedisConnection connection,
-            final long process,
+            final RedisInfo info,
             final Marker marker,
             final Consumer<String> refuse) {
         this.all = transport.witnesses();
         this.timeoutNs = transport.options().dialTimeoutNs();
         this.connection = connection;
-        this.process = process;
+        this.process = ServerChecks.process(info);
+        this.overdraft = Overdraft.of(info);
         this.marker = marker;
         this.refuse = refuse;
     }
 
     Marker marker() {
         return marker;
+    }
+
+    Overdraft overdraft() {
+        return overdraft;
     }
 
     long process() {
@@ -121,7 +128,7 @@ final class Witness {
 
     private void note(final Step step, final List<Sighting> news, final @Nullable Facts facts, final Runnable then) {
         ask(
-                MarkerCommands.note(marker.requireStore(), process, step, news, facts),
+                MarkerCommands.note(overdraft, marker.requireStore(), process, step, news, facts),
                 step == Step.NEWS_ONLY ? 0 : 1,
                 then);
     }

@@ -1,4 +1,4 @@
--- Records the end of a sweep, unless the server is full. Returns the marker.
+-- Records the end of a sweep. Returns the marker.
 -- KEYS: those of the marker. ARGV: number of states that will expire later.
 local ledger = readLedger()
 ledger.pending, ledger.left, ledger.sweptAt = tonumber(ARGV[1]), tonumber(ARGV[1]), redis.call('TIME')[1] * 1000

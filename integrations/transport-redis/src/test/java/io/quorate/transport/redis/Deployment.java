@@ -31,6 +31,10 @@ import org.junit.jupiter.api.function.Executable;
 final class Deployment implements AutoCloseable {
     static final RedisTransportOptions USUAL = RedisTransportOptions.DEFAULT;
 
+    /** As docs/redis.md lists them. */
+    static final String CLIENT_RIGHTS =
+            "-@all +get +set +mget +getrange +evalsha +eval +info +time +config|get ~q:* ~quorate.*";
+
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final String[] DURABLE = {"--appendonly", "yes", "--appendfsync", "always"};
 
@@ -71,6 +75,11 @@ final class Deployment implements AutoCloseable {
 
     String run(final int server, final String... command) {
         return servers.get(server).run(command);
+    }
+
+    /** Runs a command, whose words are separated by spaces, on every server. */
+    void runOnAll(final String command) {
+        servers.forEach(server -> assertEquals("OK", server.run(command.split(" ", -1))));
     }
 
     /** The folder on which a server was last started. */
