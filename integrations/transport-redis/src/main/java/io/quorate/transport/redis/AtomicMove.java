@@ -1,15 +1,9 @@
 package io.quorate.transport.redis;
 
-import io.quorate.ring.NodeDescriptor;
 import io.quorate.ring.RingState;
-import io.quorate.time.Env;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,41 +38,30 @@ final class AtomicMove {
     /**
      * Looks at the servers, and changes none.
      *
-     * @param operator reaches the other members, former and new
-     * @param ring the new ring
-     * @param given the servers that get it
      * @throws IOException if too few of the former members can be read
      */
-    static AtomicMove plan(final Operator operator, final RingState ring, final List<Server> given)
-            throws IOException, InterruptedException {
-        final List<Server> targets =
-                given.stream().filter(server -> needsRecords(server, ring)).toList();
+    static AtomicMove plan(final RingChange change) throws IOException {
+        final RingState ring = change.ring();
+        final List<Server> targets = change.given().stream()
+                .filter(server -> needsRecords(server, ring))
+                .toList();
         if (targets.isEmpty()) {
             return new AtomicMove(ring, List.of(), List.of(), List.of());
         }
-        final List<Server> known = new ArrayList<>(given);
-        meet(operator, ring, known);
-        final RingState former = formerRing(known, ring);
-        if (former != null) {
-            meet(operator, former, known);
-        }
-        if (known.stream().noneMatch(AtomicMove::hasVoted)) {
-            // A new cluster.
+        if (change.isOfNewCluster()) {
             return new AtomicMove(ring, targets, List.of(), List.of());
         }
-        if (!AtomicVote.isInUse(known)) {
+        if (!AtomicVote.isInUse(change.known())) {
             return new AtomicMove(ring, List.of(), List.of(), List.of());
         }
-        final List<Marker> markers = Server.markers(known);
-        final List<Server> sources = known.stream()
-                .filter(server -> server.atomicVote().isComplete() && server.noVote(markers) == null)
+        final List<Server> sources = change.voters().stream()
+                .filter(server -> server.atomicVote().isComplete())
                 .toList();
+        final RingState former = change.former();
         if (former != null) {
-            requireHalf(former, ring, sources);
+            requireHalf(former, change.unread(sources));
         }
-        final List<Server> moved = sources.stream()
-                .filter(server -> server.marker().requireStore().epoch() >= ring.epoch() && placesAs(server, ring))
-                .toList();
+        final List<Server> moved = sources.stream().filter(change::hasReached).toList();
         final int replicas = Placement.replicaCount(ring);
         if (replicas - (ring.nodes().size() - moved.size()) >= AtomicVote.sourcesNeeded(replicas)) {
             // The ring that a latecomer still has may be older than the former one, so it proves nothing.
@@ -86,7 +69,7 @@ final class AtomicMove {
         }
         final List<Server> witnesses = sources.stream()
                 .filter(server -> former == null
-                        || server.marker().requireStore().epoch() >= ring.epoch()
+                        || server.marker().requireRing().epoch() >= ring.epoch()
                         || former.nodes().stream().anyMatch(node -> node.name()
                                 .equals(server.node().name())))
                 .toList();
@@ -109,59 +92,12 @@ final class AtomicMove {
 
     /** A store that has lost its vote on atomic keys is left to a rebuild. */
     private static boolean needsRecords(final Server server, final RingState ring) {
-        return !hasVoted(server)
+        return !RingChange.hasVoted(server)
                 || server.atomicVote() == AtomicVote.MOVING
-                || (server.atomicVote().isComplete() && (!placesAs(server, ring) || mayHaveSkippedARing(server, ring)));
+                || (server.atomicVote().isComplete() && RingChange.mayLackRecords(server, ring));
     }
 
-    /** Whether the server has missed an epoch, whose ring may have moved its keys to other members. */
-    private static boolean mayHaveSkippedARing(final Server server, final RingState ring) {
-        return server.marker().requireStore().epoch() < ring.epoch() - 1;
-    }
-
-    private static boolean hasVoted(final Server server) {
-        final StoreId store = server.marker().store();
-        return store != null && store.epoch() != 0 && server.marker().ring() != null;
-    }
-
-    private static boolean placesAs(final Server server, final RingState ring) {
-        return Objects.equals(server.marker().requireRing().fingerprintText(), ring.fingerprintText());
-    }
-
-    /** Adds the members of a ring that answer. The server at an address that was given up may be anybody's. */
-    private static void meet(final Operator operator, final RingState ring, final List<Server> known)
-            throws InterruptedException {
-        final List<Marker> cluster = Server.markers(known);
-        final List<NodeDescriptor> others = ring.nodes().stream()
-                .filter(node ->
-                        known.stream().noneMatch(server -> server.address().equals(node.address())))
-                .toList();
-        Survey.of(operator, others).servers().stream()
-                .filter(server -> server.node().name().equals(server.marker().name())
-                        && cluster.stream().noneMatch(server.marker()::isForeignTo))
-                .forEach(known::add);
-    }
-
-    /** The newest ring before this one that a server still has; null for none. */
-    private static @Nullable RingState formerRing(final List<Server> known, final RingState ring) {
-        return known.stream()
-                .filter(AtomicMove::hasVoted)
-                .map(server -> server.marker().requireRing())
-                .filter(other -> other.epoch() < ring.epoch())
-                .max(Comparator.comparingLong(RingState::epoch))
-                .orElse(null);
-    }
-
-    private static void requireHalf(final RingState former, final RingState ring, final List<Server> sources)
-            throws IOException {
-        final List<String> read = sources.stream()
-                .filter(server -> placesAs(server, former) || placesAs(server, ring))
-                .map(server -> server.node().name())
-                .toList();
-        final List<String> missing = former.nodes().stream()
-                .map(NodeDescriptor::name)
-                .filter(name -> !read.contains(name))
-                .toList();
+    private static void requireHalf(final RingState former, final List<String> missing) throws IOException {
         final int replicas = Placement.replicaCount(former);
         if (replicas - missing.size() < AtomicVote.sourcesNeeded(replicas)) {
             throw new IOException("atomic keys move only if " + AtomicVote.sourcesNeeded(replicas) + " of their "
@@ -170,12 +106,8 @@ final class AtomicMove {
         }
     }
 
-    /** Fails if the records have another prefix, or the user may not list them: nothing would be copied. */
-    void requirePrefix(final String prefix, final Env env) throws IOException, InterruptedException {
-        final String objection = Census.of(sources, prefix, env).objection();
-        if (objection != null) {
-            throw new IOException(objection);
-        }
+    List<Server> sources() {
+        return sources;
     }
 
     /** Stops the votes under the former ring, and copies. Every target must have its store. */
@@ -184,7 +116,7 @@ final class AtomicMove {
             target.setAtomicVote(AtomicVote.MOVING);
         }
         for (final Server source : sources) {
-            if (!placesAs(source, ring)) {
+            if (!RingChange.placesAs(source, ring)) {
                 source.setAtomicVote(AtomicVote.MOVING);
             }
         }

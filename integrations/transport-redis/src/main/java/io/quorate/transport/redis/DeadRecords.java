@@ -84,12 +84,7 @@ final class DeadRecords {
         for (final Server server : servers) {
             String cursor = StoreFiller.FIRST_PAGE;
             do {
-                final StoreFiller.Page page = server.run(
-                        Script.OLD,
-                        StoreFiller.Page::read,
-                        cursor.getBytes(StandardCharsets.US_ASCII),
-                        placement.pattern(RecordNames.ATOMIC),
-                        MarkerCommands.bytes(upTo));
+                final StoreFiller.Page page = list(server, cursor, placement.pattern(RecordNames.ATOMIC), upTo);
                 final String obstacle = page.records().hasRemaining() ? deletePage(server, page.records()) : null;
                 if (obstacle != null) {
                     return obstacle;
@@ -119,7 +114,7 @@ final class DeadRecords {
         if (obstacle != null) {
             return obstacle;
         }
-        final long count = server.run(Script.DELETE, reply -> reply.number(0), MarkerCommands.bytes(floor), pack(dead));
+        final long count = delete(server, dead, floor);
         deleted += Math.max(0, count);
         return count < 0 ? "the user may not delete keys on " + server.address() + ": grant +del" : null;
     }
@@ -180,6 +175,23 @@ final class DeadRecords {
     private static ByteBuffer raiseAndRead(final Server server, final long floor, final List<byte[]> names)
             throws IOException, InterruptedException {
         return server.run(Script.FLOOR, reply -> StoreFiller.bytes(reply, 0), MarkerCommands.bytes(floor), pack(names));
+    }
+
+    /** A page of the names and timestamps of records up to a timestamp. */
+    static StoreFiller.Page list(final Server server, final String cursor, final byte[] pattern, final long upTo)
+            throws IOException, InterruptedException {
+        return server.run(
+                Script.OLD,
+                StoreFiller.Page::read,
+                cursor.getBytes(StandardCharsets.US_ASCII),
+                pattern,
+                MarkerCommands.bytes(upTo));
+    }
+
+    /** Deletes records unless they are above a timestamp. Returns how many, or -1 if the user may not. */
+    static long delete(final Server server, final List<byte[]> names, final long upTo)
+            throws IOException, InterruptedException {
+        return server.run(Script.DELETE, reply -> reply.number(0), MarkerCommands.bytes(upTo), pack(names));
     }
 
     private static byte[] pack(final List<byte[]> names) {

@@ -102,4 +102,11 @@ record Facts(UUID history, int writeQuorum, @Nullable String keyPrefix) {
                 + ": if its records have " + told + ", run quorate redis configure --redis-prefix " + told
                 + "; otherwise leave the prefix out";
     }
+
+    /** How many of a key's replicas must be read to find every acknowledged write, given the recorded write quorum. */
+    static int sourcesNeeded(final int replicas, final int writeQuorum) {
+        final int majority = replicas / 2 + 1;
+        // What a get has confirmed may be on no more than a majority, whatever W is.
+        return replicas + 1 - (writeQuorum == UNKNOWN_QUORUM ? majority : Math.min(writeQuorum, majority));
+    }
 }

@@ -86,6 +86,14 @@ record Marker(
         return store != null && store.high() == other.high() && store.low() == other.low();
     }
 
+    /**
+     * Whether a change of members has given the store its epoch, but not its ring. Clients of every release then find
+     * their requests refused as stale, and wait for the ring. A member that has left stays so.
+     */
+    boolean isFenced() {
+        return store != null && ring != null && store.epoch() > ring.epoch();
+    }
+
     /** The server's name in its ring, null if it has none. */
     @Nullable
     String name() {

@@ -51,6 +51,11 @@ final class MarkerCommands {
                 Script.RING.with(overdraft).callOnMarker(writer), uuid(store), bytes(ring.epoch()), encode(ring));
     }
 
+    /** Gives a store a higher epoch, and leaves it its ring. */
+    static Consumer<RespWriter> fence(final Overdraft overdraft, final StoreId store, final long epoch) {
+        return writer -> arguments(Script.RING.with(overdraft).callOnMarker(writer), uuid(store), bytes(epoch), NONE);
+    }
+
     /** Updates a store's marks, and its facts unless they are null. */
     static Consumer<RespWriter> note(
             final Overdraft overdraft,

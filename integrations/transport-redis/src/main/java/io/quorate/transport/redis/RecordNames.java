@@ -2,14 +2,23 @@ package io.quorate.transport.redis;
 
 import io.quorate.ring.AtomicNames;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 
 /** Which records a scan of a server is for. */
 enum RecordNames {
     ALL,
+    /** Values and tombstones of plain keys. */
+    PLAIN,
     /** Promises and states of atomic keys. */
     ATOMIC,
     /** States of atomic keys. */
     STATES;
+
+    /** Whether a name that matches the pattern is meant. A short prefix, such as {@code q}, matches the marker's keys too. */
+    boolean includes(final byte[] name) {
+        return !(this == PLAIN && AtomicNames.isReserved(name, 0, name.length))
+                && !Script.MARKER_KEYS.contains(new String(name, StandardCharsets.ISO_8859_1));
+    }
 
     /** The pattern for {@code SCAN}. */
     byte[] pattern(final byte[] keyPrefix) {
@@ -19,7 +28,7 @@ enum RecordNames {
             pattern.write(one);
         }
         pattern.write('*');
-        if (this != ALL) {
+        if (this == ATOMIC || this == STATES) {
             final byte[] state = AtomicNames.stateOf(new byte[0]);
             final byte[] promise = AtomicNames.promiseOf(new byte[0]);
             for (int i = 0; i < state.length; i++) {

@@ -128,6 +128,9 @@ public final class RedisRebuild {
             throws IOException, InterruptedException {
         try (Operator operator = new Operator(options)) {
             final Plan plan = plan(operator, Survey.newest(operator, seeds), moved, progress);
+            if (!acceptLoss) {
+                RingChange.requireFinished(plan.ring, plan.voters);
+            }
             final AtomicRebuild atomic = AtomicRebuild.plan(
                     plan.ring,
                     plan.voters,
@@ -186,8 +189,12 @@ public final class RedisRebuild {
             final Consumer<String> progress)
             throws IOException, InterruptedException {
         final Map<String, String> addresses = byName(newest, moved);
-        final RingState ring = next(newest.requireRing(), addresses);
-        final Survey survey = Survey.of(operator, ring.nodes());
+        Placement.requireSettings(newest.requireRing(), placement);
+        final List<NodeDescriptor> members = newest.members().stream()
+                .map(node -> node.withAddress(addresses.getOrDefault(node.name(), node.address())))
+                .toList();
+        final Survey survey = Survey.of(operator, members);
+        final RingState ring = next(newest.requireRing(), members, survey.markers());
         survey.requireMembersOf(newest);
         for (final String name : addresses.keySet()) {
             if (survey.named(name) == null) {
@@ -285,17 +292,17 @@ public final class RedisRebuild {
         return addresses;
     }
 
-    /** The same ring under the next epoch, with the new addresses. */
-    private RingState next(final RingState ring, final Map<String, String> addresses) throws IOException {
-        Placement.requireSettings(ring, placement);
+    /** The same ring with the new addresses, under an epoch that no change of members has used. */
+    private RingState next(final RingState ring, final List<NodeDescriptor> members, final List<Marker> markers) {
+        final long epoch = markers.stream()
+                .filter(Marker::isFenced)
+                .mapToLong(marker -> marker.requireStore().epoch())
+                .reduce(ring.epoch(), Math::max);
         return new RingState(
                 false,
-                ring.epoch() + 1,
+                epoch + 1,
                 null,
-                ring.nodes().stream()
-                        .map(node -> new RingMember(
-                                node.withAddress(addresses.getOrDefault(node.name(), node.address())), true))
-                        .toList(),
+                members.stream().map(node -> new RingMember(node, true)).toList(),
                 ring.fingerprintText(),
                 Math.max(0, env.wallMs()));
     }
@@ -331,12 +338,9 @@ public final class RedisRebuild {
     private void requireQuorum(final Plan plan, final @Nullable Facts facts) throws IOException {
         final int replicas = Placement.replicaCount(plan.ring);
         final int recorded = facts == null ? Facts.UNKNOWN_QUORUM : facts.writeQuorum();
-        final int majority = replicas / 2 + 1;
-        // What a get has confirmed may be on no more than a majority, whatever W is.
-        final int writeQuorum = recorded == Facts.UNKNOWN_QUORUM ? majority : Math.min(recorded, majority);
         final int needed = recorded == Facts.UNKNOWN_QUORUM && readQuorum > 0
                 ? readQuorum
-                : Math.max(readQuorum, replicas - writeQuorum + 1);
+                : Math.max(readQuorum, Facts.sourcesNeeded(replicas, recorded));
         final int available = replicas - (plan.ring.members().size() - plan.voters.size());
         if (available < needed && !plan.isHandover()) {
             throw new IOException("too few servers have their data: a server is rebuilt from " + needed

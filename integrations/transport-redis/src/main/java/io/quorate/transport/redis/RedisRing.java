@@ -97,8 +97,8 @@ public final class RedisRing {
      * <p>If no member has a store, this bootstraps a cluster: the servers record a new history ID, the smallest write
      * quorum, and the key prefix of the options unless it is the default. A new cluster has atomic keys.
      *
-     * <p>If the members change, atomic keys move to their new replicas, and wait until that is done. It needs at least half of each key's former
-     * replicas. Plain keys do not move.
+     * <p>If the members change, all keys move to their new replicas, and operations wait or time out until that is done. It needs as many of each
+     * key's former replicas as a rebuild. If members leave, give the ring to all new members in one call.
      *
      * @param servers members to write to, normally all
      * @param durability what to expect from the servers
@@ -136,16 +136,44 @@ public final class RedisRing {
             final Facts facts = facts(known, options, env);
             final String prefix = Facts.keyPrefix(facts, options);
             requireNoRecords(fresh, prefix, env);
-            final AtomicMove move = AtomicMove.plan(operator, state, given);
-            move.requirePrefix(prefix, env);
+            final RingChange change = RingChange.survey(operator, state, given);
+            final AtomicMove atomic = AtomicMove.plan(change);
+            final PlainMove plain = PlainMove.plan(change, facts);
+            requirePrefix(plain.sources().isEmpty() ? atomic.sources() : plain.sources(), prefix, env);
             for (final Server server : fresh) {
                 server.claim(StoreId.draw(server.info(), durability, env), state, facts);
             }
-            move.copy(new Placement(state, placement, prefix));
-            final List<String> written = giveVotes(given);
-            move.giveVotes();
-            return written;
+            return move(plain, atomic, given, new Placement(state, placement, prefix));
         }
+    }
+
+    /** Fails if the records have another prefix, or the user may not list them: nothing would be copied. */
+    private static void requirePrefix(final List<Server> sources, final String prefix, final Env env)
+            throws IOException, InterruptedException {
+        final String objection = Census.of(sources, prefix, env).objection();
+        if (objection != null) {
+            throw new IOException(objection);
+        }
+    }
+
+    private List<String> move(
+            final PlainMove plain, final AtomicMove atomic, final List<Server> given, final Placement placed)
+            throws IOException, InterruptedException {
+        plain.rehearse(placed);
+        final List<String> written;
+        try {
+            plain.copy(placed);
+            atomic.copy(placed);
+            written = giveVotes(given);
+            atomic.giveVotes();
+        } catch (final IOException e) {
+            throw plain.sources().isEmpty()
+                    ? e
+                    : new IOException(
+                            e.getMessage() + "; operations may time out until you write the same ring again", e);
+        }
+        plain.freeFormerReplicas(placed);
+        return written;
     }
 
     /**
@@ -208,7 +236,7 @@ public final class RedisRing {
         return store != null
                 && store.epoch() != 0
                 && marker.addressOf(member) != null
-                && (marker.sightingOf(member) != null || store.epoch() < state.epoch());
+                && (marker.sightingOf(member) != null || marker.requireRing().epoch() < state.epoch());
     }
 
     /** The facts for new stores: those of the cluster, which may have none, or new ones if it is being bootstrapped. */

@@ -20,9 +20,10 @@ final class Refill {
     void copy(final List<Server> sources, final List<Server> targets) throws IOException, InterruptedException {
         for (final Server target : targets) {
             final String member = target.node().name();
-            final StoreFiller filler = new StoreFiller(target, placement.pattern(names), name -> placement
-                    .replicasOf(name)
-                    .contains(member));
+            final StoreFiller filler = new StoreFiller(
+                    target,
+                    placement.pattern(names),
+                    name -> names.includes(name) && placement.replicasOf(name).contains(member));
             for (final Server source : sources) {
                 if (source != target) {
                     final long copied =

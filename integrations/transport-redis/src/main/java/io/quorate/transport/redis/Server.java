@@ -132,6 +132,14 @@ final class Server {
         refuseIf(marker.isOf(ring) ? null : OTHER_RING);
     }
 
+    /** Makes the store refuse the requests of rings below this epoch. */
+    void fence(final long epoch) throws IOException, InterruptedException {
+        final RingState seen = marker.requireRing();
+        final long expected = Math.max(epoch, marker.requireStore().epoch());
+        changeStore(MarkerCommands.fence(overdraft(), marker.requireStore(), epoch));
+        refuseIf(marker.isOf(seen) && marker.requireStore().epoch() == expected ? null : OTHER_RING);
+    }
+
     AtomicVote atomicVote() {
         return marker.atomicVote();
     }

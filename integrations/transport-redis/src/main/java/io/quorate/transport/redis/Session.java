@@ -34,6 +34,9 @@ final class Session {
 
     private static final String LOST = "the server has lost its data, or another one answers at its address";
 
+    private static final String MOVING =
+            "keys are moving to the members of a new ring: if nobody is writing that ring, write it again";
+
     private final RedisConnection connection;
     private final LargeLane large;
     private final Witness witness;
@@ -139,7 +142,8 @@ final class Session {
     /** What operators should know of the server now, given what was known of its settings; or null. */
     @Nullable
     String warning(final @Nullable String ofSettings) {
-        final String due = witness.marker().ledger().sweepWarning(serverWallMs());
+        final Marker marker = witness.marker();
+        final String due = witness.awaitsRing() ? MOVING : marker.ledger().sweepWarning(serverWallMs());
         if (due == null) {
             return ofSettings;
         }

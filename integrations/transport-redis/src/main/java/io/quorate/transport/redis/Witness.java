@@ -61,6 +61,16 @@ final class Witness {
         return process;
     }
 
+    /** Whether the server is fenced for a ring that no other has yet. A member that has left stays fenced, which is no trouble. */
+    boolean awaitsRing() {
+        final Marker own = marker;
+        return own.isFenced()
+                && all.markers().stream()
+                        .noneMatch(other -> other.ring() != null
+                                && other.requireRing().epoch()
+                                        >= own.requireStore().epoch());
+    }
+
     /** The server has acknowledged a write, which a copy of its files from before would lack. */
     void stored() {
         if (!hasStored) {

@@ -1,0 +1,279 @@
+package io.quorate.transport.redis;
+
+import static io.quorate.transport.redis.Deployment.USUAL;
+import static io.quorate.transport.redis.Deployment.assertRefused;
+import static io.quorate.transport.redis.Deployment.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.error.QuorateException;
+import io.quorate.ring.RingConfig;
+import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
+import io.quorate.transport.ReplicaListener;
+import io.quorate.version.Version;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Plain keys on real servers whose members change. */
+@Timeout(120)
+@Tag("slow")
+class PlainMoveTest {
+    private static final int A = 0;
+    private static final int B = 1;
+    private static final int C = 2;
+    private static final int D = 3;
+    private static final int E = 4;
+    private static final int[] THREE = {A, B, C};
+    private static final int[] FIVE = {A, B, C, D, E};
+    private static final String[] KEYS =
+            IntStream.range(0, 60).mapToObj(i -> "key-" + i).toArray(String[]::new);
+
+    private final Deployment cluster = new Deployment(5);
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private RedisRing ring(final long epoch, final int... members) {
+        return new RedisRing(cluster.nodes(members), RingConfig.DEFAULT, false, epoch, cluster.env);
+    }
+
+    private void change(final long epoch, final int... members) throws Exception {
+        cluster.init(ring(epoch, members), USUAL, members);
+    }
+
+    private void found() throws Exception {
+        change(1, THREE);
+        try (QuorateClient client = cluster.client(USUAL).writeQuorum(3).connect()) {
+            Arrays.stream(KEYS).forEach(key -> cluster.put(client, key));
+        }
+    }
+
+    private void deleteAll() {
+        try (QuorateClient client = cluster.client(USUAL).connect()) {
+            Arrays.stream(KEYS).forEach(key -> cluster.delete(client, key));
+        }
+    }
+
+    private long records() {
+        return IntStream.of(FIVE)
+                .mapToLong(server -> cluster.run(server, "KEYS", "q:*").lines().count())
+                .sum();
+    }
+
+    /** Atomic keys are copied after the fence, and a server refuses to store one over a list. */
+    private void interruptChangeToFive(final long epoch) {
+        try (QuorateClient client = cluster.client(USUAL).connect()) {
+            Arrays.stream(KEYS, 0, 20).forEach(key -> client.atomic().put(key, "v"));
+        }
+        final String forEachState = "for i = 0, 19 do local key = 'q:key-' .. i .. '\\255atomics' ";
+        cluster.run(E, "EVAL", forEachState + "redis.call('LPUSH', key, 1) end", "0");
+        assertRefused("write the same ring again", () -> change(epoch, FIVE));
+        cluster.run(E, "EVAL", forEachState + "redis.call('DEL', key) end", "0");
+    }
+
+    @Test
+    void shouldKeepEachKeyOnExactlyItsReplicasWhenFullServersGetMoreMembers() throws Exception {
+        found();
+        IntStream.of(THREE).forEach(server -> cluster.run(server, "CONFIG", "SET", "maxmemory", "1"));
+
+        change(2, FIVE);
+
+        assertEquals(3L * KEYS.length, records());
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldBringNoDeletedKeyBackWhenFormerReplicasHaveKeptTheirCopies() throws Exception {
+        found();
+        cluster.runOnAll("ACL SETUSER op on >secret " + Deployment.CLIENT_RIGHTS + " +scan +strlen");
+        cluster.init(ring(2, FIVE), USUAL.withLogin("op", "secret"), FIVE);
+        deleteAll();
+
+        change(3, THREE);
+        cluster.assertEveryKeyWithout(A);
+
+        assertTrue(records() > 3L * KEYS.length);
+        cluster.put(KEYS);
+        change(4, C, D, E);
+        cluster.assertEveryKeyWithout(C);
+    }
+
+    @Test
+    void shouldMoveKeysWhenAtomicKeysAreOff() throws Exception {
+        found();
+        cluster.dropFactsAndMarks(THREE);
+
+        change(2, A, D, E);
+
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldLoseNoWriteWhenAClientWorksDuringTheChange() throws Exception {
+        found();
+        final AtomicBoolean isDone = new AtomicBoolean();
+        final AtomicInteger count = new AtomicInteger();
+        try (QuorateClient client =
+                cluster.client(USUAL).requestTimeout(Duration.ofSeconds(1)).connect()) {
+            final CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+                while (!isDone.get()) {
+                    try {
+                        cluster.put(client, "live-" + count.incrementAndGet());
+                    } catch (final QuorateException e) {
+                        // A put may time out while keys move, and then promises nothing.
+                    }
+                }
+            });
+            try {
+                Poll.until("the client writes", () -> count.get() > 1);
+                change(2, A, D, E);
+            } finally {
+                isDone.set(true);
+            }
+            writer.get(30, TimeUnit.SECONDS);
+        }
+
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldRefuseTheFormerRingAndFinishWhenAnInterruptedChangeIsRepeated() throws Exception {
+        found();
+        interruptChangeToFive(2);
+        try (RedisTransport transport = RedisTransport.create(USUAL);
+                QuorateClient client = cluster.client(USUAL).connect()) {
+            final Link link = new Link(transport, cluster.nodes(A).get(0)).dial();
+            final TestRequest late = TestRequest.delete(new byte[] {'k'}, new Version(1, 1));
+            assertEquals(
+                    ReplicaListener.STALE_EPOCH,
+                    link.call(late.withRingEpoch(1)).fate());
+            Poll.until("a warning", () -> String.valueOf(client.ringHealth().warning())
+                    .contains("write it again"));
+
+            change(2, FIVE);
+            change(2, FIVE);
+
+            assertTrue(client.get(KEYS[0]).found());
+            assertEquals("v", client.atomic().get(KEYS[0]).text());
+        }
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldWarnNoLongerWhenAFencedMemberHasLeft() throws Exception {
+        found();
+        interruptChangeToFive(2);
+        try (QuorateClient client = cluster.client(USUAL).connect()) {
+            Poll.until("a warning", () -> client.ringHealth().warning() != null);
+
+            change(3, A, B);
+
+            assertTrue(client.get(KEYS[0]).found());
+            Poll.until("no warning", () -> client.ringHealth().warning() == null);
+        }
+    }
+
+    @Test
+    void shouldGoBackWhenAnInterruptedChangeIsGivenUp() throws Exception {
+        found();
+        interruptChangeToFive(5);
+        cluster.stop(D);
+        cluster.stop(E);
+
+        assertRefused("epoch above 5", () -> change(2, THREE));
+        change(6, THREE);
+
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldFinishTheChangeBeforeARebuildWhenAServerIsLostMeanwhile() throws Exception {
+        found();
+        interruptChangeToFive(2);
+        cluster.run(C, "FLUSHALL");
+
+        assertRefused("to the servers that have not lost their data", cluster::rebuild);
+        cluster.init(ring(2, FIVE), USUAL, A, B, D, E);
+        assertSays("has its vote again", cluster.rebuild());
+
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldServeAgainWhenTooManyServersAreLostDuringAChangeAndLossIsAccepted() throws Exception {
+        found();
+        interruptChangeToFive(5);
+        cluster.run(B, "FLUSHALL");
+        cluster.run(C, "FLUSHALL");
+
+        cluster.rebuildAcceptingLoss();
+
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldKeepServingWhenAMemberHasNoRoomForItsKeys() throws Exception {
+        change(1, FIVE);
+        cluster.put(KEYS);
+        cluster.run(A, "CONFIG", "SET", "maxmemory", "1");
+
+        assertRefused("raise maxmemory", () -> change(2, THREE));
+        cluster.assertEveryKey();
+
+        cluster.run(A, "CONFIG", "SET", "maxmemory", "0");
+        change(2, THREE);
+        cluster.assertEveryKeyWithout(B);
+    }
+
+    @Test
+    void shouldChangeNothingWhenTooFewFormerOrNewReplicasTakePart() throws Exception {
+        cluster.init(ring(1, THREE).withWriteQuorum(1), USUAL, THREE);
+        cluster.put(KEYS);
+        assertRefused("2 of their 3 new replicas", () -> cluster.init(ring(2, A, D, E), USUAL, A));
+        cluster.stop(C);
+        assertRefused("3 of their 3 former replicas", () -> change(2, A, B, D));
+        assertEquals("0", cluster.run(D, "DBSIZE"));
+        cluster.assertEveryKey();
+    }
+
+    @Test
+    void shouldFillNewMembersWhenEachGetsTheRingInACallOfItsOwn() throws Exception {
+        found();
+        cluster.init(ring(2, FIVE), USUAL, THREE);
+        cluster.init(ring(2, FIVE), USUAL, D);
+        cluster.stop(A);
+        cluster.stop(B);
+        assertRefused("2 of their 3 former replicas", () -> cluster.init(ring(2, FIVE), USUAL, E));
+        cluster.restart(B);
+
+        cluster.init(ring(2, FIVE), USUAL, E);
+
+        cluster.assertEveryKey();
+    }
+
+    @Test
+    void shouldFillAMemberWhenItGetsTheRingLate() throws Exception {
+        change(1, FIVE);
+        cluster.put(KEYS);
+        cluster.stop(C);
+        cluster.init(ring(2, THREE), USUAL, A, B);
+        cluster.restart(C);
+
+        change(2, THREE);
+
+        assertEquals(KEYS.length, cluster.run(C, "KEYS", "q:*").lines().count());
+    }
+}
