@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.cli.Cli;
+import io.quorate.load.cli.Program;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.redis.TestRedis;
@@ -124,6 +125,24 @@ class RedisCommandsTest {
         succeed(Cli.run(increment), "1");
         fail(ExitCode.CANNOT_CONNECT, Cli.run("redis", "sweep", target, "--vnodes=3"), "different settings");
         succeed(Cli.run("redis", "sweep", target), "expired values freed: 1");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldKeepSweepingUntilASignalWhenServersComeAndGo() throws Exception {
+        final String target = "--target=" + start("--appendonly", "yes", "--appendfsync", "always");
+        succeed(Cli.run("redis", "init", target), "a member");
+        fail(ExitCode.USAGE, Cli.run("redis", "sweep", target, "--every=0s"), "must be above 0");
+        servers.forEach(TestRedis::kill);
+
+        try (Program sweeper = Program.start(folder, "redis", "sweep", target, "--every=50ms")) {
+            sweeper.awaitErr("the next sweep is in 50ms");
+            servers.forEach(TestRedis::restart);
+            sweeper.awaitOut("(?s)records deleted: 0.*records deleted: 0");
+            servers.get(0).pause();
+            sweeper.signal("TERM");
+            succeed(sweeper.end(), "expired values freed: 0");
+        }
     }
 
     /** The refusal of a duplicate shows the port, and nothing is dialled. */
