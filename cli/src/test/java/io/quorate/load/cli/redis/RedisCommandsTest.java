@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
+import io.quorate.load.cli.Quorate;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.redis.TestRedis;
@@ -135,7 +136,8 @@ class RedisCommandsTest {
         fail(ExitCode.USAGE, Cli.run("redis", "sweep", target, "--every=0s"), "must be above 0");
         servers.forEach(TestRedis::kill);
 
-        try (Program sweeper = Program.start(folder, "redis", "sweep", target, "--every=50ms")) {
+        try (Program sweeper =
+                Program.startClass(folder, "-Xshare:auto", Quorate.class, "redis", "sweep", target, "--every=50ms")) {
             sweeper.awaitErr("the next sweep is in 50ms");
             servers.forEach(TestRedis::restart);
             sweeper.awaitOut("(?s)records deleted: 0.*records deleted: 0");
