@@ -124,7 +124,7 @@ final class AtomicMove {
                 placement,
                 witnesses,
                 Stream.concat(sources.stream(), targets.stream()).toList());
-        new Refill(placement, RecordNames.ATOMIC, LOG::debug).copy(sources, targets);
+        new Refill(placement, RecordNames.ATOMIC, LOG::debug).spread(sources, targets);
         for (final Server source : sources) {
             // Fails if it has evicted keys while it was read.
             source.refresh();

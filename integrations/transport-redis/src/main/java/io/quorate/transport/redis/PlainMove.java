@@ -143,7 +143,7 @@ record PlainMove(RingChange change, List<Server> sources, List<Server> targets) 
     private void refill(final Placement placement) throws IOException, InterruptedException {
         // Without atomic keys, a name like that of a state is a plain key's.
         final RecordNames names = AtomicVote.isInUse(change.known()) ? RecordNames.PLAIN : RecordNames.ALL;
-        new Refill(placement, names, LOG::debug).copy(sources, targets);
+        new Refill(placement, names, LOG::debug).spread(sources, targets);
     }
 
     /** Comes last, and only if all members have their records and the ring. A failure costs only space. */

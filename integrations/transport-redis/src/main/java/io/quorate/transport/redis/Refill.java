@@ -19,18 +19,34 @@ final class Refill {
     /** Gives each target what each source has for it. */
     void copy(final List<Server> sources, final List<Server> targets) throws IOException, InterruptedException {
         for (final Server target : targets) {
-            final String member = target.node().name();
-            final StoreFiller filler = new StoreFiller(
-                    target,
-                    placement.pattern(names),
-                    name -> names.includes(name) && placement.replicasOf(name).contains(member));
             for (final Server source : sources) {
                 if (source != target) {
-                    final long copied =
-                            filler.copyFrom(source.link(), source.marker().requireStore());
-                    progress.accept(target.address() + ": records from " + source.address() + ": " + copied);
+                    progress.accept(target.address() + ": records from " + source.address() + ": "
+                            + copyFrom(source, List.of(target)));
                 }
             }
         }
+    }
+
+    /** The same with one scan of each source, for a copy that clients wait for. It tells no count by target. */
+    void spread(final List<Server> sources, final List<Server> targets) throws IOException, InterruptedException {
+        for (final Server source : sources) {
+            progress.accept("records from " + source.address() + ": " + copyFrom(source, targets));
+        }
+    }
+
+    private long copyFrom(final Server source, final List<Server> targets) throws IOException, InterruptedException {
+        final List<StoreFiller> fillers = targets.stream()
+                .filter(target -> target != source)
+                .map(this::filler)
+                .toList();
+        return fillers.isEmpty() ? 0 : StoreFiller.copyFrom(source, placement.pattern(names), fillers);
+    }
+
+    private StoreFiller filler(final Server target) {
+        final String member = target.node().name();
+        return new StoreFiller(
+                target,
+                name -> names.includes(name) && placement.replicasOf(name).contains(member));
     }
 }

@@ -17,17 +17,15 @@ final class StoreFiller {
     private final byte[] targetId;
     private final ScriptText storeScript;
     private final ScriptText purgeScript;
-    private final byte[] pattern;
     private final Predicate<byte[]> isWanted;
 
     /**
      * Creates a filler.
      *
      * @param target the server to fill
-     * @param pattern matches the names of the records to copy
      * @param isWanted whether the store is to have the record of this name
      */
-    StoreFiller(final Server target, final byte[] pattern, final Predicate<byte[]> isWanted) {
+    StoreFiller(final Server target, final Predicate<byte[]> isWanted) {
         this.target = target.link();
         this.targetId = target.marker().requireStore().bytes();
         // A full server would refuse even the records that it has already.
@@ -35,19 +33,21 @@ final class StoreFiller {
                 target.info().field("maxmemory") != null && !target.info().is("maxmemory", "0");
         this.storeScript = hasLimit ? Script.FULL_STORE.with(target.overdraft()) : Script.STORE.usual();
         this.purgeScript = Script.PURGE.with(target.overdraft());
-        this.pattern = pattern;
         this.isWanted = isWanted;
     }
 
-    /** Copies the records of a server, and returns their number. Where the target has a newer version, it keeps that. */
-    long copyFrom(final OperatorLink source, final StoreId store) throws IOException, InterruptedException {
-        target.ask(
-                writer -> {
-                    storeScript.load(writer);
-                    purgeScript.load(writer);
-                },
-                2,
-                RespReply::size);
+    /**
+     * Reads the records of a server that match a pattern once, and returns how many copies the fillers have made. Where a
+     * target has a newer version, it keeps that.
+     */
+    static long copyFrom(final Server from, final byte[] pattern, final List<StoreFiller> fillers)
+            throws IOException, InterruptedException {
+        final OperatorLink source = from.link();
+        final StoreId store = from.marker().requireStore();
+        for (final StoreFiller filler : fillers) {
+            filler.target.ask(filler.storeScript::load, RespReply::size);
+            filler.target.ask(filler.purgeScript::load, RespReply::size);
+        }
         long copied = 0;
         Page page = new Page(FIRST_PAGE, ByteBuffer.allocate(0));
         do {
@@ -59,7 +59,9 @@ final class StoreFiller {
                         MarkerCommands.arguments(writer, pattern);
                     },
                     Page::read);
-            copied += copy(source, store, page.records);
+            for (final StoreFiller filler : fillers) {
+                copied += filler.copy(source, store, page.records.duplicate());
+            }
         } while (!page.cursor.equals(FIRST_PAGE));
         return copied;
     }
