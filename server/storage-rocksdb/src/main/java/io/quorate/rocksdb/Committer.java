@@ -581,7 +581,7 @@ final class Committer implements Runnable {
     private static void refuseAsFull(final StoreBatch batch, final int store, final String detail) {
         final NodeReply reply = batch.takeReply(store);
         if (reply != null) {
-            reply.failAsFull(ReplicaListener.CODE_NODE_FAULT, detail);
+            reply.failAsFull(ReplicaListener.CODE_OVERLOADED, detail);
         }
     }
 
