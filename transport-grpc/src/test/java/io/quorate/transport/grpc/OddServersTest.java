@@ -293,6 +293,8 @@ class OddServersTest {
             }
         });
         final Wire wire = dial();
+        // The check for dropped connections asks for the ring, and its answer would end the silence.
+        server.stopTellingRings();
         final long silenceNs = TimeUnit.SECONDS.toNanos(10);
         final long slow = 1_000_000;
         wire.connection()

@@ -32,6 +32,7 @@ final class StagedServer implements AutoCloseable {
     private final Server server;
     private final ConcurrentLinkedQueue<RingStateResponse> nextRings = new ConcurrentLinkedQueue<>();
     private volatile RingStateResponse ring = QUORATE_RING;
+    private volatile boolean tellsRings = true;
     private volatile BiConsumer<GetRequest, StreamObserver<GetResponse>> onGet = (request, observer) -> {};
     private volatile BiConsumer<PutRequest, StreamObserver<PutResponse>> onPut = (request, observer) -> {};
 
@@ -66,6 +67,10 @@ final class StagedServer implements AutoCloseable {
     /** The usual ring state. */
     void tellRing(final RingStateResponse response) {
         ring = response;
+    }
+
+    void stopTellingRings() {
+        tellsRings = false;
     }
 
     void onGet(final BiConsumer<GetRequest, StreamObserver<GetResponse>> behaviour) {
@@ -107,7 +112,9 @@ final class StagedServer implements AutoCloseable {
         @Override
         public void getRingState(final RingStateRequest request, final StreamObserver<RingStateResponse> observer) {
             final RingStateResponse next = nextRings.poll();
-            answer(observer, next == null ? ring : next);
+            if (tellsRings) {
+                answer(observer, next == null ? ring : next);
+            }
         }
     }
 }
