@@ -1,5 +1,4 @@
 package io.quorate.server;
-import io.quorate.error.Outcome;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.AtomicKeys;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
+import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.testkit.internal.Poll;
@@ -98,7 +98,7 @@ class FullClusterTest {
         fill();
 
         final QuorateException refusal = assertThrows(QuorateException.class, () -> atomic.put("grown", LARGE));
-assertEquals(Outcome.NOT_APPLIED, refusal.outcome(), refusal::toString);
+        assertEquals(Outcome.NOT_APPLIED, refusal.outcome(), refusal::toString);
         assertEquals("1", atomic.get("grown").text());
         assertThrows(QuorateException.class, () -> atomic.put("new", "1"));
         assertNull(atomic.get("new").text());

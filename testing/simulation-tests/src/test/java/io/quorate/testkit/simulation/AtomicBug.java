@@ -64,7 +64,8 @@ enum AtomicBug {
 
     // Reads between rounds.
     ANSWER_FROM_UNCHOSEN_STATE(25, in("Proposer", "read.isWon() ? Found", "true ? Found")),
-    ANSWER_FROM_EARLIER_READ(1352, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
+    ANSWER_FROM_EARLIER_READ(
+            1352, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
 
     // The lineage.
     BLIND_RETRY(0, in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),

@@ -31,7 +31,6 @@ public final class LocalStore {
     }
 
     private static final int MAX_PAGE_BYTES = 256 << 10;
-    private static final double NEARLY_FULL = 0.8;
 
     private final NodeConfig config;
     private final StorageEngine engine;
@@ -79,7 +78,7 @@ public final class LocalStore {
     }
 
     public boolean isNearlyFull() {
-        return engine.usedBytes() >= NEARLY_FULL * engine.allowedBytes();
+        return SpaceFigures.of(engine, null).isNearlyFull();
     }
 
     /** What keeps dead atomic keys from being purged, such as "10.0.0.5:7001 does not answer"; null if nothing does. */
