@@ -134,8 +134,8 @@ final class Database implements AutoCloseable {
                 .setErrorIfExists(access == Access.CREATE)
                 .setParanoidChecks(true)
                 .setDisableAutoCompactions(!compacts || isHeld)
-                // Each new log would take the space of a whole write buffer at once, or all that the disk has left.
-                .setAllowFAllocate(false)
+                // Each new log takes the space of a whole write buffer at once, which a small reserve cannot spare.
+                .setAllowFAllocate(sizes.isAmple())
                 // It grows with each flush, by default to 1 GiB. RocksDB raises this limit for a store of many files.
                 .setMaxManifestFileSize(MANIFEST_BYTES)
                 // A crash may tear the log's last write, which was never acknowledged. WriteAheadLogs detects damage
