@@ -138,7 +138,7 @@ class RedisCommandsTest {
 
         try (Program sweeper =
                 Program.startClass(folder, "-Xshare:auto", Quorate.class, "redis", "sweep", target, "--every=50ms")) {
-            sweeper.awaitErr("the next sweep is in 50ms");
+            sweeper.awaitErr("the next sweep is in 0.05s");
             servers.forEach(TestRedis::restart);
             sweeper.awaitOut("(?s)records deleted: 0.*records deleted: 0");
             servers.get(0).pause();
