@@ -41,6 +41,7 @@ final class Compactor {
     private final Set<String> oldFiles = new HashSet<>();
     private long rawBytesAtStart;
     private long packedBytesAtStart;
+    private boolean isStuck;
 
     Compactor(
             final Database database,
@@ -126,6 +127,12 @@ final class Compactor {
             if (mayFit(reading)) {
                 freeDeadData();
                 schedule.noteSuccess(beganNs, env.nowNs());
+                isStuck = false;
+            } else if (!isStuck && reading.roomBytes(Reserve.ALL) <= 0) {
+                isStuck = true;
+                LOG.warn(
+                        "deletes are refused, since the disk is too full to rewrite a file: remove other files or enlarge it, until {} MiB are free",
+                        Math.max(reading.reserveBytes(), 2 * guard.largestFileBytes()) >> 20);
             }
         } else if (!oldFiles.isEmpty() && !isUrgent()) {
             rewrite(true);
