@@ -2,7 +2,7 @@ package io.quorate.node;
 
 /** What a member that purges dead atomic keys asks of the others. An older release takes each for a look-up, and changes nothing. */
 public enum PurgeStep {
-    /** Report the versions of these states, once no ballot up to the confirmed floor can be stored. */
+    /** Report the versions of these states, once no ballot up to the confirmed floor can be stored. For tombstones, add promises above it. */
     CONFIRM,
 
     /** Store these tombstones, which the member has missed. */

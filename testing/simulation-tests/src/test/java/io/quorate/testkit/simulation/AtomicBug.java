@@ -135,6 +135,11 @@ enum AtomicBug {
     OLD_TOMBSTONE_HIDES_THE_FLOOR(
             "shouldNotCallAnAttemptDeadWhenAnOlderTombstoneArrivesAfterItsPurge",
             in("AtomicExchange", "&& reply.result() == ReplicaReply.TOMBSTONE", "&& false")),
+    OPEN_ROUND_IGNORED(
+            "shouldKeepTheTombstoneWhenANewRoundHasReadTheOldValue", in("AtomicPurge", "&& !mayHaveRound", "")),
+    OLD_VOTER_GOES_ON(
+            "shouldDiscardTheValueWhenAVoterHearsThatItHasMissedAPurge",
+            in("StoreHistory", "onMissedPurge.run();", "")),
     FLOOR_NOT_STORED(
             "shouldRefuseAValueWhenItsClientWasPausedBeyondTheHorizon",
             in("StoreHistory", "Long.toString(next.purgedUpTo())", "\"0\"")),

@@ -52,7 +52,7 @@ final class AtomicSimulationTest {
         long amidFaults = 0;
         long seed = FIRST;
         for (; purged.getCount() < SEEDS && seed < FIRST + 2L * SEEDS && failures.size() < 5; seed++) {
-            final AtomicSimulation.PurgeReport run = AtomicSimulation.runWithHorizon(seed, null);
+            final AtomicSimulation.PurgeReport run = AtomicSimulation.runWithHorizon(seed);
             if (run.purged() > 0) {
                 purged.accept(run.purged());
                 amidFaults += run.purgedAmidFaults() > 0 ? 1 : 0;

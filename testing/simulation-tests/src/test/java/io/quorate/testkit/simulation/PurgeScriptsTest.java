@@ -8,6 +8,7 @@ import io.quorate.node.ClusterHistory;
 import io.quorate.node.MemberChange;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.PeerAnswer;
+import io.quorate.node.PeerCall;
 import io.quorate.node.RepairScope;
 import io.quorate.node.StoreOrigin;
 import io.quorate.quorum.internal.atomic.Entry;
@@ -16,6 +17,8 @@ import io.quorate.quorum.internal.atomic.Lineage;
 import io.quorate.ring.RingConfig;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
+import io.quorate.ring.StoreRecord;
+import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.AtomicStates;
 import io.quorate.transport.ReplicaReply;
@@ -27,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -192,6 +196,50 @@ final class PurgeScriptsTest {
         awaitPurge();
 
         assertAllEmpty();
+    }
+
+    @Test
+    void shouldKeepTheTombstoneWhenANewRoundHasReadTheOldValue() {
+        start(3);
+        putForEver(0, 1, 2);
+        node(2).isUp = false;
+        letDie(0, 1);
+        awaitPurge();
+        node(2).start(graceMs);
+        runSeconds(2);
+        final TestRequest prepare = TestRequest.of(ReplicaRequest.PREPARE, KEY, NONE, ballot());
+        final Version old = node(2).ask(prepare).previousVersion();
+        assertEquals(ReplicaReply.VALUE, stateOf(2));
+
+        runSeconds(90);
+
+        final TestReply late = node(0).ask(prepare);
+        assertTrue(
+                late.previous() != ReplicaReply.ABSENT && late.previousVersion().compareTo(old) > 0, late::toString);
+        awaitPurge();
+        assertAllEmpty();
+    }
+
+    @Test
+    void shouldDiscardTheValueWhenAVoterHearsThatItHasMissedAPurge() {
+        start(3);
+        final long floor = putForEver(2).timestamp() | 0xFF_FFFF;
+        final StoreRecord caller = node(0).node.ringState().roster().stores().stream()
+                .filter(store -> store.member().equals(node(0).name))
+                .findFirst()
+                .orElseThrow();
+        final ClusterHistory known = ClusterHistory.UNKNOWN
+                .withId(StoreOrigin.of(node(0).facts).history(), ClusterHistory.Origin.FOUNDED)
+                .withPurge(floor);
+        final Function<ClusterHistory, PeerCall> handshake =
+                history -> new PeerCall(caller, false, false, 0, NONE, NONE, 0, List.of(), false, null, false, history);
+        node(0).node.answer(handshake.apply(known));
+        node(1).node.answer(handshake.apply(known));
+
+        node(2).node.answer(handshake.apply(known.withConfirmedFloor(floor)));
+        runSeconds(30);
+
+        assertEquals(ReplicaReply.ABSENT, stateOf(2));
     }
 
     @Test

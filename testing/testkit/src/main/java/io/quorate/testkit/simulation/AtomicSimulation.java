@@ -13,11 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one seed of atomic keys: real clients and nodes under every {@link FaultClass}. Then all faults heal.
@@ -144,7 +142,7 @@ public final class AtomicSimulation {
     }
 
     /** Runs a seed whose nodes purge dead keys within a second or two, while clients are paused and folders rolled back. */
-    static PurgeReport runWithHorizon(final long seed, final @Nullable Consumer<String> log) {
+    static PurgeReport runWithHorizon(final long seed) {
         final SimulationOptions drawn = optionsOf(seed);
         final SeededRandom random = new SeededRandom(seed).split("horizon");
         final Set<FaultClass> faults = EnumSet.of(FaultClass.CLIENT_PAUSE, FaultClass.ROLLBACK);
@@ -168,8 +166,7 @@ public final class AtomicSimulation {
                         .minDelayNs(drawn.minDelayNs())
                         .maxSkewMs(drawn.maxSkewMs())
                         .faults(faults)
-                        .build()
-                        .withLog(log),
+                        .build(),
                 true);
         final long horizonMs = (long) random.logUniform(SHORTEST_HORIZON_MS, LONGEST_HORIZON_MS);
         simulation.cluster.nodes().forEach(node -> node.setAtomicHorizonMs(horizonMs));

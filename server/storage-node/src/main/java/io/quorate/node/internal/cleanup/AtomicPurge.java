@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>Not from a client. Its ballot is below the {@link BallotFloor}, and a member confirms only when the writes that it
  *       had admitted before have ended.
+ *   <li>Not from a new round that has read the value at a replica that was behind, and would find the key absent at the
+ *       next. It has left a promise above the floor, which keeps the tombstone.
  *   <li>Not from a page of a pull. Each store keeps the tombstone until its pages in flight are stored ({@link PurgeSteps#drop}).
  *   <li>Not from an old store. It lacks the confirmed floor, so it joins, and discards what its sources lack ({@code StaleRecords}).
  * </ul>
@@ -125,7 +127,8 @@ final class AtomicPurge implements Stage {
         final List<PeerEntry> missed = new ArrayList<>();
         for (final PeerEntry record : candidates) {
             final boolean isPromise = AtomicNames.isPromise(record.key());
-            if (held.isNoneBehind(record) || (isPromise && held.isAbsentEverywhere(record))) {
+            final boolean mayHaveRound = !isPromise && held.hasYoungPromise(record);
+            if ((held.isNoneBehind(record) && !mayHaveRound) || (isPromise && held.isAbsentEverywhere(record))) {
                 confirmed.add(record);
             } else if ((isPromise && held.hasAnyValue(record)) || held.isDamagedAnywhere(record)) {
                 postpone(record);

@@ -4,12 +4,13 @@ import io.quorate.node.PeerEntry;
 import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.ring.AtomicNames;
 import io.quorate.version.Versions;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The states that all members have reported for a batch. Its methods take a key's promise or tombstone. Not thread-safe. */
 final class HeldStates {
@@ -18,23 +19,23 @@ final class HeldStates {
     /** By key, then by member. */
     private final Map<byte[], Map<String, PeerEntry>> states = new TreeMap<>(HeldStates::compareKeys);
 
+    private final Set<byte[]> withYoungPromise = new TreeSet<>(HeldStates::compareKeys);
+
     HeldStates(final Members members, final List<PeerEntry> own) {
         this.members = members;
         add(members.self(), own);
         members.answers().forEach((member, answer) -> add(member, answer.entries()));
     }
 
-    /** Names the state of each key. The two records of a key are neighbours, and share a question. */
+    /** Names the state of each key once, and as a tombstone if that is among the records. */
     static List<PeerEntry> questionsFor(final List<PeerEntry> records) {
-        final List<PeerEntry> questions = new ArrayList<>();
-        for (final PeerEntry record : records) {
-            if (questions.isEmpty()
-                    || compareKeys(questions.get(questions.size() - 1).key(), record.key()) != 0) {
-                questions.add(new PeerEntry(
-                        AtomicNames.stateOf(AtomicNames.keyOf(record.key())), true, 0, 0, record.value()));
-            }
-        }
-        return questions;
+        final Map<byte[], Boolean> hasTombstone = new TreeMap<>(HeldStates::compareKeys);
+        records.forEach(
+                record -> hasTombstone.merge(record.key(), AtomicNames.isState(record.key()), Boolean::logicalOr));
+        return hasTombstone.entrySet().stream()
+                .map(key -> new PeerEntry(
+                        AtomicNames.stateOf(AtomicNames.keyOf(key.getKey())), key.getValue(), 0, 0, new byte[0]))
+                .toList();
     }
 
     /** The names of a promise and a state differ only in their last byte. */
@@ -43,8 +44,17 @@ final class HeldStates {
     }
 
     private void add(final String member, final List<PeerEntry> held) {
-        held.forEach(state ->
-                states.computeIfAbsent(state.key(), key -> new TreeMap<>()).put(member, state));
+        for (final PeerEntry record : held) {
+            if (AtomicNames.isPromise(record.key())) {
+                withYoungPromise.add(record.key());
+            } else {
+                states.computeIfAbsent(record.key(), key -> new TreeMap<>()).put(member, record);
+            }
+        }
+    }
+
+    boolean hasYoungPromise(final PeerEntry record) {
+        return withYoungPromise.contains(record.key());
     }
 
     private Map<String, PeerEntry> statesOf(final PeerEntry record) {

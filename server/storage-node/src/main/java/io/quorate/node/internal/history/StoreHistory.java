@@ -44,6 +44,8 @@ public final class StoreHistory {
     /** Whether it has voted since it was opened. */
     private boolean hasVoted;
 
+    private Runnable onMissedPurge = () -> {};
+
     /**
      * Reads what the store remembers, and records this start.
      *
@@ -185,6 +187,11 @@ public final class StoreHistory {
         return isAheadOfVote(history);
     }
 
+    /** For a store that learns of it while it votes, as after the rollback of a whole machine. Called with this object locked. */
+    public synchronized void onMissedPurge(final Runnable listener) {
+        onMissedPurge = listener;
+    }
+
     private boolean isAheadOfVote(final ClusterHistory known) {
         return Long.compareUnsigned(known.confirmedFloor(), floorAtVote) > 0;
     }
@@ -242,5 +249,8 @@ public final class StoreHistory {
         lossAtVoteMs = nextLossAtVoteMs;
         floorAtVote = nextFloorAtVote;
         publisher.accept(next);
+        if (hasVoted && isAheadOfVote(next)) {
+            onMissedPurge.run();
+        }
     }
 }

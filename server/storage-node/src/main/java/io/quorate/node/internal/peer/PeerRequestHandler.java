@@ -71,7 +71,8 @@ public final class PeerRequestHandler {
         }
         // Read only now: a fence must take effect before its answer, and so before the first page is read.
         final ServedRing served = nodeRing.served();
-        final Standing standing = served.hasLeft ? Standing.ASKING : served.standing;
+        final Standing standing =
+                served.hasLeft || (served.votes() && history.hasMissedAPurge()) ? Standing.ASKING : served.standing;
         final StoreRecord known = roster.of(from.member());
         final boolean knowsAsker = !isForeign && known != null && known.isSameStore(from);
         final boolean isTrusted =

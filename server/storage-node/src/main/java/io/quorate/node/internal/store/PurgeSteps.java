@@ -23,7 +23,11 @@ public final class PurgeSteps {
         this.store = store;
     }
 
-    /** The versions that the store holds of some states; null while a write up to the floor may still be in flight. */
+    /**
+     * The versions that the store holds of some states. For those that are asked for as tombstones, it adds promises above the floor.
+     *
+     * @return null while a write up to the floor may still be in flight
+     */
     public @Nullable List<PeerEntry> confirm(final List<PeerEntry> states, final long floor) {
         if (!store.ballots().hasSettledAt(floor)) {
             return null;
@@ -32,12 +36,25 @@ public final class PurgeSteps {
         for (final PeerEntry state : states) {
             try {
                 store.lookUp(List.of(state), held);
+                if (state.tombstone()) {
+                    addYoungPromise(state, floor, held);
+                }
             } catch (final IllegalStateException damaged) {
                 // It may be any value, so it counts as the oldest. Other keys must not wait for it.
                 held.add(new PeerEntry(state.key(), false, DAMAGED, 0, new byte[0]));
             }
         }
         return held;
+    }
+
+    /** After the state: a prepare that has read an older state has stored its promise before that. */
+    private void addYoungPromise(final PeerEntry state, final long floor, final List<PeerEntry> held) {
+        final List<PeerEntry> promise = new ArrayList<>(1);
+        store.lookUp(
+                List.of(new PeerEntry(
+                        AtomicNames.promiseOf(AtomicNames.keyOf(state.key())), true, 0, 0, state.value())),
+                promise);
+        promise.stream().filter(found -> !mayPurge(found, floor)).forEach(held::add);
     }
 
     /** Does not wait: the next purge asks for them. */

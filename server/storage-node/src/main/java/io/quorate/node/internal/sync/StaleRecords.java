@@ -1,6 +1,5 @@
 package io.quorate.node.internal.sync;
 
-import io.quorate.node.ClusterHistory;
 import io.quorate.node.PeerAnswer;
 import io.quorate.node.PeerEntry;
 import io.quorate.node.PeerNetwork;
@@ -54,7 +53,8 @@ public final class StaleRecords implements KeySweep.Rules {
     private final PullPlan plan;
     private final PullPlan.Coverage coverage;
     private final boolean isComplete;
-    private final ClusterHistory purges;
+    private final long purgedUpTo;
+    private final long plainPurgedUpTo;
     private final boolean discards;
     private final JoinListener listener;
     private final KeySweep sweep;
@@ -72,7 +72,8 @@ public final class StaleRecords implements KeySweep.Rules {
             final Peers peers,
             final CurrentRing ring,
             final PullPlan.Coverage coverage,
-            final ClusterHistory purges,
+            final long purgedUpTo,
+            final long plainPurgedUpTo,
             final boolean discards,
             final JoinListener listener) {
         this.selfName = store.config().selfName();
@@ -80,7 +81,8 @@ public final class StaleRecords implements KeySweep.Rules {
         this.peers = peers;
         this.coverage = coverage;
         this.isComplete = coverage.isWhole();
-        this.purges = purges;
+        this.purgedUpTo = purgedUpTo;
+        this.plainPurgedUpTo = plainPurgedUpTo;
         this.discards = discards;
         this.listener = listener;
         this.sweep = new KeySweep(store, peers, ring.snapshot(), this);
@@ -120,7 +122,7 @@ public final class StaleRecords implements KeySweep.Rules {
 
     @Override
     public boolean isCandidate(final PeerEntry own) {
-        final long limit = AtomicNames.isState(own.key()) ? purges.purgedUpTo() : purges.plainPurgedUpTo();
+        final long limit = AtomicNames.isState(own.key()) ? purgedUpTo : plainPurgedUpTo;
         return !own.tombstone() && limit != 0 && Long.compareUnsigned(own.timestamp(), limit) <= 0;
     }
 
@@ -172,7 +174,7 @@ public final class StaleRecords implements KeySweep.Rules {
                             + " members",
                     selfName,
                     droppedCount,
-                    Instant.ofEpochMilli(HybridLogicalClock.wallMsOf(purges.purgedUpTo())));
+                    Instant.ofEpochMilli(HybridLogicalClock.wallMsOf(purgedUpTo)));
         }
         if (outcome != Outcome.RUNNING) {
             return;

@@ -133,6 +133,7 @@ public final class SyncMachine {
     }
 
     public void start() {
+        history.onMissedPurge(() -> peers.after(0, this::advance));
         peers.after(0, () -> {
             timer.restart();
             handshakes.handshakeAll();
@@ -461,7 +462,10 @@ public final class SyncMachine {
      * option of this start. A record that may be the only copy of a write always stays.
      */
     private boolean mayHoldDeletedValues() {
-        return hasOldRecords && knownPurges().purgedUpTo() != 0 && !join.mayLackSingleCopies();
+        // Atomic keys reach a majority, whatever W is.
+        final boolean hasAtomicWitnesses =
+                history.get().confirmedFloor() != 0 && ring.snapshot().replicaCount() > 1;
+        return hasOldRecords && knownPurges().purgedUpTo() != 0 && (hasAtomicWitnesses || !join.mayLackSingleCopies());
     }
 
     /** Older releases do not record their purges, so assume that they have purged all that their grace allows. */
@@ -479,8 +483,15 @@ public final class SyncMachine {
         roster.setStanding(Standing.ASKING, "looks for keys that have been deleted");
         report.end();
         // After an accepted loss, a record that the sources lack may be the last copy. Then the operator decides.
-        staleRecords =
-                new StaleRecords(store, peers, ring, join.coverage(), knownPurges(), !history.predatesALoss(), events);
+        staleRecords = new StaleRecords(
+                store,
+                peers,
+                ring,
+                join.coverage(),
+                knownPurges().purgedUpTo(),
+                join.mayLackSingleCopies() ? 0 : knownPurges().plainPurgedUpTo(),
+                !history.predatesALoss(),
+                events);
         staleRecords.begin();
     }
 
