@@ -10,7 +10,8 @@ enum DoubtfulKeys {
 
     boolean restores(final Merge.Fate fate) {
         return switch (fate) {
-            case CERTAIN, CHANGING -> true;
+            case CERTAIN -> true;
+            case CHANGING -> this != DROP;
             case DOUBTFUL, FORGOTTEN -> this == KEEP;
             case DELETED -> false;
         };

@@ -40,7 +40,7 @@ final class Merge {
         /** This is the key's latest version. */
         CERTAIN,
 
-        /** An atomic key that may have been deleted between backups of one day. It is restored. */
+        /** An atomic key that may have been deleted between backups of one day. It is restored by default. */
         CHANGING,
         /** The key may have been deleted since this version. */
         DOUBTFUL,
@@ -191,8 +191,15 @@ final class Merge {
         return newestMs(witnesses) - newestMs(holders) > SAME_DAY_MS ? Fate.DOUBTFUL : Fate.CHANGING;
     }
 
+    /** Copying a folder may renew the dates of its files, but not its floor. */
+    private static long timeMsOf(final Copy.Age age) {
+        return age.isExact() || age.atomicPurgedUpTo() == 0
+                ? age.timeMs()
+                : HybridLogicalClock.wallMsOf(age.atomicPurgedUpTo());
+    }
+
     private static long newestMs(final List<Copy> copies) {
-        return copies.stream().mapToLong(copy -> copy.age().timeMs()).max().orElseThrow();
+        return copies.stream().mapToLong(copy -> timeMsOf(copy.age())).max().orElseThrow();
     }
 
     /**

@@ -258,8 +258,8 @@ final class Preflight {
                 say.accept("left out: " + Numbers.counted(deletedCount, "key") + " deleted since the older backups");
             }
             if (changingCount > 0) {
-                say.accept("included: " + Numbers.counted(changingCount, "atomic key")
-                        + " that only some of the backups have");
+                say.accept((doubtful.restores(Merge.Fate.CHANGING) ? "included: " : "left out: ")
+                        + Numbers.counted(changingCount, "atomic key") + " that only some of the backups have");
             }
             if (doubtfulCount + forgottenCount > 0 && doubtful != DoubtfulKeys.REFUSE) {
                 say.accept((doubtful == DoubtfulKeys.KEEP ? "included: " : "left out: ")
