@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.node.internal.ring.Range;
 import io.quorate.node.internal.store.PageReader;
+import io.quorate.node.internal.store.PurgeSteps;
 import io.quorate.node.internal.store.StoreTally;
 import io.quorate.ring.AtomicNames;
 import io.quorate.ring.Standing;
@@ -78,7 +79,7 @@ public final class InProcessSweep {
             } else if (node.wallMs() - HybridLogicalClock.wallMsOf(entry.timestamp()) > GRACE_MS
                     && isDead(entry, nodes)) {
                 nextFloor = Math.max(nextFloor, entry.timestamp());
-                if (mayPurge && entry.timestamp() <= floor) {
+                if (mayPurge && entry.timestamp() <= floor && !hasYoungPromise(entry, nodes)) {
                     node.store().dropAll(List.of(entry), count -> {});
                 }
             }
@@ -108,6 +109,13 @@ public final class InProcessSweep {
             }
         }
         return true;
+    }
+
+    /** Such a round may have read the old value at a node that was behind, and must still meet the tombstone. */
+    private boolean hasYoungPromise(final PeerEntry entry, final List<StorageNode> nodes) {
+        final List<PeerEntry> promises = new ArrayList<>();
+        nodes.forEach(node -> new PurgeSteps(node.store()).addYoungPromise(entry, floor, promises));
+        return !promises.isEmpty();
     }
 
     /** Does not wait: the next pass repeats a write that has failed. */

@@ -8,9 +8,9 @@ public enum Reserve {
     /** New data. */
     NONE,
 
-    /** Data that the cluster has already: a rebuild, or the write-back of a get. Also the delete of an absent key. */
+    /** Data that the cluster has already: keys that move, or the write-back of a get. Also the delete of an absent key. */
     PART,
 
-    /** What frees space or keeps a lease. Nothing else can take the last of the reserve from it. */
+    /** What frees space, keeps a lease, or rebuilds the store. Nothing else can take the last of the reserve from it. */
     ALL
 }

@@ -127,8 +127,7 @@ enum AtomicBug {
                     "isTooOld(final long timestamp) {",
                     "isTooOld(final long timestamp) { if (true) { return false; }")),
     PROMISE_PURGED_LIKE_A_TOMBSTONE(
-            "shouldKeepAPromiseUntilEveryStateIsAboveItWhenTheGraceHasPassed",
-            in("AtomicPurge", "&& held.isAbsentEverywhere(record)", "")),
+            "shouldKeepAPromiseWhenTheStatesBelowItDiffer", in("AtomicPurge", "&& held.isSameEverywhere(record)", "")),
     FLOOR_CHECKED_ONLY_AFTER_THE_WRITE(
             "shouldRefuseAValueWhenItsClientWasPausedBeyondTheHorizon",
             in("AtomicExchange", "|| written.length > 0", "")),

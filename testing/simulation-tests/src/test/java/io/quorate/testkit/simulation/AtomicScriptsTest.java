@@ -346,25 +346,6 @@ final class AtomicScriptsTest {
     // ---- purge and expiry
 
     @Test
-    void shouldKeepAPromiseUntilEveryStateIsAboveItWhenTheGraceHasPassed() {
-        start(0, SimulationOptions.Builder::endsTombstones);
-        final Version lower = ballot(1);
-        final Version higher = ballot(2);
-        for (int number = 0; number < 3; number++) {
-            ask(number, prepare(higher));
-        }
-        ask(0, accept(lower));
-
-        run(30 * SECOND_NS);
-        assertEquals(higher, ask(1, readPair()).version());
-
-        change(Changes.put(KEY, Ttl.NONE));
-        run(30 * SECOND_NS);
-        assertEquals(Version.NONE, ask(1, readPair()).version());
-        assertNotNull(get());
-    }
-
-    @Test
     void shouldRefuseABallotWhenThePromiseAboveItIsPurged() {
         start(0, SimulationOptions.Builder::endsTombstones);
         final Version lower = ballot(1);

@@ -243,6 +243,24 @@ final class PurgeScriptsTest {
     }
 
     @Test
+    void shouldKeepAPromiseWhenTheStatesBelowItDiffer() {
+        start(3);
+        putForEver(0, 1, 2);
+        putForEver(2);
+        final Version promised = ballot();
+        nodes.forEach(node -> node.ask(TestRequest.of(ReplicaRequest.PREPARE, KEY, NONE, promised)));
+
+        awaitPurge();
+        nodes.forEach(node -> assertEquals(2, node.keys.entryCount(), "a promise and a state"));
+
+        repair(0);
+        repair(1);
+        awaitPurge();
+        nodes.forEach(node -> assertEquals(1, node.keys.entryCount(), "only the state"));
+        assertEquals(ReplicaReply.VALUE, stateOf(0));
+    }
+
+    @Test
     void shouldPurgeWhenARepairNeverEnds() {
         start(3);
         letDie(0, 1, 2);

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * member that lacks it gets it now, so that nothing waits for the repair.
  *
  * <p><b>A promise</b> goes by the key's <em>state</em>. A promise above a state says that the state may not be chosen. So it
- * goes only if every replica's state is at or above it, or if no member has a state at all.
+ * goes only if every replica's state is at or above it, or if all have the same state or none. Its own accept can no
+ * longer arrive, so every later round builds on that state. Otherwise refused writes would leave promises for ever.
  *
  * <p><b>Why no deleted value comes back.</b> Once all have confirmed, no member holds an older value, and none can get one:
  *
@@ -128,7 +129,7 @@ final class AtomicPurge implements Stage {
         for (final PeerEntry record : candidates) {
             final boolean isPromise = AtomicNames.isPromise(record.key());
             final boolean mayHaveRound = !isPromise && held.hasYoungPromise(record);
-            if ((held.isNoneBehind(record) && !mayHaveRound) || (isPromise && held.isAbsentEverywhere(record))) {
+            if ((held.isNoneBehind(record) && !mayHaveRound) || (isPromise && held.isSameEverywhere(record))) {
                 confirmed.add(record);
             } else if ((isPromise && held.hasAnyValue(record)) || held.isDamagedAnywhere(record)) {
                 postpone(record);

@@ -73,8 +73,9 @@ final class HeldStates {
                 : Versions.compare(state.timestamp(), state.writerId(), record.timestamp(), record.writerId()) < 0;
     }
 
-    boolean isAbsentEverywhere(final PeerEntry record) {
-        return statesOf(record).isEmpty();
+    /** Whether all replicas have the same state, or none, and no other member has another. */
+    boolean isSameEverywhere(final PeerEntry record) {
+        return !isDamagedAnywhere(record) && statesOf(record).values().stream().allMatch(this::isNoneBehind);
     }
 
     boolean hasAnyValue(final PeerEntry record) {

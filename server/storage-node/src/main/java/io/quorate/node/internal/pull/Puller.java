@@ -22,7 +22,7 @@ public interface Puller {
         return false;
     }
 
-    /** A vote or a change of members waits for most pulls, and the sources together may hold a little more than each. */
+    /** A change of members waits for its pull, and the sources together may hold a little more than each. */
     default Reserve reserve() {
         return Reserve.PART;
     }

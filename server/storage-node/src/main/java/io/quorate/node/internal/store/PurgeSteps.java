@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Does the {@link PurgeStep}s on one store, for its own purge and for those of its peers.
  *
- * <p><b>Threads.</b> Thread-safe. Only {@link #confirm} waits for the disk.
+ * <p><b>Threads.</b> Thread-safe. Only the reads wait for the disk.
  */
 public final class PurgeSteps {
     /** The timestamp that stands for a state that cannot be read. */
@@ -47,8 +47,8 @@ public final class PurgeSteps {
         return held;
     }
 
-    /** After the state: a prepare that has read an older state has stored its promise before that. */
-    private void addYoungPromise(final PeerEntry state, final long floor, final List<PeerEntry> held) {
+    /** Call it after the state is read: a prepare that has read an older state has stored its promise before that. */
+    public void addYoungPromise(final PeerEntry state, final long floor, final List<PeerEntry> held) {
         final List<PeerEntry> promise = new ArrayList<>(1);
         store.lookUp(
                 List.of(new PeerEntry(

@@ -1,6 +1,7 @@
 package io.quorate.node.internal.sync;
 
 import io.quorate.node.PeerNetwork;
+import io.quorate.node.Reserve;
 import io.quorate.node.internal.peer.Peers;
 import io.quorate.node.internal.pull.Puller;
 import io.quorate.node.internal.pull.Pulls;
@@ -47,5 +48,11 @@ abstract class JoinPuller implements Puller {
     @Override
     public final void onProgress() {
         listener.onStep();
+    }
+
+    /** The sources may have used all of theirs, and nothing is purged until this store votes. */
+    @Override
+    public Reserve reserve() {
+        return Reserve.ALL;
     }
 }
