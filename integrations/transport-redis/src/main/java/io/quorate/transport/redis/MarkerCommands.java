@@ -28,12 +28,13 @@ final class MarkerCommands {
 
     /** Gives a server another identity, unless it has another than the one that was seen. A ring or facts that are null stay as they are. */
     static Consumer<RespWriter> claim(
+            final Overdraft overdraft,
             final @Nullable StoreId seen,
             final StoreId store,
             final @Nullable RingState ring,
             final @Nullable Facts facts) {
         return writer -> arguments(
-                        Script.CLAIM.callOnMarker(writer),
+                        Script.CLAIM.with(overdraft).callOnMarker(writer),
                         seen == null ? NONE : seen.bytes(),
                         store.bytes(),
                         ring == null ? NONE : encode(ring))
@@ -41,8 +42,8 @@ final class MarkerCommands {
     }
 
     /** Takes a store's vote away until it is rebuilt. Its records stay. */
-    static Consumer<RespWriter> revoke(final StoreId store, final Revocation why) {
-        return claim(store, store.revoked(why), null, null);
+    static Consumer<RespWriter> revoke(final Overdraft overdraft, final StoreId store, final Revocation why) {
+        return claim(overdraft, store, store.revoked(why), null, null);
     }
 
     /** Gives a store a ring of a higher epoch; does nothing if it has one of this epoch. */

@@ -47,6 +47,7 @@ record PlainMove(RingChange change, List<Server> sources, List<Server> targets) 
         }
         if (!move.isRingInUse() && former != null) {
             requireSources(former, change.unread(sources), writeQuorum);
+            move.requireNoHiddenRing(former);
             move.requireTargets(former, writeQuorum);
         } else if (!change.given().stream().allMatch(RingChange::hasVoted)) {
             // A new member that comes late may be the first of a key's replicas to get it.
@@ -93,6 +94,22 @@ record PlainMove(RingChange change, List<Server> sources, List<Server> targets) 
             throw new IOException("plain keys move only if " + needed + " of their " + replicas
                     + " former replicas can be read, and the members " + missing + " do not answer or have no vote:"
                     + " start them, or run " + AtomicVote.REBUILD + " first");
+        }
+    }
+
+    /**
+     * A fence does not tell whether its change was given up, or finished without this server. Only a member that stayed knows. A fence of the new
+     * epoch counts too, since an attempt that ended early may have put it over an older one.
+     */
+    private void requireNoHiddenRing(final RingState former) throws IOException {
+        final boolean skipsAnEpoch = change.ring().epoch() > former.epoch() + 1;
+        final boolean isFenced = Server.markers(sources).stream()
+                .anyMatch(marker -> marker.requireStore().epoch() > former.epoch());
+        final List<String> missing = change.unread(sources);
+        if (skipsAnEpoch && isFenced && !missing.isEmpty()) {
+            throw new IOException("a change of members has begun since epoch " + former.epoch() + ", and the members "
+                    + missing + ", which may know a later ring, do not answer or have no vote: start them, or include a"
+                    + " member of the ring that clients use");
         }
     }
 

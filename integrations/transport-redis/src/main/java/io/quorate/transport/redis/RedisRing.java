@@ -98,7 +98,8 @@ public final class RedisRing {
      * quorum, and the key prefix of the options unless it is the default. A new cluster has atomic keys.
      *
      * <p>If the members change, all keys move to their new replicas, and operations wait or time out until that is done. It needs as many of each
-     * key's former replicas as a rebuild. If members leave, give the ring to all new members in one call.
+     * key's former replicas as a rebuild. If members leave, give the ring to all new members in one call. One current member must stay,
+     * and be among the servers of the first call.
      *
      * @param servers members to write to, normally all
      * @param durability what to expect from the servers
@@ -135,15 +136,26 @@ public final class RedisRing {
             }
             final Facts facts = facts(known, options, env);
             final String prefix = Facts.keyPrefix(facts, options);
-            requireNoRecords(fresh, prefix, env);
+            requireNoRecords(fresh, known, prefix, env);
             final RingChange change = RingChange.survey(operator, state, given);
             final AtomicMove atomic = AtomicMove.plan(change);
             final PlainMove plain = PlainMove.plan(change, facts);
             requirePrefix(plain.sources().isEmpty() ? atomic.sources() : plain.sources(), prefix, env);
+            warnOfLateBootstrap(change);
             for (final Server server : fresh) {
                 server.claim(StoreId.draw(server.info(), durability, env), state, facts);
             }
-            return move(plain, atomic, given, new Placement(state, placement, prefix));
+            return move(plain, atomic, change, new Placement(state, placement, prefix));
+        }
+    }
+
+    /** Not an error, because programs may bootstrap at any epoch. */
+    private void warnOfLateBootstrap(final RingChange change) {
+        if (change.isOfNewCluster() && state.epoch() > 1) {
+            LOG.warn(
+                    "the ring of epoch {} begins a new cluster, and no keys move to it: to change the members of a"
+                            + " cluster, one current member must stay and answer",
+                    state.epoch());
         }
     }
 
@@ -157,14 +169,14 @@ public final class RedisRing {
     }
 
     private List<String> move(
-            final PlainMove plain, final AtomicMove atomic, final List<Server> given, final Placement placed)
+            final PlainMove plain, final AtomicMove atomic, final RingChange change, final Placement placed)
             throws IOException, InterruptedException {
         plain.rehearse(placed);
         final List<String> written;
         try {
             plain.copy(placed);
             atomic.copy(placed);
-            written = giveVotes(given);
+            written = giveVotes(change);
             atomic.giveVotes();
         } catch (final IOException e) {
             throw plain.sources().isEmpty()
@@ -180,7 +192,8 @@ public final class RedisRing {
      * Comes after all servers have their stores: clients may use the first at once, and no server may then lack its
      * store.
      */
-    private List<String> giveVotes(final List<Server> servers) throws IOException, InterruptedException {
+    private List<String> giveVotes(final RingChange change) throws IOException, InterruptedException {
+        final List<Server> servers = change.given();
         final boolean areAll = servers.size() == state.members().size();
         for (final Server server : servers) {
             final boolean isVouchedFor =
@@ -188,9 +201,11 @@ public final class RedisRing {
             server.note(isVouchedFor ? Step.MARK_AND_VOUCH : Step.MARK, List.of(), null);
         }
         Server.introduce(servers, state.epoch());
+        for (final Server server : change.formerMembersFirst()) {
+            server.raise(state);
+        }
         final List<String> written = new ArrayList<>();
         for (final Server server : servers) {
-            server.raise(state);
             written.add(server.address() + ": "
                     + (server.marker().requireStore().isBound()
                             ? "a member, but loses its vote when it restarts ("
@@ -271,7 +286,8 @@ public final class RedisRing {
      * Empty servers beside one with records would call its keys absent. The exception: all members were restored, and the operator has deleted their
      * identities to say so.
      */
-    private void requireNoRecords(final List<Server> fresh, final String prefix, final Env env)
+    private void requireNoRecords(
+            final List<Server> fresh, final List<Server> known, final String prefix, final Env env)
             throws IOException, InterruptedException {
         final boolean areAllRestored = fresh.size() == state.members().size()
                 && Server.markers(fresh).stream()
@@ -284,12 +300,23 @@ public final class RedisRing {
             final long records = countRecords(server, prefix, env);
             if (records > 0) {
                 server.refuseIf("it has " + records + " records of a cluster, so it cannot begin with an empty store."
-                        + (server.marker().ring() == null
-                                ? " Start it on an empty folder, or choose another key prefix than " + prefix
-                                : " To keep them: quorate redis rebuild --accept-loss. Otherwise start it on an"
-                                        + " empty folder"));
+                        + adviceOnRecords(server.marker(), known, prefix));
             }
         }
+    }
+
+    private static String adviceOnRecords(final Marker marker, final List<Server> known, final String prefix) {
+        if (marker.ring() == null) {
+            return " Start it on an empty folder, or choose another key prefix than " + prefix;
+        }
+        // A store that is revoked, being rebuilt (inactive) or restored with all others may have the last copy.
+        final boolean hasOnlyCopies = marker.store() != null
+                && marker.requireStore().revocation() == null
+                && marker.requireRing().members().stream().allMatch(RingMember::active)
+                && known.stream().anyMatch(RingChange::hasVoted);
+        return hasOnlyCopies
+                ? " They are copies from a change of members that was not finished: start it on an empty folder"
+                : " To keep them: quorate redis rebuild --accept-loss. Otherwise start it on an empty folder";
     }
 
     /** A user with the rights of a client may bootstrap a cluster on servers that hold other programs' keys. */

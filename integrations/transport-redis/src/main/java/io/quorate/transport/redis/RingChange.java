@@ -57,6 +57,18 @@ record RingChange(
         return known.stream().noneMatch(RingChange::hasVoted);
     }
 
+    /** The order in which servers get the ring. A later change finds it through the former members, so they must have it before others take writes. */
+    List<Server> formerMembersFirst() {
+        return given.stream().sorted(Comparator.comparing(this::isJoining)).toList();
+    }
+
+    private boolean isJoining(final Server server) {
+        return former == null
+                || former.nodes().stream()
+                        .map(NodeDescriptor::name)
+                        .noneMatch(server.node().name()::equals);
+    }
+
     List<Server> voters() {
         final List<Marker> markers = Server.markers(known);
         return known.stream().filter(server -> server.noVote(markers) == null).toList();

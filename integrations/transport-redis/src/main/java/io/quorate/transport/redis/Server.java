@@ -117,13 +117,14 @@ final class Server {
     /** Gives the server an identity without a vote, unless somebody else has done so since its marker was read. Its records stay. */
     void claim(final StoreId drawn, final RingState ring, final @Nullable Facts facts)
             throws IOException, InterruptedException {
-        changeIdentity(MarkerCommands.claim(marker.store(), drawn, ring.reportedBy(node().name()), facts), drawn);
+        changeIdentity(
+                MarkerCommands.claim(overdraft(), marker.store(), drawn, ring.reportedBy(node().name()), facts), drawn);
     }
 
     /** Takes the store's vote away. From then on it takes no write. */
     void revoke(final Revocation why) throws IOException, InterruptedException {
         final StoreId store = marker.requireStore();
-        changeIdentity(MarkerCommands.revoke(store, why), store.revoked(why));
+        changeIdentity(MarkerCommands.revoke(overdraft(), store, why), store.revoked(why));
     }
 
     /** Gives the store a ring of a higher epoch; does nothing if it has one of this epoch. */

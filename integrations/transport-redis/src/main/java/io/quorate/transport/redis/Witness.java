@@ -101,7 +101,7 @@ final class Witness {
         } else {
             SideCall.send(
                     connection,
-                    MarkerCommands.revoke(marker.requireStore(), revocation),
+                    MarkerCommands.revoke(overdraft, marker.requireStore(), revocation),
                     timeoutNs,
                     Marker::decode,
                     now -> refuse.accept(why.text()));

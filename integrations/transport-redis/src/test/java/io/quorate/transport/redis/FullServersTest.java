@@ -172,6 +172,17 @@ class FullServersTest {
     }
 
     @Test
+    void shouldRebuildWhenAFullServerHasLostItsVote() throws Exception {
+        cluster.put("k");
+        cluster.run(A, "DEL", Script.ID_KEY);
+        fillJustOverTheLimit();
+
+        assertSays("has its vote again", cluster.rebuild());
+
+        cluster.assertEveryKeyWithout(B);
+    }
+
+    @Test
     void shouldSweepWhenServersAreFull() throws Exception {
         final byte[] expired =
                 ByteBuffer.allocate(100).put(AtomicStates.FORMAT).putLong(oldMs).array();

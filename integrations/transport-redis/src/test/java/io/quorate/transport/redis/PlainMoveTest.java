@@ -4,7 +4,10 @@ import static io.quorate.transport.redis.Deployment.USUAL;
 import static io.quorate.transport.redis.Deployment.assertRefused;
 import static io.quorate.transport.redis.Deployment.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
@@ -13,12 +16,16 @@ import io.quorate.testkit.TestRequest;
 import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.version.Version;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -197,6 +204,77 @@ class PlainMoveTest {
         change(6, THREE);
 
         cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldNotGoBackWhenTheOnlyMemberThatKnowsTheLaterRingIsDown() throws Exception {
+        found();
+        change(2, C, D, E);
+        cluster.put(KEYS);
+        cluster.stop(C);
+
+        assertRefused("may know a later ring", () -> cluster.init(ring(3, THREE), USUAL, A, B));
+        // An attempt that ends after its fence leaves no trace of epoch 2.
+        try (Operator operator = new Operator(USUAL)) {
+            new Server(operator.dial(cluster.nodes(A).get(0))).fence(3);
+            new Server(operator.dial(cluster.nodes(B).get(0))).fence(3);
+        }
+        assertRefused("may know a later ring", () -> cluster.init(ring(3, THREE), USUAL, A, B));
+
+        cluster.restart(C);
+        change(3, THREE);
+        cluster.assertEveryKeyWithout(C);
+    }
+
+    @Test
+    void shouldGiveNewMembersNoVoteWhenNoFormerMemberHasTakenTheRing() throws Exception {
+        assumeFalse(cluster.run(A, "INFO", "server").contains("redis_version:6"), "ACL selectors need Redis 7.0");
+        found();
+        final String allButTheRing = "(+set ~q:* ~quorate.[^r]*)";
+        assertEquals("OK", cluster.run(A, "ACL", "SETUSER", "default", "-set", allButTheRing));
+
+        assertRefused("write the same ring again", () -> change(2, D, E, A, B, C));
+
+        assertEquals(0, cluster.marker(D).requireStore().epoch());
+        assertEquals(0, cluster.marker(E).requireStore().epoch());
+        cluster.run(A, "ACL", "SETUSER", "default", "+set");
+        change(2, D, E, A, B, C);
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldAdviseOnlyEmptyingWhenAServerHasCopiesFromAnAbandonedChange() throws Exception {
+        found();
+        interruptChangeToFive(2);
+        change(3, THREE);
+
+        final String refusal =
+                assertThrows(IOException.class, () -> change(4, FIVE)).getMessage();
+
+        assertSays("empty folder", refusal);
+        assertFalse(refusal.contains("--accept-loss"), refusal);
+        cluster.restartOn(D, cluster.emptyFolder());
+        cluster.restartOn(E, cluster.emptyFolder());
+        change(4, FIVE);
+        cluster.assertEveryKeyWithout(A);
+    }
+
+    @Test
+    void shouldWarnWhenALaterRingHasNoCurrentMember() throws Exception {
+        final Logger log = Logger.getLogger(RedisRing.class.getName());
+        final List<String> said = new ArrayList<>();
+        log.setFilter(line -> said.add(line.getMessage()));
+        try {
+            change(1, THREE);
+            change(2, THREE);
+            assertEquals(List.of(), said);
+
+            change(3, D, E);
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertSays("one current member must stay", said.toString());
     }
 
     @Test
