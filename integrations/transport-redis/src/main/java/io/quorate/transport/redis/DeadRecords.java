@@ -85,7 +85,7 @@ final class DeadRecords {
             String cursor = StoreFiller.FIRST_PAGE;
             do {
                 final StoreFiller.Page page = list(server, cursor, placement.pattern(RecordNames.ATOMIC), upTo);
-                final String obstacle = page.records().hasRemaining() ? deletePage(server, page.records()) : null;
+                final String obstacle = page.records().hasRemaining() ? deletePage(server, page.records(), upTo) : null;
                 if (obstacle != null) {
                     return obstacle;
                 }
@@ -95,7 +95,7 @@ final class DeadRecords {
         return null;
     }
 
-    private @Nullable String deletePage(final Server server, final ByteBuffer page)
+    private @Nullable String deletePage(final Server server, final ByteBuffer page, final long upTo)
             throws IOException, InterruptedException {
         final List<byte[]> names = new ArrayList<>();
         // The floor comes from ballots that were used, not from a server's clock: a wrong clock would block later
@@ -106,6 +106,9 @@ final class DeadRecords {
             floor = Math.max(floor, page.getLong());
         }
         final List<byte[]> dead = withoutValue(names, floor);
+        if (isSweep && !dead.isEmpty()) {
+            spareYoungRounds(dead, floor, upTo);
+        }
         if (dead.isEmpty()) {
             return null;
         }
@@ -117,6 +120,37 @@ final class DeadRecords {
         final long count = delete(server, dead, floor);
         deleted += Math.max(0, count);
         return count < 0 ? "the user may not delete keys on " + server.address() + ": grant +del" : null;
+    }
+
+    /**
+     * A round may have read the old value at a server that had missed the tombstone, and must still meet that at the next.
+     * So a key stays if it has a young promise, and the floor ends the rounds of the others.
+     */
+    private void spareYoungRounds(final List<byte[]> dead, final long floor, final long upTo)
+            throws IOException, InterruptedException {
+        long highest = floor;
+        for (final Server witness : witnesses) {
+            final ByteBuffer promises = raiseAndRead(
+                    witness,
+                    floor,
+                    dead.stream()
+                            .map(name -> AtomicNames.promiseOf(AtomicNames.keyOf(name)))
+                            .toList());
+            for (int i = dead.size() - 1; i >= 0; i--) {
+                final long promised =
+                        held(promises, i * Records.HEADER_BYTES).version().timestamp();
+                if (Long.compareUnsigned(promised, upTo) > 0) {
+                    dead.remove(i);
+                } else {
+                    highest = Math.max(highest, promised);
+                }
+            }
+        }
+        if (highest > floor) {
+            for (final Server witness : witnesses) {
+                raiseAndRead(witness, highest, List.of());
+            }
+        }
     }
 
     private @Nullable String obstacle() throws IOException, InterruptedException {

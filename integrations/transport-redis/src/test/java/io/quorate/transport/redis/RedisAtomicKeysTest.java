@@ -495,4 +495,20 @@ class RedisAtomicKeysTest {
                 link(A).call(accept(KEY, ballot(1), AtomicStates.NEVER)).fate());
         assertEquals(1, cluster.run(A, "KEYS", "q:*").lines().count());
     }
+
+    @Test
+    void shouldKeepTheTombstoneWhenANewRoundHasReadTheOldValue() throws Exception {
+        found(3);
+        final long oldMs = nowMs - 120_000;
+        final Version expired = new Version(HybridLogicalClock.of(oldMs, 2), 1);
+        link(C).ask(accept(KEY, new Version(HybridLogicalClock.of(oldMs, 1), 1), AtomicStates.NEVER));
+        link(A).ask(accept(KEY, expired, oldMs));
+        link(B).ask(accept(KEY, expired, oldMs));
+        assertEquals(ReplicaReply.VALUE, link(C).ask(prepare(KEY, ballot(1))).previous());
+
+        new RedisSweep(RingConfig.DEFAULT, USUAL, cluster.env).withAllUpgraded().run(cluster.nodes(A), line -> {});
+
+        assertEquals(
+                ReplicaReply.TOMBSTONE, link(A).ask(prepare(KEY, ballot(1))).previous());
+    }
 }
