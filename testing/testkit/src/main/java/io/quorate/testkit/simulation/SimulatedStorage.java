@@ -33,6 +33,7 @@ final class SimulatedStorage {
     private SimulatedFacts earlierFacts = new SimulatedFacts();
 
     private int earlierLength;
+    private boolean isImageOfThisStart;
     private long purgedAtomicKeys;
     private long incarnationHigh;
     private long incarnationLow;
@@ -71,6 +72,7 @@ final class SimulatedStorage {
             return new MemoryEngine(env);
         }
         takeImage();
+        isImageOfThisStart = false;
         if (bug != PlantedBug.STARTS_NOT_COUNTED || facts.bootCount() == 0) {
             facts.countStart();
         }
@@ -95,13 +97,14 @@ final class SimulatedStorage {
 
     /** Makes the present state the one that {@link #rollBack} returns to. */
     void takeImage() {
+        isImageOfThisStart = true;
         earlierFacts = facts.copy();
         earlierLength = Objects.requireNonNull(disk).read().length;
     }
 
     /** Whether no count of starts would reveal a rollback. */
     boolean isImageOfThisStart() {
-        return earlierFacts.bootCount() == facts.bootCount();
+        return isImageOfThisStart;
     }
 
     long floorOfImage() {
