@@ -2,6 +2,7 @@ package io.quorate.transport;
 
 import io.quorate.version.Version;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * What replicas and tools know of the value of an atomic key's state. It starts with a format byte and the time of its
@@ -19,6 +20,8 @@ public final class AtomicStates {
 
     /** How much longer a state is than the user's value in it, at most, in bytes. */
     public static final int MAX_OVERHEAD_BYTES = 2_100;
+
+    static final long NO_VALUE = Long.MIN_VALUE;
 
     private static final int HAS_VALUE_AT = 1 + Long.BYTES;
     private static final int VERSION_BYTES = 2 * Long.BYTES;
@@ -38,9 +41,18 @@ public final class AtomicStates {
                 : NEVER;
     }
 
+    /** When the user's value expires, or {@link #NO_VALUE}. The buffer may have either byte order. */
+    static long valueExpiresAtMs(final ByteBuffer bytes, final int offset, final int length) {
+        if (length <= ATTEMPT_COUNT_AT || bytes.get(offset) != FORMAT || bytes.get(offset + HAS_VALUE_AT) == 0) {
+            return NO_VALUE;
+        }
+        final long read = bytes.getLong(offset + 1);
+        return bytes.order().equals(ByteOrder.BIG_ENDIAN) ? read : Long.reverseBytes(read);
+    }
+
     /**
-     * The version of the tombstone that replaces an expired state. No client takes this step, so whoever finds the
-     * state expired writes the same record, and every later ballot beats it.
+     * The version of the tombstone that replaces an expired state. This step is never anything else, so whoever finds the
+     * state expired, or releases it, writes the same record. Every later ballot beats it.
      *
      * @param state the version of the state
      * @return the next step of its ballot

@@ -41,7 +41,10 @@ public interface ReplicaRequest {
     /** Stores the state of an atomic key, then reads its promise. Answered like {@link #PREPARE}, without a value. */
     byte ACCEPT = 7;
 
-    /** Reads the state of an atomic key with its value, then its promise. Answered like {@link #PREPARE}. */
+    /**
+     * Reads the state of an atomic key with its value, then its promise. Answered like {@link #PREPARE}. Its version may have
+     * a {@link PrepareCondition}.
+     */
     byte READ_PAIR = 8;
 
     /** Flag of a store: the value is a tombstone, {@link #valueLength()} is 0. */
@@ -96,7 +99,7 @@ public interface ReplicaRequest {
     /**
      * First half of the version to store.
      *
-     * @return hybrid logical timestamp, 0 for reads
+     * @return hybrid logical timestamp, 0 for reads without a {@link PrepareCondition}
      */
     long timestamp();
 
@@ -187,5 +190,16 @@ public interface ReplicaRequest {
      */
     static boolean hasStoreReply(final byte kind) {
         return kind == STORE || kind == REPAIR || isAtomic(kind);
+    }
+
+    /**
+     * Whether a request may change the replica.
+     *
+     * @param request any request
+     * @return true for stores, repairs, accepts and prepares, also conditional ones
+     */
+    static boolean mayWrite(final ReplicaRequest request) {
+        final byte kind = request.kind();
+        return kind == READ_PAIR ? PrepareCondition.of(request) != null : hasStoreReply(kind);
     }
 }

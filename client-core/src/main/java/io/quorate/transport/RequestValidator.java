@@ -83,7 +83,7 @@ public final class RequestValidator {
                 && (isAccept || request.valueLength() == 0 || invalid(reply, "only an accept has a value"))
                 && admitsValue(request, reply)
                 && (!isReserved(request) || invalid(reply, RESERVED))
-                && (request.kind() == ReplicaRequest.READ_PAIR || admitsVersion(request, reply));
+                && (!ReplicaRequest.mayWrite(request) || admitsVersion(request, reply));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.quorate.node.internal.store.DueRecords;
 import io.quorate.node.internal.store.InFlight;
 import io.quorate.ring.AtomicNames;
 import io.quorate.transport.AtomicStates;
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -17,6 +18,9 @@ import org.slf4j.LoggerFactory;
  * Serves one request for an atomic key: it stores or reads one of the key's two records, and <b>then</b> reads the other.
  * That order is all that consensus needs of a replica; there is no lock across the records.
  *
+ * <p>A conditional prepare begins as a read. If the state meets its condition, it starts over as a prepare. If that meets a higher
+ * promise, it starts over as a read, because the client takes every other reply for one.
+ *
  * <p><b>Threads.</b> Each step runs on the thread that has answered the one before.
  */
 final class AtomicExchange implements ReplySink {
@@ -28,11 +32,14 @@ final class AtomicExchange implements ReplySink {
     private final BallotFloor floor;
     private final DueRecords due;
     private final NodeReply answer;
-    private final byte kind;
+    private final @Nullable PrepareCondition condition;
     private final long timestamp;
+    private final long writerId;
     private final byte[] key;
     private final NodeRequest step = new NodeRequest();
     private final NodeReply stepReply = new NodeReply();
+    private byte kind;
+    private boolean hasCheckedCondition;
     private boolean isSecondStep;
 
     /** Null unless its write is in flight. */
@@ -53,6 +60,8 @@ final class AtomicExchange implements ReplySink {
         this.answer = answer;
         this.kind = request.kind();
         this.timestamp = request.timestamp();
+        this.writerId = request.writerId();
+        this.condition = PrepareCondition.of(request);
         this.key = new byte[request.keyLength()];
         request.bytes().get(request.keyOffset(), key);
     }
@@ -68,20 +77,28 @@ final class AtomicExchange implements ReplySink {
         if (request.kind() == ReplicaRequest.READ_PAIR) {
             exchange.read(ReplicaRequest.READ, AtomicNames.stateOf(exchange.key));
         } else if (request.kind() == ReplicaRequest.PREPARE) {
-            exchange.store(request, AtomicNames.promiseOf(exchange.key), ReplicaRequest.FLAG_TOMBSTONE, NO_VALUE);
+            exchange.promise();
         } else {
             final byte[] state = new byte[request.valueLength()];
             if (state.length > 0) {
                 request.bytes().get(request.valueOffset(), state);
             }
-            exchange.store(request, AtomicNames.stateOf(exchange.key), request.flags(), state);
+            exchange.store(AtomicNames.stateOf(exchange.key), request.flags(), state);
         }
     }
 
-    private void store(final ReplicaRequest request, final byte[] name, final int flags, final byte[] value) {
+    private void promise() {
+        store(AtomicNames.promiseOf(key), ReplicaRequest.FLAG_TOMBSTONE, NO_VALUE);
+    }
+
+    private long storedWriterId() {
+        return condition == null ? writerId : PrepareCondition.removeFrom(writerId);
+    }
+
+    private void store(final byte[] name, final int flags, final byte[] value) {
         step.begin(ReplicaRequest.STORE)
                 .flags(flags)
-                .version(request.timestamp(), request.writerId())
+                .version(timestamp, storedWriterId())
                 .keyAndValue(name, value);
         written = value;
         write(Reserve.NONE);
@@ -126,15 +143,19 @@ final class AtomicExchange implements ReplySink {
 
     @Override
     public void onReply(final NodeReply reply) {
-        final boolean wasSecondStep = isSecondStep;
-        isSecondStep = true;
         try {
             endWrite(true);
+            if (condition != null && !isSecondStep && startsOver(condition, reply)) {
+                return;
+            }
+            final boolean wasSecondStep = isSecondStep;
+            isSecondStep = true;
             // A prepare begins with the promise, the others end with it.
             if (wasSecondStep == (kind == ReplicaRequest.PREPARE)) {
                 takeState(reply);
             } else {
-                answer.setHeld(ReplicaReply.STORED, reply.timestamp(), reply.writerId());
+                final boolean hasPromised = condition != null && kind == ReplicaRequest.PREPARE;
+                answer.setHeld(ReplicaReply.STORED, reply.timestamp(), hasPromised ? writerId : reply.writerId());
             }
             if (wasSecondStep) {
                 finish();
@@ -144,6 +165,27 @@ final class AtomicExchange implements ReplySink {
         } catch (final Throwable e) {
             onFault(e);
         }
+    }
+
+    /** After the first step of a conditional prepare. */
+    private boolean startsOver(final PrepareCondition wanted, final NodeReply reply) {
+        if (!hasCheckedCondition) {
+            hasCheckedCondition = true;
+            // A ballot that cannot win would only disturb.
+            if (wanted.holdsFor(reply, floor.wallMs())
+                    && Long.compareUnsigned(reply.timestamp(), timestamp) < 0
+                    && !floor.isTooOld(timestamp)) {
+                kind = ReplicaRequest.PREPARE;
+                promise();
+                return true;
+            }
+        } else if (kind == ReplicaRequest.PREPARE
+                && (reply.timestamp() != timestamp || reply.writerId() != storedWriterId())) {
+            kind = ReplicaRequest.READ_PAIR;
+            read(ReplicaRequest.READ, AtomicNames.stateOf(key));
+            return true;
+        }
+        return false;
     }
 
     private void onFault(final Throwable fault) {

@@ -190,7 +190,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
         // A client that asks for the ring may have an old epoch, which must not fail the request.
         askedEpoch = kind == ReplicaRequest.RING_STATE ? 0 : request.ringEpoch();
         askedRoster = request.roster();
-        stores = ReplicaRequest.hasStoreReply(kind) && kind != ReplicaRequest.READ_PAIR;
+        stores = ReplicaRequest.mayWrite(request);
         setNodeWallMs(0);
         lackedSpace = false;
         allow(Reserve.NONE);

@@ -3,6 +3,7 @@ package io.quorate.transport.redis;
 import io.quorate.redis.RespReply;
 import io.quorate.redis.RespWriter;
 import io.quorate.ring.AtomicNames;
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.RefusalSink;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
@@ -27,6 +28,12 @@ final class AtomicCommand {
     private static final int PROMISE = 3;
     private static final int TIME = 4;
     private static final int FLOOR = 5;
+    /** Only if a conditional prepare has promised. */
+    private static final int HAS_PROMISED = 6;
+
+    // These stand in the place of the number of the key to store.
+    private static final int IF_ABSENT = 1;
+    private static final int IF_PRESENT = 2;
 
     private AtomicCommand() {}
 
@@ -39,6 +46,14 @@ final class AtomicCommand {
         writer.text(Script.LEDGER_KEY);
         final int idOffset = writer.begin(StoreId.BYTES).length();
         writer.part(store.bytes(), 0, StoreId.BYTES).end();
+        final PrepareCondition condition = PrepareCondition.of(request);
+        if (condition != null) {
+            writer.number(condition == PrepareCondition.IF_ABSENT ? IF_ABSENT : IF_PRESENT)
+                    .begin(Records.HEADER_BYTES);
+            Records.writeHeader(writer, request.timestamp(), PrepareCondition.removeFrom(request.writerId()), true);
+            writer.end();
+            return idOffset;
+        }
         if (request.kind() == ReplicaRequest.READ_PAIR) {
             writer.number(0).text("");
             return idOffset;
@@ -65,6 +80,11 @@ final class AtomicCommand {
     /** Whether the store has taken part. If not, it has stored nothing. */
     static boolean hasVoted(final RespReply reply) {
         return reply.size() > TIME;
+    }
+
+    /** Whether the store has served a conditional prepare as a prepare. */
+    static boolean hasPromised(final RespReply reply) {
+        return reply.size() > HAS_PROMISED;
     }
 
     /** Says why a store has not taken part. */

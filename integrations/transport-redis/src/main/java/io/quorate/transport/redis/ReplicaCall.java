@@ -370,11 +370,14 @@ final class ReplicaCall extends RedisCall implements RefusalSink {
             AtomicCommand.refuse(reply, current.id(), this);
             return;
         }
-        if (kind != ReplicaRequest.READ_PAIR) {
+        if (kind != ReplicaRequest.READ_PAIR || AtomicCommand.hasPromised(reply)) {
             current.witness().stored();
         }
         final ReplyFields answer = current.reply();
         AtomicCommand.read(reply, kind, answer);
+        if (AtomicCommand.hasPromised(reply)) {
+            answer.setHeld(ReplicaReply.STORED, timestamp, writerId);
+        }
         answer(answer);
     }
 

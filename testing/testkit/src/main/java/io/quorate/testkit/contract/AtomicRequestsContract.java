@@ -2,6 +2,7 @@ package io.quorate.testkit.contract;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ring.AtomicNames;
@@ -9,10 +10,12 @@ import io.quorate.testkit.CallEnd;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.AtomicStates;
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,41 @@ abstract class AtomicRequestsContract extends ReplicaRefusalsContract {
         assertPair(version(2, 0), ReplicaReply.VALUE, version(1, 1), value("state"), peer.ask(prepare(2)));
         assertPair(version(2, 0), ReplicaReply.VALUE, version(1, 1), value("state"), peer.ask(readPair()));
         assertEquals(ReplicaReply.ABSENT, peer.ask(TestRequest.read(KEY)).result());
+    }
+
+    /** A replica need not know conditions. One that does must follow them. */
+    @Test
+    void shouldPromiseOnlyWhenTheConditionHolds() {
+        final Peer peer = connectForAtomicKeys();
+        assertFalse(promises(peer, 1, PrepareCondition.IF_PRESENT));
+        final boolean knowsConditions = promises(peer, 2, PrepareCondition.IF_ABSENT);
+        assertFalse(promises(peer, 1, PrepareCondition.IF_ABSENT));
+
+        peer.ask(accept(2, valueUntil(AtomicStates.NEVER)));
+        assertFalse(promises(peer, 3, PrepareCondition.IF_ABSENT));
+        assertEquals(knowsConditions, promises(peer, 3, PrepareCondition.IF_PRESENT));
+
+        peer.ask(accept(3, valueUntil(1)));
+        assertEquals(knowsConditions, promises(peer, 4, PrepareCondition.IF_ABSENT));
+    }
+
+    private static byte[] valueUntil(final long expiresAtMs) {
+        return ByteBuffer.wrap(AtomicStates.forgottenUpTo(0))
+                .position(1)
+                .putLong(expiresAtMs)
+                .put((byte) 1)
+                .array();
+    }
+
+    private boolean promises(final Peer peer, final int rank, final PrepareCondition condition) {
+        final Version before = peer.ask(readPair()).version();
+        final Version asked = version(rank, condition.addTo(0));
+        final boolean hasPromised = peer.ask(TestRequest.of(ReplicaRequest.READ_PAIR, KEY, NONE, asked))
+                .version()
+                .equals(asked);
+        assertEquals(
+                hasPromised ? version(rank, 0) : before, peer.ask(readPair()).version());
+        return hasPromised;
     }
 
     @Test

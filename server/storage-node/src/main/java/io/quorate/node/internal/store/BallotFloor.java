@@ -55,6 +55,11 @@ public final class BallotFloor {
                 || env.wallMs() - HybridLogicalClock.wallMsOf(timestamp) > graceMs / 2;
     }
 
+    /** The clock that ages go by. */
+    public long wallMs() {
+        return env.wallMs();
+    }
+
     /** A timestamp for a client to beat whose ballot is too old. It is not below that ballot's. */
     public long youngTimestampAbove(final long timestamp) {
         return PurgeLimits.max(HybridLogicalClock.of(Math.max(0, env.wallMs()), 0), PurgeLimits.max(floor, timestamp));
