@@ -26,7 +26,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -111,8 +110,7 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
     }
 
     CallFuture<AtomicValue> get(final byte[] key) {
-        return begin(key.length, verdict -> valueOf(verdict.after()), (handler, leftNs) -> engine().get(
-                        key.clone(), leftNs, handler));
+        return begin(key, null, Changes.GET, verdict -> valueOf(verdict.after()));
     }
 
     CallFuture<AtomicResult> put(final byte[] key, final byte[] value, final UnaryOperator<Change> condition) {
@@ -152,9 +150,10 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
 
     CallFuture<AtomicResult> change(final byte[] key, final byte @Nullable [] value, final Change change) {
         return begin(
-                (long) key.length + (value == null ? 0 : value.length),
-                verdict -> new AtomicResult(verdict.isApplied(), valueOf(verdict.after()), valueOf(verdict.before())),
-                (handler, leftNs) -> engine().change(key.clone(), value, change, leftNs, handler));
+                key,
+                value,
+                change,
+                verdict -> new AtomicResult(verdict.isApplied(), valueOf(verdict.after()), valueOf(verdict.before())));
     }
 
     CallFuture<AtomicFate> fateOf(final InDoubtException doubt) {
@@ -174,8 +173,7 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
         if (asked.isEmpty()) {
             throw new IllegalArgumentException("attempts is empty: pass the attempts() of the InDoubtException");
         }
-        return begin(key.length, verdict -> fateOf(asked, verdict.lineage()), (handler, leftNs) -> engine().settle(
-                        key.clone(), leftNs, handler));
+        return begin(key, null, Changes.SETTLE, verdict -> fateOf(asked, verdict.lineage()));
     }
 
     private static AtomicFate fateOf(final List<Version> attempts, final Lineage lineage) {
@@ -186,42 +184,54 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
     }
 
     private <T> CallFuture<T> begin(
-            final long bytes,
-            final Function<Verdict, T> reader,
-            final BiFunction<AtomicCall.Handler, Long, AtomicCall> start) {
+            final byte[] key, final byte @Nullable [] value, final Change change, final Function<Verdict, T> reader) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
-        final WaitingCaller caller = whenFull == WhenFull.FAIL ? null : new WaitingCaller();
-        final AtomicCall.Handler handler = new AtomicCall.Handler() {
-            @Override
-            public @Nullable WaitingCaller caller() {
-                return caller;
-            }
-
-            @Override
-            public void onVerdict(final Verdict verdict) {
-                final Throwable fault = verdict.fault();
-                if (fault != null) {
-                    future.reject(fault);
-                    return;
-                }
-                try {
-                    future.resolve(reader.apply(verdict));
-                } catch (final OutOfMemoryError e) {
-                    future.reject(e);
-                }
-            }
-
-            @Override
-            public void onError(final QuorateException error) {
-                future.reject(error);
-            }
-        };
-        final AtomicCall first = start.apply(handler, timeoutNs());
-        final AtomicCall call = caller != null && caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED
-                ? calls.gate().retry(caller, bytes, timeoutNs(), leftNs -> start.apply(handler, leftNs))
+        final Caller<T> caller = new Caller<>(future, reader, whenFull);
+        final byte[] copy = key.clone();
+        final AtomicCall first = engine().change(copy, value, change, timeoutNs(), caller);
+        final AtomicCall call = caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED
+                ? calls.gate().retry(caller, first.bytes(), timeoutNs(), leftNs -> engine().change(
+                                copy, value, change, leftNs, caller))
                 : first;
         future.onAbort(() -> engine().cancel(call));
         return future;
+    }
+
+    /** Ends a future with its operation. */
+    private static final class Caller<T> extends WaitingCaller implements AtomicCall.Handler {
+        private final ManagedFuture<T> future;
+        private final Function<Verdict, T> reader;
+        private final WhenFull whenFull;
+
+        Caller(final ManagedFuture<T> future, final Function<Verdict, T> reader, final WhenFull whenFull) {
+            this.future = future;
+            this.reader = reader;
+            this.whenFull = whenFull;
+        }
+
+        @Override
+        public @Nullable WaitingCaller caller() {
+            return whenFull == WhenFull.WAIT ? this : null;
+        }
+
+        @Override
+        public void onVerdict(final Verdict verdict) {
+            final Throwable fault = verdict.fault();
+            if (fault != null) {
+                future.reject(fault);
+                return;
+            }
+            try {
+                future.resolve(reader.apply(verdict));
+            } catch (final OutOfMemoryError e) {
+                future.reject(e);
+            }
+        }
+
+        @Override
+        public void onError(final QuorateException error) {
+            future.reject(error);
+        }
     }
 
     private static AtomicValue valueOf(final @Nullable Entry entry) {

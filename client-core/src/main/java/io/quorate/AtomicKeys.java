@@ -228,6 +228,18 @@ public final class AtomicKeys {
     }
 
     /**
+     * Frees a lock that {@link #putIfAbsent} has taken: deletes the key if it has this value. Unlike a delete, it does not
+     * tell whether it had. In return it takes one round trip if this client has written the value with a TTL in the last
+     * 30 s. It is safe to repeat after any error.
+     *
+     * @param key the key
+     * @param owner the value, which no other holder may ever use
+     */
+    public void release(final String key, final String owner) {
+        await("release", () -> calls.change(calls.key(key), null, Changes.release(calls.value(owner))));
+    }
+
+    /**
      * Replaces a value by a function of it. Without a {@linkplain #withTtl TTL}, the key keeps its expiry.
      *
      * <p>The function may run several times, on the caller's thread or on one that the client needs. It

@@ -32,16 +32,17 @@ public final class Lease implements AutoCloseable {
     private final BlockingCalls blocking;
     private final String name;
     private final LeaseHolder holder;
-    private final LossFutures loss;
+
     private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    /** Null until somebody asks. Guarded by {@link #isClosed}, since users may lock the lease itself. */
+    private @Nullable LossFutures loss;
 
     private Lease(final AtomicCalls calls, final BlockingCalls blocking, final String name, final LeaseHolder holder) {
         this.calls = calls;
         this.blocking = blocking;
         this.name = name;
         this.holder = holder;
-        this.loss = new LossFutures(new ManagedFuture<>(calls.calls(), null)::newIncompleteFuture);
-        holder.onLoss(loss::complete);
     }
 
     static Optional<Lease> acquire(
@@ -112,7 +113,13 @@ public final class Lease implements AutoCloseable {
      * @return completes with the reason, on a thread that the client needs; never if the lease is closed first
      */
     public CompletableFuture<String> lost() {
-        return loss.next();
+        synchronized (isClosed) {
+            if (loss == null) {
+                loss = new LossFutures(new ManagedFuture<>(calls.calls(), null)::newIncompleteFuture);
+                holder.onLoss(loss::complete);
+            }
+            return loss.next();
+        }
     }
 
     /**

@@ -423,8 +423,9 @@ public final class OperationState {
      * @param kind kind of the last request, one of the constants of {@link ReplicaRequest}
      */
     public boolean isRepeated(final int replica, final byte kind) {
-        final boolean reads =
-                kind == ReplicaRequest.READ || kind == ReplicaRequest.READ_VERSION || kind == ReplicaRequest.READ_PAIR;
+        final boolean reads = kind == ReplicaRequest.READ
+                || kind == ReplicaRequest.READ_VERSION
+                || (kind == ReplicaRequest.READ_PAIR && !write.storing);
         return (reads ? read : store).mayHaveReceived(replica);
     }
 

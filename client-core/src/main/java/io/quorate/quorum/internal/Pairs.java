@@ -2,43 +2,92 @@ package io.quorate.quorum.internal;
 
 import io.quorate.quorum.internal.atomic.Clocks;
 import io.quorate.quorum.internal.atomic.PhaseResult;
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
+import io.quorate.version.Versions;
 import java.util.Arrays;
 
 /**
  * The promises and states that the replicas of an atomic key have reported in one phase.
  *
- * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}.
+ * <p><b>Threads.</b> Not thread-safe; belongs to one {@link OperationState}, which reuses it. <b>Allocation.</b> Only the result.
  */
 final class Pairs {
 
-    private final byte kind;
-    private final Version version;
-
-    private final long ownMs;
-
-    private final long askedNs;
-    private final Version[] promises = new Version[OperationLimits.MAX_REPLICAS];
-    private final Version[] states = new Version[OperationLimits.MAX_REPLICAS];
+    private final Column promises = new Column();
+    private final Column states = new Column();
     private final long[] clocksMs = new long[OperationLimits.MAX_REPLICAS];
+    private byte kind;
+    private boolean isConditional;
+    private long timestamp;
+    private long writerId;
+    private long ownMs;
+    private long askedNs;
     private int answeredMask;
+    /** The replicas that have granted a prepare or an accept. */
+    private int grantedMask;
+    /** The replicas that have served a read: the state first, then the promise. */
+    private int readMask;
+
     private long purgedUpTo;
 
-    boolean isWon;
+    /** Whether the highest state is from a replica that has granted the request. */
+    boolean isHighestGranted;
+
+    boolean isGranted;
+    boolean isFoundChosen;
 
     /** Whether a majority has answered without a win, so that the others have until {@link #waitUntilNs}. */
     boolean isWaiting;
 
     long waitUntilNs;
 
-    Pairs(final byte kind, final Version version, final long ownMs, final long askedNs) {
-        this.kind = kind;
-        this.version = version;
-        this.ownMs = ownMs;
-        this.askedNs = askedNs;
+    /** A version for each replica. */
+    private static final class Column {
+        final long[] timestamps = new long[OperationLimits.MAX_REPLICAS];
+        final long[] writerIds = new long[OperationLimits.MAX_REPLICAS];
+
+        void set(final int replica, final long timestamp, final long writerId) {
+            timestamps[replica] = timestamp;
+            writerIds[replica] = writerId;
+        }
+
+        int compare(final int replica, final long timestamp, final long writerId) {
+            return Versions.compare(timestamps[replica], writerIds[replica], timestamp, writerId);
+        }
+
+        /** Which of some replicas has the highest. */
+        int highest(final int replicas) {
+            int highest = Integer.numberOfTrailingZeros(replicas);
+            for (int rest = replicas; rest != 0; rest &= rest - 1) {
+                final int replica = Integer.numberOfTrailingZeros(rest);
+                highest = compare(replica, timestamps[highest], writerIds[highest]) > 0 ? replica : highest;
+            }
+            return highest;
+        }
+
+        long highestTimestamp(final int replicas) {
+            return replicas == 0 ? 0 : timestamps[highest(replicas)];
+        }
+    }
+
+    void begin(final byte newKind, final Version version, final long wallMs, final long nowNs) {
+        kind = newKind;
+        timestamp = version.timestamp();
+        writerId = version.writerId();
+        isConditional = kind == ReplicaRequest.READ_PAIR && PrepareCondition.in(timestamp, writerId) != null;
+        ownMs = wallMs;
+        askedNs = nowNs;
+        purgedUpTo = 0;
+        isGranted = false;
+        isFoundChosen = false;
+    }
+
+    boolean mayWrite() {
+        return kind != ReplicaRequest.READ_PAIR || isConditional;
     }
 
     byte kind() {
@@ -51,13 +100,24 @@ final class Pairs {
 
     void clear() {
         answeredMask = 0;
+        grantedMask = 0;
+        readMask = 0;
+        isHighestGranted = false;
         isWaiting = false;
     }
 
     void add(final int replica, final ReplicaReply reply) {
         final boolean isAbsent = reply.previous() <= ReplicaReply.ABSENT;
-        promises[replica] = new Version(reply.timestamp(), reply.writerId());
-        states[replica] = isAbsent ? Version.NONE : new Version(reply.previousTimestamp(), reply.previousWriterId());
+        grantedMask &= ~(1 << replica);
+        readMask &= ~(1 << replica);
+        promises.set(replica, reply.timestamp(), reply.writerId());
+        states.set(replica, isAbsent ? 0 : reply.previousTimestamp(), isAbsent ? 0 : reply.previousWriterId());
+        grantedMask |= mayWrite() && grants(replica) ? 1 << replica : 0;
+        if (isConditional && promises.compare(replica, timestamp, writerId) == 0) {
+            promises.set(replica, timestamp, PrepareCondition.removeFrom(writerId));
+        } else if (kind == ReplicaRequest.READ_PAIR) {
+            readMask |= 1 << replica;
+        }
         clocksMs[replica] = reply.nodeWallMs();
         answeredMask |= 1 << replica;
         if (isAbsent && Long.compareUnsigned(reply.previousTimestamp(), purgedUpTo) > 0) {
@@ -65,28 +125,34 @@ final class Pairs {
         }
     }
 
-    /** Whether a replica has granted a prepare or an accept. Every answer to a read is granted. */
-    boolean isGranted(final int replica) {
-        return switch (kind) {
-            // A later timestamp, not only a higher version: it serves as a fencing token.
-            case ReplicaRequest.PREPARE ->
-                promises[replica].equals(version)
-                        && Long.compareUnsigned(states[replica].timestamp(), version.timestamp()) < 0;
-            case ReplicaRequest.ACCEPT ->
-                promises[replica].compareTo(version) <= 0 && states[replica].compareTo(version) >= 0;
-            default -> true;
-        };
+    private boolean grants(final int replica) {
+        if (kind == ReplicaRequest.ACCEPT) {
+            return promises.compare(replica, timestamp, writerId) <= 0
+                    && states.compare(replica, timestamp, writerId) >= 0;
+        }
+        // A later timestamp, not only a higher version: it serves as a fencing token.
+        return promises.compare(replica, timestamp, writerId) == 0
+                && Long.compareUnsigned(states.timestamps[replica], timestamp) < 0;
     }
 
-    /** Bit mask of the replicas that count. For a read: those with the highest state, and no promise above it. */
-    int votes(final Held highest) {
-        final Version found = versionOf(highest);
+    boolean hasGranted(final int replica) {
+        return (grantedMask & 1 << replica) != 0;
+    }
+
+    /** Bit mask of the votes for a prepare or an accept. A prepare builds only on the state of a replica that has promised. */
+    int grants() {
+        return isConditional && !isHighestGranted ? 0 : grantedMask;
+    }
+
+    /** Bit mask of the votes for a read: the replicas with the highest state, and no promise above it. */
+    int confirmations(final Held highest) {
+        final long foundTimestamp = highest.hasVersion() ? highest.timestamp : 0;
+        final long foundWriterId = highest.hasVersion() ? highest.writerId : 0;
         int votes = 0;
-        for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
+        for (int rest = readMask; rest != 0; rest &= rest - 1) {
             final int replica = Integer.numberOfTrailingZeros(rest);
-            final boolean counts = kind == ReplicaRequest.READ_PAIR
-                    ? states[replica].equals(found) && promises[replica].compareTo(found) <= 0
-                    : isGranted(replica);
+            final boolean counts = states.compare(replica, foundTimestamp, foundWriterId) == 0
+                    && promises.compare(replica, foundTimestamp, foundWriterId) <= 0;
             votes |= counts ? 1 << replica : 0;
         }
         return votes;
@@ -94,12 +160,7 @@ final class Pairs {
 
     /** Bit mask of the replicas that have refused because of a version from the future, which no new ballot can beat. */
     int blocked() {
-        int blocked = 0;
-        for (int rest = ahead(); rest != 0; rest &= rest - 1) {
-            final int replica = Integer.numberOfTrailingZeros(rest);
-            blocked |= isGranted(replica) ? 0 : 1 << replica;
-        }
-        return blocked;
+        return kind == ReplicaRequest.READ_PAIR || grantedMask == answeredMask ? 0 : ahead() & ~grantedMask;
     }
 
     /** Bit mask of the replicas that have a version later than any ballot that this client can make. */
@@ -119,34 +180,39 @@ final class Pairs {
 
     /** The highest timestamp of a promise or state among some replicas that have answered. */
     long highestTimestamp(final int replicas) {
-        long highest = 0;
-        for (int rest = replicas; rest != 0; rest &= rest - 1) {
-            final int replica = Integer.numberOfTrailingZeros(rest);
-            final Version own = promises[replica].compareTo(states[replica]) > 0 ? promises[replica] : states[replica];
-            highest = Long.compareUnsigned(own.timestamp(), highest) > 0 ? own.timestamp() : highest;
-        }
-        return highest;
+        final long promise = promises.highestTimestamp(replicas);
+        final long state = states.highestTimestamp(replicas);
+        return Long.compareUnsigned(promise, state) > 0 ? promise : state;
     }
 
     PhaseResult.Answered result(final Findings found, final long nowNs) {
-        Version promise = Version.NONE;
+        final int promiser = promises.highest(answeredMask);
+        final Version promise =
+                isGranted ? Version.NONE : new Version(promises.timestamps[promiser], promises.writerIds[promiser]);
+        return new PhaseResult.Answered(
+                isConditional && isGranted ? ReplicaRequest.PREPARE : kind,
+                isGranted || isFoundChosen,
+                kind == ReplicaRequest.ACCEPT ? Version.NONE : versionOf(found.candidate),
+                found.candidate.result == ReplicaReply.VALUE ? found.value.toByteArray() : null,
+                promise,
+                !isFoundChosen
+                        && states.compare(states.highest(answeredMask), promise.timestamp(), promise.writerId()) < 0,
+                isGranted ? 0 : highestTimestamp(answeredMask & ~ahead()),
+                purgedUpTo,
+                new Clocks(sortedClocks(), askedNs, nowNs));
+    }
+
+    private long[] sortedClocks() {
         final long[] clocks = new long[Integer.bitCount(answeredMask)];
         int count = 0;
         for (int rest = answeredMask; rest != 0; rest &= rest - 1) {
-            final int replica = Integer.numberOfTrailingZeros(rest);
-            promise = promises[replica].compareTo(promise) > 0 ? promises[replica] : promise;
-            if (clocksMs[replica] != 0) {
-                clocks[count++] = clocksMs[replica];
+            final long clockMs = clocksMs[Integer.numberOfTrailingZeros(rest)];
+            if (clockMs != 0) {
+                clocks[count++] = clockMs;
             }
         }
-        return new PhaseResult.Answered(
-                isWon,
-                versionOf(found.candidate),
-                found.candidate.result == ReplicaReply.VALUE ? found.value.toByteArray() : null,
-                promise,
-                highestTimestamp(answeredMask & ~ahead()),
-                purgedUpTo,
-                new Clocks(Arrays.copyOf(clocks, count), askedNs, nowNs));
+        Arrays.sort(clocks, 0, count);
+        return count == clocks.length ? clocks : Arrays.copyOf(clocks, count);
     }
 
     private static Version versionOf(final Held state) {

@@ -12,9 +12,10 @@ import java.util.Objects;
  *
  * <p><b>Why it is safe.</b> An accept and a higher prepare share a replica. There, each stores its own record before it
  * reads the other. So either the prepare sees the state and builds on it, or the accept sees the promise and does not
- * count. A read takes the state first, so a state with no promise above it is as good as accepted.
+ * count. A read takes the state first, so a state with no promise above it is as good as accepted. A conditional
+ * prepare is won as a prepare or as a read, by a majority that has served it as such.
  *
- * <p><b>Threads.</b> As {@link QuorumMachine}. <b>Allocation.</b> Some small objects per reply.
+ * <p><b>Threads.</b> As {@link QuorumMachine}. <b>Allocation.</b> The result.
  *
  * <p>The class is internal, and can change in any release.
  */
@@ -38,9 +39,12 @@ public final class PhaseMachine implements QuorumMachine {
             final OperationState op, final byte kind, final Version version, final long wallMs, final long nowNs) {
         // Allocate now: running out of memory later could count a promise without the state that came with it.
         op.found.expand();
-        op.pairs = new Pairs(kind, version, wallMs, nowNs);
+        if (op.pairs == null) {
+            op.pairs = new Pairs();
+        }
+        op.pairs.begin(kind, version, wallMs, nowNs);
         op.write.version(version.timestamp(), version.writerId());
-        op.write.storing = kind != ReplicaRequest.READ_PAIR;
+        op.write.storing = op.pairs.mayWrite();
     }
 
     /**
@@ -108,7 +112,12 @@ public final class PhaseMachine implements QuorumMachine {
         final long timestamp = reply.previousTimestamp();
         final long writerId = reply.previousWriterId();
         op.found.learn(replica, state, timestamp, writerId);
-        if (pairs.isGranted(replica) && op.found.candidate.compareTo(state, timestamp, writerId, false) < 0) {
+        final boolean hasGranted = pairs.hasGranted(replica);
+        final int order = op.found.candidate.compareTo(state, timestamp, writerId, false);
+        if (order < 0
+                ? hasGranted || pairs.kind() == ReplicaRequest.READ_PAIR
+                : order == 0 && hasGranted && !pairs.isHighestGranted) {
+            pairs.isHighestGranted = hasGranted;
             op.found.nominate(replica, state, timestamp, writerId, reply);
         }
     }
@@ -124,9 +133,11 @@ public final class PhaseMachine implements QuorumMachine {
         final Pairs pairs = pairsOf(op);
         final Round round = roundOf(op);
         final Quorums quorums = op.sender.quorums;
-        final int votes = pairs.votes(op.found.candidate);
-        if (quorums.areMet(votes, op.required)) {
-            pairs.isWon = true;
+        final int grants = pairs.grants();
+        final int confirmations = pairs.confirmations(op.found.candidate);
+        pairs.isGranted = quorums.areMet(grants, op.required);
+        pairs.isFoundChosen = quorums.areMet(confirmations, op.required);
+        if (pairs.isGranted || pairs.isFoundChosen) {
             op.decide(Decision.OK, out);
             return;
         }
@@ -135,7 +146,9 @@ public final class PhaseMachine implements QuorumMachine {
         op.sender.resend(round, pairs.kind(), answered, op.required, out);
         final int open = round.openMask();
         if (quorums.areMet(answered, op.required)) {
-            if (!quorums.areMet(votes | open, op.required) || !isWorthWaiting(op, out)) {
+            final boolean mayWin =
+                    quorums.areMet(grants | open, op.required) || quorums.areMet(confirmations | open, op.required);
+            if (!mayWin || !isWorthWaiting(op, out)) {
                 op.decide(Decision.OK, out);
             }
         } else if (!quorums.areMet(answered | blocked | open, op.required)) {

@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.quorum.internal.SearchedClient.Role;
 import io.quorate.quorum.internal.SearchedClient.Told;
+import io.quorate.quorum.internal.atomic.Ballots;
+import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Phase;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.quorum.internal.atomic.Proposer;
 import io.quorate.quorum.internal.atomic.Reader;
+import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -42,6 +45,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>A replica serves a request in two steps, between which anything can happen. A phase hears any two replicas. Any
  * record that was ever sent can arrive at any replica at any time, which covers late and duplicate messages, and repair.
+ * A replica serves a conditional prepare as a prepare or as a read, whatever it holds.
  */
 final class AtomicSearchTest {
 
@@ -50,8 +54,12 @@ final class AtomicSearchTest {
     private static final Phase NOTHING = new Phase(ReplicaRequest.ACCEPT, Version.NONE, null);
 
     /** The records of a replica, or what a request has seen of them; -1 for one that it has not seen yet. */
-    private record Pair(int promise, int state) {
+    private record Pair(int promise, int state, boolean isOfPrepare) {
         static final Pair UNSEEN = new Pair(-1, -1);
+
+        Pair(final int promise, final int state) {
+            this(promise, state, false);
+        }
 
         boolean isWhole() {
             return promise >= 0 && state >= 0;
@@ -60,13 +68,16 @@ final class AtomicSearchTest {
         /** The default collides too often for small numbers. */
         @Override
         public int hashCode() {
-            final int mixed = (promise * 1_021 + state) * 0x9E3779B9;
+            final int mixed = (promise * 1_021 + state + (isOfPrepare ? 509 : 0)) * 0x9E3779B9;
             return ((mixed ^ (mixed >>> 15)) * 0x85EBCA6B) >>> 3;
         }
 
         @Override
         public boolean equals(final Object other) {
-            return other instanceof Pair that && promise == that.promise && state == that.state;
+            return other instanceof Pair that
+                    && promise == that.promise
+                    && state == that.state
+                    && isOfPrepare == that.isOfPrepare;
         }
     }
 
@@ -116,6 +127,9 @@ final class AtomicSearchTest {
     private final Set<List<List<Told>>> outcomes = new HashSet<>();
     private boolean readsPromiseFirst;
     private boolean acceptIgnoresPromise;
+    private boolean readClaimsPromise;
+    private boolean releaseBeatsAll;
+    private boolean hasRelease;
 
     /** With {@code quorate.search.deep} the get may also write back, which takes some minutes and 2 GB. */
     @Test
@@ -158,6 +172,57 @@ final class AtomicSearchTest {
         assertNotNull(search(new Role(1, false, 1, 2), new Role(2, false, 1, 2)));
     }
 
+    @Test
+    @Tag("slow")
+    void shouldBeLinearizableWhenPreparesAreConditional() {
+        assertNull(search(new Role(1, false, 1, 4).updating(), new Role(2, false, 1, 3).updating()));
+        assertTrue(outcomes.stream().anyMatch(told -> told.get(0).get(0).number() == 11));
+    }
+
+    @Test
+    void shouldFindAViolationWhenAReadThatFindsItsBallotCountsAsAPromise() {
+        readClaimsPromise = true;
+
+        assertNotNull(search(new Role(1, false, 1, 2), new Role(2, false, 1, 2).updating()));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldEndOnlyItsOwnValueWhenAHolderReleasesWithoutAPrepare() {
+        assertNull(searchRelease());
+        assertTrue(records.stream().skip(1).anyMatch(AtomicSearchTest::isTombstone));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldFindAViolationWhenAReleaseIsNotTheNextStep() {
+        releaseBeatsAll = true;
+
+        assertNotNull(searchRelease());
+    }
+
+    /** One client claims the key with 1, releases it, and reads it. The other adds 10. */
+    private String searchRelease() {
+        hasRelease = true;
+        final byte[] one = {'1'};
+        return search(
+                new Role(
+                        1,
+                        List.of(Changes.ifAbsent(Changes.put(one, Ttl.of(60_000))), Changes.release(one), Changes.GET),
+                        6),
+                new Role(2, false, 1, 2));
+    }
+
+    private static boolean isTombstone(final Phase record) {
+        return record.kind() == ReplicaRequest.ACCEPT
+                && record.state() == null
+                && !record.version().equals(Version.NONE);
+    }
+
+    private static boolean isConditional(final Phase phase) {
+        return phase.kind() == ReplicaRequest.READ_PAIR && !phase.onlyReads();
+    }
+
     /** Returns a violation, or null. */
     private String search(final Role... roles) {
         final Replica empty = new Replica(new Pair(0, 0), Collections.nCopies(roles.length, Pair.UNSEEN));
@@ -193,7 +258,7 @@ final class AtomicSearchTest {
             return;
         }
         final BitSet sent = (BitSet) world.sent().clone();
-        if (phase.kind() != ReplicaRequest.READ_PAIR) {
+        if (!phase.onlyReads()) {
             sent.set(numberOf(phase));
         }
         final List<Long> least =
@@ -205,13 +270,16 @@ final class AtomicSearchTest {
         for (int i = 0; i < REPLICAS; i++) {
             final Pair seen = world.replicas().get(i).seen().get(client);
             if (!seen.isWhole() && (asked < MAJORITY || !seen.equals(Pair.UNSEEN))) {
-                step(begun, client, i);
+                step(begun, client, i, phase.kind() == ReplicaRequest.PREPARE || seen.isOfPrepare());
+                if (isConditional(phase) && seen.equals(Pair.UNSEEN)) {
+                    step(begun, client, i, true);
+                }
             }
         }
     }
 
     /** The next step of a request. Records that are on their way matter only when they are read, so they arrive now. */
-    private void step(final World world, final int client, final int number) {
+    private void step(final World world, final int client, final int number, final boolean isPrepare) {
         final Phase phase = world.clients().get(client).phase;
         final Replica replica = world.replicas().get(number);
         if (phase.kind() == ReplicaRequest.ACCEPT && replica.seen().get(client).equals(Pair.UNSEEN)) {
@@ -225,30 +293,31 @@ final class AtomicSearchTest {
             step(
                     new World(world.clients(), world.least(), with(world.replicas(), number, stored), world.sent()),
                     client,
-                    number);
+                    number,
+                    false);
             return;
         }
         final Pair seen = replica.seen().get(client);
         final boolean isFirst = seen.equals(Pair.UNSEEN);
-        final boolean beginsWithPromise = phase.kind() == ReplicaRequest.PREPARE
-                || (readsPromiseFirst && phase.kind() == ReplicaRequest.READ_PAIR);
+        final boolean beginsWithPromise = isPrepare || (readsPromiseFirst && phase.kind() == ReplicaRequest.READ_PAIR);
         final boolean isPromise = isFirst == beginsWithPromise;
         int held = isPromise ? replica.held().promise() : replica.held().state();
-        if (isFirst && phase.kind() == ReplicaRequest.PREPARE && isAbove(numberOf(phase), held)) {
+        if (isFirst && isPrepare && isAbove(numberOf(phase), held)) {
             held = numberOf(phase);
         }
         for (int record = 0; record < records.size(); record++) {
             final boolean mayArrive = world.sent().get(record)
                     && (records.get(record).kind() == ReplicaRequest.PREPARE) == isPromise
                     && isAbove(record, held);
-            if (record == held || mayArrive) {
+            final boolean startsOverAsRead = isFirst && isPrepare && isConditional(phase) && record != numberOf(phase);
+            if ((record == held || mayArrive) && !startsOverAsRead) {
                 final Replica next = isPromise
                         ? new Replica(
                                 new Pair(record, replica.held().state()),
-                                with(replica.seen(), client, new Pair(record, seen.state())))
+                                with(replica.seen(), client, new Pair(record, seen.state(), isPrepare)))
                         : new Replica(
                                 new Pair(replica.held().promise(), record),
-                                with(replica.seen(), client, new Pair(seen.promise(), record)));
+                                with(replica.seen(), client, new Pair(seen.promise(), record, isPrepare)));
                 afterStep(
                         new World(
                                 world.clients(),
@@ -287,7 +356,13 @@ final class AtomicSearchTest {
                         .map(one -> new Replica(one.held(), with(one.seen(), client, Pair.UNSEEN)))
                         .toList()),
                 world.sent());
-        if (hasReturned) {
+        if (hasReturned && hasRelease) {
+            checkRelease(
+                    next,
+                    client,
+                    after.told.get(before.told.size()).number(),
+                    world.least().get(client));
+        } else if (hasReturned) {
             check(
                     next,
                     client,
@@ -295,6 +370,20 @@ final class AtomicSearchTest {
                     world.least().get(client));
         }
         visit(next);
+    }
+
+    private static void checkRelease(final World world, final int client, final long number, final long least) {
+        final List<Long> holder =
+                world.clients().get(0).told.stream().map(Told::number).toList();
+        final List<Long> adder =
+                world.clients().get(1).told.stream().map(Told::number).toList();
+        final boolean hasLostTen = least >= 10 && (number == 0 || number == 1);
+        final boolean hasOutlivedRelease = least == Told.RELEASED && number == (client == 0 ? 1 : 11);
+        final boolean isReleasedAndChanged = adder.contains(11L) && (holder.contains(0L) || holder.contains(10L));
+        if (hasLostTen || hasOutlivedRelease || isReleasedAndChanged) {
+            throw new IllegalStateException(
+                    "client " + client + " was called after " + least + "; all were told " + holder + adder);
+        }
     }
 
     /**
@@ -351,9 +440,15 @@ final class AtomicSearchTest {
                     .version();
             final Phase state = records.get(replies.get(i).state());
             final ReplyFields reply = new ReplyFields();
-            reply.setHeld(ReplicaReply.STORED, promise.timestamp(), promise.writerId());
+            final boolean hasPromised = isConditional(phase)
+                    && replies.get(i).promise() == numberOf(phase)
+                    && (replies.get(i).isOfPrepare() || readClaimsPromise);
+            reply.setHeld(
+                    ReplicaReply.STORED, promise.timestamp(), (hasPromised ? phase.version() : promise).writerId());
             reply.setPrevious(
-                    state.state() == null ? ReplicaReply.ABSENT : ReplicaReply.VALUE,
+                    isTombstone(state)
+                            ? ReplicaReply.TOMBSTONE
+                            : state.state() == null ? ReplicaReply.ABSENT : ReplicaReply.VALUE,
                     state.version().timestamp(),
                     state.version().writerId());
             if (state.state() != null && !isAccept) {
@@ -370,9 +465,19 @@ final class AtomicSearchTest {
                 phase,
                 none -> recordNumbers.computeIfAbsent(
                         phase.kind() + " " + phase.version() + Arrays.toString(phase.state()), text -> {
-                            records.add(phase);
+                            records.add(recordOf(phase));
                             return records.size() - 1;
                         }));
+    }
+
+    private Phase recordOf(final Phase phase) {
+        final Version version = phase.version();
+        if (isConditional(phase)) {
+            return new Phase(ReplicaRequest.PREPARE, Ballots.of(version.timestamp(), version.writerId()), null);
+        }
+        return releaseBeatsAll && isTombstone(phase)
+                ? new Phase(phase.kind(), new Version(version.timestamp() + 100, 1), null)
+                : phase;
     }
 
     private boolean isAbove(final int record, final int other) {

@@ -2,6 +2,7 @@ package io.quorate.quorum.internal;
 
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Ballots;
+import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
@@ -17,6 +18,7 @@ import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,21 +33,44 @@ final class SearchedClient {
     /** What an operation was told: the counter after it, or that it is in doubt, or neither. */
     record Told(long number, boolean isInDoubt) {
         static final long NOTHING = -1;
+        /** For a release: above the claim of 1, and below every increment of 10. */
+        static final long RELEASED = 2;
     }
 
     /**
      * What a client does.
      *
      * @param writerId also how far its clock is ahead
-     * @param reads whether its operations are gets; otherwise they are increments
-     * @param operationCount how many it runs, one after the other
+     * @param operations what it runs, one after the other
      * @param maxPhases it gives up instead of beginning one more
      */
-    record Role(int writerId, boolean reads, int operationCount, int maxPhases) {
+    record Role(int writerId, List<Change> operations, int maxPhases) {
+        /** Runs gets, or increments. */
+        Role(final int writerId, final boolean reads, final int operationCount, final int maxPhases) {
+            this(
+                    writerId,
+                    Collections.nCopies(
+                            operationCount, reads ? Changes.GET : Changes.increment(deltaOf(writerId), Ttl.NONE)),
+                    maxPhases);
+        }
+
+        private static long deltaOf(final int writerId) {
+            return writerId == 1 ? 1 : 10;
+        }
 
         /** What each of its operations adds: 1 for the first writer, 10 for the second. */
         long delta() {
-            return reads ? 0 : writerId == 1 ? 1 : 10;
+            return operations.get(0).kind() == Change.Kind.GET ? 0 : deltaOf(writerId);
+        }
+
+        /** The same operations, with conditional prepares. */
+        Role updating() {
+            return new Role(
+                    writerId,
+                    operations.stream()
+                            .map(change -> Changes.as(Change.Kind.UPDATING, change))
+                            .toList(),
+                    maxPhases);
         }
     }
 
@@ -89,12 +114,12 @@ final class SearchedClient {
         final boolean isAccept = phase.kind() == ReplicaRequest.ACCEPT;
         // Only what a machine looks at, so that equal futures are searched once.
         final String key = result.isWon()
-                ? isAccept ? "won" : "won " + result.version() + Arrays.toString(result.state())
+                ? isAccept ? "won" : "won " + result.kind() + result.version() + Arrays.toString(result.state())
                 : phase.kind() == ReplicaRequest.READ_PAIR
                         ? result.promise().compareTo(result.version()) <= 0
                                 ? result.version() + Arrays.toString(result.state())
                                 : "later " + result.promise()
-                        : "lost " + result.outbidTimestamp();
+                        : "lost " + result.outbidTimestamp() + result.showsOpenRound();
         return successors.computeIfAbsent(
                 key,
                 none -> new SearchedClient(
@@ -118,11 +143,12 @@ final class SearchedClient {
 
         /** Runs until a phase is under way, or nothing is left to do. */
         void settle() {
-            while (phase == null && told.size() < role.operationCount()) {
-                if (machine.isIdle() && role.reads()) {
-                    machine = new Reader(new Proposal(Changes.GET, FAR_NS, STEP_NS));
+            while (phase == null && told.size() < role.operations().size()) {
+                final Change next = role.operations().get(told.size());
+                if (machine.isIdle() && next.kind() == Change.Kind.GET) {
+                    machine = new Reader(new Proposal(next, FAR_NS, STEP_NS));
                 } else if (machine.isIdle()) {
-                    proposer.add(new Proposal(Changes.increment(role.delta(), Ttl.NONE), FAR_NS, STEP_NS));
+                    proposer.add(new Proposal(next, FAR_NS, STEP_NS));
                 }
                 final List<Proposal> open = machine.waiting();
                 if (phaseCount == role.maxPhases()) {
@@ -177,6 +203,10 @@ final class SearchedClient {
 
         @Override
         public void succeed(final Proposal proposal, final Verdict verdict) {
+            if (role.operations().get(told.size()).kind() == Change.Kind.RELEASING) {
+                told.add(new Told(Told.RELEASED, false));
+                return;
+            }
             told.add(new Told(
                     verdict.after() == null
                             ? 0

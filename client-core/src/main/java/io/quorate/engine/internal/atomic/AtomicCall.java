@@ -69,8 +69,18 @@ public final class AtomicCall extends Proposal {
         this.handler = handler;
     }
 
+    /** What it counts against the limit of bytes in flight. */
+    public long bytes() {
+        return bytes;
+    }
+
     @Override
     protected boolean isUrgent() {
         return handler.isUrgent();
+    }
+
+    @Override
+    protected boolean isRepeatable() {
+        return handler.lease() != null || super.isRepeatable();
     }
 }

@@ -15,7 +15,6 @@ import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
-import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.thread.internal.Ownership;
 import io.quorate.time.Env;
 import io.quorate.validation.KeyValuePolicy;
@@ -82,11 +81,6 @@ public final class AtomicEngine {
         return new UserChange(change, lanes);
     }
 
-    /** Starts a get. The key must never change. */
-    public AtomicCall get(final byte[] key, final long timeoutNs, final AtomicCall.Handler handler) {
-        return change(key, null, Changes.GET, timeoutNs, handler);
-    }
-
     /**
      * Starts an operation.
      *
@@ -102,14 +96,6 @@ public final class AtomicEngine {
         return begin(key, value, change, timeoutNs, handler, refusalOf(key, value));
     }
 
-    /**
-     * Starts an operation whose verdict has a lineage that tells the fate of earlier attempts. It is a round, not a get:
-     * only a state that is chosen after the attempts ends their chances.
-     */
-    public AtomicCall settle(final byte[] key, final long timeoutNs, final AtomicCall.Handler handler) {
-        return change(key, null, Changes.SETTLE, timeoutNs, handler);
-    }
-
     /** Starts an operation on a key of the library's own, to which the user's policy does not apply. */
     AtomicCall beginUnchecked(
             final byte[] key, final Change change, final long timeoutNs, final AtomicCall.Handler handler) {
@@ -119,12 +105,13 @@ public final class AtomicEngine {
     /** Prepares a wait for a lease. Throws if the policy refuses the name, or the holder's value. */
     public LeaseWaiter newWaiter(final byte[] key, final LeaseWaiter.Request request) {
         final UUID id = new UUID(stamps.clock().writerId(), env.random());
-        final QuorateException refusal = refusalOf(key, LeaseHolder.valueOf(id));
+        final byte[] value = LeaseHolder.valueOf(id);
+        final QuorateException refusal = refusalOf(key, value);
         if (refusal != null) {
             accounting.refused(OperationKind.ATOMIC_GET.code(), refusal);
             throw refusal;
         }
-        return new LeaseWaiter(new LeaseCalls(this, lanes, request.timeoutNs()), key, id, request);
+        return new LeaseWaiter(new LeaseCalls(this, lanes, request.timeoutNs()), key, id, value, request);
     }
 
     private AtomicCall begin(

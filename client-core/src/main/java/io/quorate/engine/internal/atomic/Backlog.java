@@ -1,8 +1,10 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.error.QuorateException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.quorate.quorum.internal.atomic.Chain;
+import io.quorate.quorum.internal.atomic.Proposal;
+import io.quorate.time.Env;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that wait, in order, because too many keys have a round under way. They have sent nothing, so one that
@@ -12,11 +14,19 @@ import java.util.Map;
  */
 final class Backlog {
 
+    /** A search for overdue calls is followed by a pause of this much per call, which bounds its share of the time. */
+    private static final long PAUSE_PER_CALL_NS = 200;
+
+    private final Env env;
     private final Mailbox mailbox;
     private final Answers answers;
-    private final Map<AtomicCall, Mailbox.Timer> calls = new LinkedHashMap<>();
+    private final Chain<Proposal> calls = new Chain<>();
 
-    Backlog(final Mailbox mailbox, final Answers answers) {
+    /** One for all calls, since a burst of timers with the same deadline is slow on a wheel. */
+    private Timers.@Nullable Timer timer;
+
+    Backlog(final Env env, final Mailbox mailbox, final Answers answers) {
+        this.env = env;
         this.mailbox = mailbox;
         this.answers = answers;
     }
@@ -26,28 +36,47 @@ final class Backlog {
     }
 
     void add(final AtomicCall call) {
-        calls.put(call, mailbox.schedule(call.latestBeginNs, () -> fail(call, AtomicErrors.notBegun(call))));
+        wakeAt(call.latestBeginNs);
+        calls.add(call);
     }
 
     /** Takes the oldest call; there must be one. */
     AtomicCall take() {
-        final AtomicCall call = calls.keySet().iterator().next();
-        remove(call);
+        final AtomicCall call = (AtomicCall) calls.first();
+        calls.remove(call);
         return call;
     }
 
     /** Does nothing unless the call waits here. */
     void fail(final AtomicCall call, final QuorateException cause) {
-        if (remove(call)) {
+        if (calls.remove(call)) {
             answers.fail(call, cause);
         }
     }
 
-    private boolean remove(final AtomicCall call) {
-        final Mailbox.Timer timer = calls.remove(call);
-        if (timer != null) {
-            mailbox.cancel(timer);
+    private void wakeAt(final long atNs) {
+        if (timer == null || atNs - timer.atNs < 0) {
+            final Timers.Timer later = timer;
+            timer = mailbox.schedule(atNs, this::failOverdue);
+            mailbox.cancel(later);
         }
-        return timer != null;
+    }
+
+    private void failOverdue() {
+        timer = null;
+        final long nowNs = env.nowNs();
+        long leftNs = Long.MAX_VALUE;
+        for (Proposal next = isEmpty() ? null : calls.first(); next != null; ) {
+            final AtomicCall call = (AtomicCall) next;
+            next = call.next();
+            if (nowNs - call.latestBeginNs >= 0) {
+                fail(call, AtomicErrors.notBegun(call));
+            } else {
+                leftNs = Math.min(leftNs, call.latestBeginNs - nowNs);
+            }
+        }
+        if (!isEmpty()) {
+            wakeAt(nowNs + Math.max(leftNs, calls.size() * PAUSE_PER_CALL_NS));
+        }
     }
 }

@@ -1,8 +1,10 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.Engine;
+import io.quorate.engine.internal.operation.PhaseStart;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.Counter;
+import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.KeyEffects;
 import io.quorate.quorum.internal.atomic.KeyMachine;
 import io.quorate.quorum.internal.atomic.Phase;
@@ -13,6 +15,7 @@ import io.quorate.quorum.internal.atomic.StepAborted;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.version.Version;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,22 +23,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Confined to the {@link Mailbox}.
  */
-final class Lane implements KeyEffects {
+final class Lane extends Chain.Link<Lane> implements KeyEffects {
 
     private final byte[] key;
     private final KeyMachine machine;
     private final Lanes lanes;
-    private Mailbox.@Nullable Timer timer;
-
-    /** Numbers the phases, so that the result of one that was given up is ignored. */
-    private int phaseCount;
+    private Timers.@Nullable Timer timer;
 
     private long phaseId = Engine.NO_OPERATION;
 
-    /** The phase whose result has not come. */
-    private @Nullable Phase openPhase;
-
-    private long phaseDeadlineNs;
+    /** The phase whose result has not come. That of any other was given up, and is ignored. */
+    private @Nullable OpenPhase openPhase;
 
     /** Stays set if the worker is evicted while it starts the phase. */
     private boolean isStarting;
@@ -49,6 +47,36 @@ final class Lane implements KeyEffects {
 
     /** Whether this lane is queued in {@link Lanes} to proceed. */
     boolean isDue;
+
+    /** Its name among the {@link WriterLanes}; null for a get. */
+    WriterLanes.@Nullable Key name;
+
+    /** Carries the result of a phase into the mailbox. */
+    private final class OpenPhase implements PhaseStart.Listener, Runnable {
+        private final Phase phase;
+        private final long deadlineNs;
+        private final boolean isRepeat;
+        private @Nullable PhaseResult result;
+
+        OpenPhase(final Phase phase, final long deadlineNs, final boolean isRepeat) {
+            this.phase = phase;
+            this.deadlineNs = deadlineNs;
+            this.isRepeat = isRepeat;
+        }
+
+        @Override
+        public void onEnd(final PhaseResult ended) {
+            result = isRepeat ? ofRepeat(ended) : ended;
+            lanes.mailbox.post(this);
+        }
+
+        @Override
+        public void run() {
+            if (openPhase == this) {
+                onResult(Objects.requireNonNull(result));
+            }
+        }
+    }
 
     Lane(final byte[] key, final KeyMachine machine, final Lanes lanes) {
         this.key = key;
@@ -69,18 +97,19 @@ final class Lane implements KeyEffects {
             failOverdue();
         }
         if (!awaitsFunction()) {
-            guard(this::step);
+            guard(Lane::step);
         }
         if (machine.isIdle()) {
             endPhase();
             endTimer();
+            lastFunction = null;
         }
     }
 
     private void step() {
         passResult();
         if (needsRepeat() && !machine.isIdle()) {
-            start(Objects.requireNonNull(openPhase), phaseDeadlineNs, true);
+            start(new OpenPhase(Objects.requireNonNull(openPhase).phase, openPhase.deadlineNs, true));
         }
         machine.proceed(this);
     }
@@ -103,7 +132,7 @@ final class Lane implements KeyEffects {
     /** Whether its phase is with a stuck thread. To start it once more is as safe as any retry of its requests. */
     boolean needsRepeat() {
         return openPhase != null
-                && (isStarting || (lanes.phases.isWorthRepeating(phaseId) && nowNs() - phaseDeadlineNs < 0));
+                && (isStarting || (lanes.phases.isWorthRepeating(phaseId) && nowNs() - openPhase.deadlineNs < 0));
     }
 
     /** Ends an operation from outside. */
@@ -114,9 +143,9 @@ final class Lane implements KeyEffects {
     }
 
     /** No operation may be left without a phase or a timer, whatever has gone wrong. */
-    private void guard(final Runnable event) {
+    private void guard(final Consumer<Lane> event) {
         try {
-            event.run();
+            event.accept(this);
         } catch (final Mailbox.Evicted evicted) {
             throw evicted;
         } catch (final StepAborted aborted) {
@@ -131,25 +160,20 @@ final class Lane implements KeyEffects {
 
     @Override
     public void begin(final Phase phase, final long deadlineNs) {
-        start(phase, deadlineNs, false);
+        start(new OpenPhase(phase, deadlineNs, false));
     }
 
-    private void start(final Phase phase, final long deadlineNs, final boolean isRepeat) {
+    private void start(final OpenPhase next) {
         endPhase();
-        final int number = phaseCount;
+
         lanes.metrics.increment(Counter.ATOMIC_PHASES);
-        openPhase = phase;
-        phaseDeadlineNs = deadlineNs;
+        openPhase = next;
         isStarting = true;
         // A transport that answers at once makes this call the listener.
         final long userCode = lanes.mailbox.beginUserCode();
         final long id;
         try {
-            id = lanes.phases.begin(
-                    key,
-                    phase,
-                    deadlineNs,
-                    result -> lanes.mailbox.post(() -> onResult(number, phase, isRepeat ? ofRepeat(result) : result)));
+            id = lanes.phases.begin(key, next.phase, next.deadlineNs, next);
         } finally {
             lanes.mailbox.endUserCode(userCode);
         }
@@ -162,15 +186,13 @@ final class Lane implements KeyEffects {
         return result instanceof PhaseResult.Failed failed ? new PhaseResult.Failed(failed.error(), true) : result;
     }
 
-    private void onResult(final int number, final Phase phase, final PhaseResult result) {
-        if (number == phaseCount) {
-            phaseId = Engine.NO_OPERATION;
-            openPhase = null;
-            lanes.learn(phase, result);
-            lanes.due(this);
-            untaken = result;
-            guard(this::passResult);
-        }
+    private void onResult(final PhaseResult result) {
+        phaseId = Engine.NO_OPERATION;
+        openPhase = null;
+        lanes.learn(result);
+        lanes.due(this);
+        untaken = result;
+        guard(Lane::passResult);
     }
 
     private void passResult() {
@@ -181,7 +203,7 @@ final class Lane implements KeyEffects {
     }
 
     private void endPhase() {
-        phaseCount++;
+
         openPhase = null;
         untaken = null;
         lanes.phases.cancel(phaseId);
@@ -190,7 +212,7 @@ final class Lane implements KeyEffects {
 
     @Override
     public void wakeAt(final long atNs) {
-        if (timer == null || atNs - timer.atNs() < 0) {
+        if (timer == null || atNs - timer.atNs < 0) {
             endTimer();
             timer = lanes.mailbox.schedule(atNs, () -> {
                 timer = null;
@@ -200,10 +222,8 @@ final class Lane implements KeyEffects {
     }
 
     private void endTimer() {
-        if (timer != null) {
-            lanes.mailbox.cancel(timer);
-            timer = null;
-        }
+        lanes.mailbox.cancel(timer);
+        timer = null;
     }
 
     @Override

@@ -5,36 +5,25 @@ import io.quorate.engine.internal.slot.Shards;
 import io.quorate.metrics.ClientMetrics;
 import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
-import io.quorate.quorum.internal.atomic.Phase;
+import io.quorate.quorum.internal.atomic.Chain;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.quorum.internal.atomic.Proposal;
 import io.quorate.quorum.internal.atomic.Proposer;
 import io.quorate.quorum.internal.atomic.Reader;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaRequest;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machines of a client's atomic keys, and what they share. It keeps the proposers of recently written keys,
- * because their next round needs no prepare, or must mind rivals.
+ * The state machines of a client's atomic keys, and what they share.
  *
  * <p><b>Threads.</b> Confined to its {@link Mailbox}.
  */
 final class Lanes {
-
-    private static final int MAX_KEPT_KEYS = 16_384;
-    private static final long MAX_KEPT_BYTES = 16 << 20;
 
     final Env env;
     final Mailbox mailbox;
@@ -50,14 +39,9 @@ final class Lanes {
 
     private final RoundTrip writes = new RoundTrip();
     private final Shards shards;
-    private final Map<ByteBuffer, Lane> writing = new LinkedHashMap<>();
-    private final Set<Lane> reading = new LinkedHashSet<>();
-
-    /** Idle proposers, the least recently used first. */
-    private final Map<ByteBuffer, Proposer> kept = new LinkedHashMap<>();
-
+    private final WriterLanes writers;
+    private final Chain<Lane> busy = new Chain<>();
     private final Queue<Lane> due = new ArrayDeque<>();
-    private long keptBytes;
 
     private boolean isClosed;
 
@@ -77,7 +61,8 @@ final class Lanes {
         this.metrics = metrics;
         this.mailbox = new Mailbox(env, this::proceed, onFault);
         this.answers = newAnswers.apply(mailbox);
-        this.backlog = new Backlog(mailbox, answers);
+        this.backlog = new Backlog(env, mailbox, answers);
+        this.writers = new WriterLanes(env::random, key -> new Lane(key, new Proposer(), this));
     }
 
     void begin(final AtomicCall call) {
@@ -91,7 +76,7 @@ final class Lanes {
     }
 
     private boolean hasCapacity() {
-        return phases.hasCapacityBeside(reading.size() + writing.size());
+        return phases.hasCapacityBeside(busy.size());
     }
 
     /**
@@ -114,7 +99,7 @@ final class Lanes {
     void start(final AtomicCall call) {
         if (call.kind == OperationKind.ATOMIC_GET) {
             final Lane lane = new Lane(call.key, new Reader(call), this);
-            reading.add(lane);
+            busy.add(lane);
             call.lane = lane;
             due(lane);
         } else {
@@ -123,8 +108,10 @@ final class Lanes {
     }
 
     void propose(final AtomicCall call) {
-        final Lane lane =
-                writing.computeIfAbsent(ByteBuffer.wrap(call.key), key -> new Lane(call.key, proposerOf(key), this));
+        final Lane lane = writers.take(call.key);
+        if (!busy.contains(lane)) {
+            busy.add(lane);
+        }
         ((Proposer) lane.machine()).add(call);
         call.lane = lane;
         due(lane);
@@ -146,8 +133,8 @@ final class Lanes {
             for (Lane lane = nextDue(); lane != null; lane = nextDue()) {
                 lane.isDue = false;
                 lane.proceed();
-                if (lane.machine().isIdle()) {
-                    retire(lane);
+                if (lane.machine().isIdle() && busy.remove(lane) && lane.machine() instanceof Proposer) {
+                    writers.retire(lane);
                 }
             }
         } catch (final Throwable fault) {
@@ -173,49 +160,16 @@ final class Lanes {
 
     /** Lets every lane proceed, since the evicted worker may have left one amid a step. */
     void resumeAfterEviction() {
-        all().forEach(this::due);
+        busy.toList().forEach(this::due);
     }
 
     void leaveStuckShards() {
-        all().stream().filter(Lane::needsRepeat).forEach(this::due);
+        busy.toList().stream().filter(Lane::needsRepeat).forEach(this::due);
     }
 
-    private List<Lane> all() {
-        final List<Lane> all = new ArrayList<>(reading);
-        all.addAll(writing.values());
-        return all;
-    }
-
-    private void retire(final Lane lane) {
-        final ByteBuffer key = ByteBuffer.wrap(lane.key());
-        if (!(lane.machine() instanceof Proposer proposer)) {
-            reading.remove(lane);
-        } else if (writing.remove(key, lane) && proposer.isWorthKeeping(lane)) {
-            kept.put(key, proposer);
-            keptBytes += bytesOf(key, proposer);
-            while (kept.size() > MAX_KEPT_KEYS || keptBytes > MAX_KEPT_BYTES) {
-                proposerOf(kept.keySet().iterator().next());
-            }
-        }
-    }
-
-    /** Takes a key's proposer from those that are kept, or makes one. */
-    private Proposer proposerOf(final ByteBuffer key) {
-        final Proposer proposer = kept.remove(key);
-        if (proposer == null) {
-            return new Proposer();
-        }
-        keptBytes -= bytesOf(key, proposer);
-        return proposer;
-    }
-
-    private static long bytesOf(final ByteBuffer key, final Proposer proposer) {
-        return (long) key.capacity() + proposer.keptBytes();
-    }
-
-    void learn(final Phase phase, final PhaseResult result) {
+    void learn(final PhaseResult result) {
         if (result instanceof PhaseResult.Answered answered) {
-            final boolean isRead = phase.kind() == ReplicaRequest.READ_PAIR;
+            final boolean isRead = answered.kind() == ReplicaRequest.READ_PAIR;
             (isRead ? reads : writes)
                     .add(answered.clocks().answeredNs() - answered.clocks().askedNs());
             if (!isRead && !answered.isWon()) {
@@ -238,7 +192,7 @@ final class Lanes {
             answers.fail(backlog.take(), AtomicErrors.closed());
         }
         mailbox.close();
-        for (final Lane lane : all()) {
+        for (final Lane lane : busy.toList()) {
             for (final Proposal proposal : lane.machine().waiting()) {
                 lane.abandon((AtomicCall) proposal, AtomicErrors.closed());
             }

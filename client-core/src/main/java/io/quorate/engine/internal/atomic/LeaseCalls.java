@@ -5,14 +5,14 @@ import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The operations and timers of a lease. They are exempt from the limit of operations in flight, or a busy client would lose its
  * leases. A lease has only a few at a time.
  *
- * <p><b>Threads.</b> Only {@link #post} and {@link #env} outside the {@link Mailbox}. Futures complete within it.
+ * <p><b>Threads.</b> Only {@link #post} and {@link #env} outside the {@link Mailbox}. Operations end within it.
  */
 final class LeaseCalls {
     private final AtomicEngine engine;
@@ -47,19 +47,34 @@ final class LeaseCalls {
         lanes.mailbox.tell(this, code);
     }
 
-    /** Runs a task after a time, or when the client is closed. The result cancels that. */
-    Runnable after(final long delayNs, final Runnable task) {
-        final Mailbox.Timer timer = lanes.mailbox.schedule(env().nowNs() + delayNs, task);
-        return () -> lanes.mailbox.cancel(timer);
+    /** Runs a task after a time, or when the client is closed. */
+    Timers.Timer after(final long delayNs, final Runnable task) {
+        return lanes.mailbox.schedule(env().nowNs() + delayNs, task);
+    }
+
+    void cancel(final Timers.@Nullable Timer timer) {
+        lanes.mailbox.cancel(timer);
+    }
+
+    /** Whether the key had a value when this client last used it. Only a hint. */
+    boolean hadValue(final byte[] key) {
+        return lanes.present.contains(key);
+    }
+
+    /** The change of the latest operation has become ready. */
+    void resumeLast() {
+        if (last != null && last.lane != null) {
+            lanes.due(last.lane);
+        }
     }
 
     /** Starts an operation that ends within the request timeout, and within {@code limitNs}. */
-    CompletableFuture<Verdict> run(final byte[] key, final Change change, final long limitNs) {
+    Operation run(final byte[] key, final Change change, final long limitNs) {
         return start(key, change, limitNs, false);
     }
 
     /** As {@link #run}, for an operation that keeps a lease, or that other clients wait for. */
-    CompletableFuture<Verdict> runUrgently(final byte[] key, final Change change, final long limitNs) {
+    Operation runUrgently(final byte[] key, final Change change, final long limitNs) {
         return start(key, change, limitNs, true);
     }
 
@@ -70,37 +85,82 @@ final class LeaseCalls {
         }
     }
 
-    private CompletableFuture<Verdict> start(
-            final byte[] key, final Change change, final long limitNs, final boolean isUrgent) {
-        final CompletableFuture<Verdict> future = new CompletableFuture<>();
-        final WaitingCaller caller = new WaitingCaller();
-        caller.admissionState(WaitingCaller.AdmissionState.HOLDS_CAPACITY);
-        last = engine.beginUnchecked(key, change, Math.min(timeoutNs, limitNs), new AtomicCall.Handler() {
-            @Override
-            public void onVerdict(final Verdict verdict) {
-                future.complete(verdict);
-            }
+    private Operation start(final byte[] key, final Change change, final long limitNs, final boolean isUrgent) {
+        final Operation operation = new Operation(isUrgent);
+        last = engine.beginUnchecked(key, change, Math.min(timeoutNs, limitNs), operation);
+        return operation;
+    }
 
-            @Override
-            public void onError(final QuorateException error) {
-                future.completeExceptionally(error);
-            }
+    /** One operation, and whoever waits for it. */
+    final class Operation extends WaitingCaller implements AtomicCall.Handler {
+        private final boolean isUrgent;
+        private @Nullable Verdict verdict;
+        private @Nullable QuorateException error;
+        private @Nullable Consumer<Operation> listener;
 
-            @Override
-            public boolean isUrgent() {
-                return isUrgent;
-            }
+        private Operation(final boolean isUrgent) {
+            this.isUrgent = isUrgent;
+            admissionState(AdmissionState.HOLDS_CAPACITY);
+        }
 
-            @Override
-            public Object lease() {
-                return LeaseCalls.this;
-            }
+        /** Null unless it has succeeded. */
+        @Nullable
+        Verdict verdict() {
+            return verdict;
+        }
 
-            @Override
-            public WaitingCaller caller() {
-                return caller;
+        /** Null unless it has failed. */
+        @Nullable
+        QuorateException error() {
+            return error;
+        }
+
+        boolean hasEnded() {
+            return verdict != null || error != null;
+        }
+
+        /** Tells of its end, at once if that has come. Replaces any other listener. */
+        void onEnd(final @Nullable Consumer<Operation> next) {
+            listener = hasEnded() ? null : next;
+            if (hasEnded() && next != null) {
+                next.accept(this);
             }
-        });
-        return future;
+        }
+
+        @Override
+        public void onVerdict(final Verdict found) {
+            verdict = found;
+            onEnd(listener);
+        }
+
+        @Override
+        public void onError(final QuorateException cause) {
+            error = cause;
+            onEnd(listener);
+        }
+
+        @Override
+        public boolean isUrgent() {
+            return isUrgent;
+        }
+
+        @Override
+        public Object lease() {
+            return LeaseCalls.this;
+        }
+
+        @Override
+        public WaitingCaller caller() {
+            return this;
+        }
+    }
+
+    /** Runs a task when an operation has ended, or at once if there is none. */
+    static void whenEnded(final @Nullable Operation operation, final Runnable task) {
+        if (operation == null) {
+            task.run();
+        } else {
+            operation.onEnd(ended -> task.run());
+        }
     }
 }

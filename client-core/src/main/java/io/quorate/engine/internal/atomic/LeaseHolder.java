@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // each callback takes the result and the error
 public final class LeaseHolder {
     private static final int RENEWALS_PER_TTL = 3;
 
@@ -34,6 +33,8 @@ public final class LeaseHolder {
     private static final long LONGEST_TIMER_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int ID_CHARS = 36;
+    private static final String BEFORE_ID =
+            "lease of process " + ProcessHandle.current().pid() + ", ";
 
     private final LeaseCalls calls;
     private final Env env;
@@ -57,8 +58,10 @@ public final class LeaseHolder {
     /** The end of the minimum hold, by the cluster's clocks. */
     private long notBeforeMs;
 
-    private CompletableFuture<?> leftQueue = CompletableFuture.completedFuture(null);
-    private Runnable cancelTimer = () -> {};
+    /** Null if it has met no other waiter. */
+    private LeaseCalls.@Nullable Operation leavingQueue;
+
+    private Timers.@Nullable Timer timer;
 
     /**
      * An instant on both clocks. The monotonic clock stops during a suspend, and the wall clock can be set back, so the
@@ -75,11 +78,11 @@ public final class LeaseHolder {
     }
 
     /** Create it right before its {@link #claim}. */
-    LeaseHolder(final LeaseCalls calls, final byte[] key, final UUID id, final long ttlMs, final long atLeastMs) {
+    LeaseHolder(final LeaseCalls calls, final byte[] key, final byte[] value, final long ttlMs, final long atLeastMs) {
         this.calls = calls;
         this.env = calls.env();
         this.key = key;
-        this.value = valueOf(id);
+        this.value = value;
         this.ttlMs = ttlMs;
         this.ttlNs = TimeUnit.MILLISECONDS.toNanos(ttlMs);
         this.atLeastMs = atLeastMs;
@@ -87,7 +90,7 @@ public final class LeaseHolder {
     }
 
     static byte[] valueOf(final UUID id) {
-        return ("lease of process " + ProcessHandle.current().pid() + ", " + id).getBytes(StandardCharsets.US_ASCII);
+        return (BEFORE_ID + id).getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Returns null if the value is no holder's. */
@@ -105,19 +108,19 @@ public final class LeaseHolder {
         return Changes.as(Change.Kind.SETTLING, Changes.ifValue(value, Changes.DELETE));
     }
 
-    Change claim() {
-        final Change.Edit edit = new Change.Edit(value, Math.max(ttlMs, atLeastMs));
-        return Changes.as(
-                Change.Kind.CREATING,
-                present -> present == null || Arrays.equals(present.value(), value) ? edit : null);
+    /** The claim's edit; null if somebody else holds the lease. */
+    Change.@Nullable Edit claim(final @Nullable Entry present) {
+        return present == null || Arrays.equals(present.value(), value)
+                ? new Change.Edit(value, Math.max(ttlMs, atLeastMs))
+                : null;
     }
 
     /** Begins to renew what the claim has written. A release also waits for {@code leaving}, since the process may end next. */
-    void begin(final Entry claimed, final CompletableFuture<?> leaving) {
+    void begin(final Entry claimed, final LeaseCalls.@Nullable Operation leaving) {
         token = claimed.version().timestamp();
         claimedNs = env.nowNs();
         notBeforeMs = atLeastMs == 0 ? 0 : claimed.expiresAtMs() - Math.max(ttlMs, atLeastMs) + atLeastMs;
-        leftQueue = leaving;
+        leavingQueue = leaving;
         check();
     }
 
@@ -133,21 +136,25 @@ public final class LeaseHolder {
 
     /** The listener gets the reason; never if the lease is released first. */
     public void onLoss(final Consumer<String> listener) {
-        loss.thenAccept(listener);
+        final var unused = loss.thenAccept(listener);
     }
 
     /** Ends the lease. {@code onEnd} gets the error, or null. */
     public void release(final Consumer<@Nullable Throwable> onEnd) {
         isOver = true;
         calls.post(() -> {
-            cancelTimer.run();
-            final Change.Edit rest = new Change.Edit(value, 1, notBeforeMs);
-            final Change release = TimeUnit.NANOSECONDS.toMillis(env.nowNs() - claimedNs) < atLeastMs
-                    ? Changes.ifValue(value, present -> rest)
-                    : free(value);
-            calls.runUrgently(key, release, Long.MAX_VALUE)
-                    .whenComplete((verdict, error) -> leftQueue.whenComplete((left, ignored) -> onEnd.accept(error)));
+            calls.cancel(timer);
+            calls.runUrgently(key, releasing(), Long.MAX_VALUE)
+                    .onEnd(release -> LeaseCalls.whenEnded(leavingQueue, () -> onEnd.accept(release.error())));
         });
+    }
+
+    private Change releasing() {
+        if (TimeUnit.NANOSECONDS.toMillis(env.nowNs() - claimedNs) < atLeastMs) {
+            return Changes.ifValue(value, present -> new Change.Edit(value, 1, notBeforeMs));
+        }
+        // Others tell dead waiters by the date of the release, which only a full round writes.
+        return leavingQueue == null ? Changes.release(value) : free(value);
     }
 
     private synchronized long ageNs() {
@@ -177,12 +184,12 @@ public final class LeaseHolder {
             final Change.Edit renewed = new Change.Edit(value, ttlMs, notBeforeMs);
             // Ends with the lease at the latest, so that the notice of a loss is on time.
             calls.runUrgently(key, Changes.ifValue(value, present -> renewed), Math.max(1, leftNs()))
-                    .whenComplete((verdict, error) -> onRenewal(asked, verdict));
+                    .onEnd(renewal -> onRenewal(asked, renewal.verdict()));
         }
     }
 
     private void checkAfter(final long delayNs) {
-        cancelTimer = calls.after(Math.min(Math.min(delayNs, leftNs()), LONGEST_TIMER_NS), this::check);
+        timer = calls.after(Math.min(Math.min(delayNs, leftNs()), LONGEST_TIMER_NS), this::check);
     }
 
     private void onRenewal(final Moment asked, final @Nullable Verdict verdict) {

@@ -3,9 +3,11 @@ package io.quorate.engine.internal.atomic;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
+import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.ring.KeyHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -44,10 +46,9 @@ final class LeaseQueue {
     /** It starts like the name, so the same rights apply. A long name ends in a hash instead, to stay within the limits. */
     static byte[] keyOf(final byte[] name) {
         if (name.length <= LONGEST_WHOLE_NAME) {
-            return ByteBuffer.allocate(name.length + SUFFIX.length)
-                    .put(name)
-                    .put(SUFFIX)
-                    .array();
+            final byte[] key = Arrays.copyOf(name, name.length + SUFFIX.length);
+            System.arraycopy(SUFFIX, 0, key, name.length, SUFFIX.length);
+            return key;
         }
         return ByteBuffer.allocate(name.length)
                 .put(name, 0, name.length - Long.BYTES - SUFFIX.length)
@@ -69,6 +70,11 @@ final class LeaseQueue {
             }
         }
         return places;
+    }
+
+    /** Whether a read has succeeded, and has found no queue. A queue expires with its last waiter. */
+    static boolean isEmpty(final @Nullable Verdict read) {
+        return read != null && read.after() == null;
     }
 
     static int indexOf(final List<Place> places, final @Nullable UUID id) {

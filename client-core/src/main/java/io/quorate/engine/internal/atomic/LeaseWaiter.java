@@ -1,8 +1,10 @@
 package io.quorate.engine.internal.atomic;
 
+import io.quorate.engine.internal.atomic.LeaseCalls.Operation;
 import io.quorate.engine.internal.atomic.LeaseQueue.Place;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
+import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
@@ -22,12 +24,14 @@ import org.jspecify.annotations.Nullable;
  * One caller's wait for a lease. It writes the {@link LeaseQueue} once to join and once to leave. In between it only
  * reads, less often the more waiters are ahead, and so disturbs nobody. It claims a free lease when nobody is ahead.
  *
+ * <p>Unless its client has seen waiters, it begins with a claim, and reads the queue beside the claim's prepare. So a lease
+ * that nobody wants takes two round trips.
+ *
  * <p><b>Dead waiters.</b> There are no heartbeats. Each client that has waiters ahead gets one grace period in which the
  * lease stays free. After these, this waiter claims it, and removes them. One that was only paused joins again.
  *
  * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // results that matter go through then()
 public final class LeaseWaiter {
     /**
      * What the caller wants.
@@ -72,6 +76,7 @@ public final class LeaseWaiter {
     private final byte[] key;
     private final byte[] queueKey;
     private final UUID id;
+    private final byte[] value;
     private final Request request;
     private final long endNs;
     private final CompletableFuture<Optional<LeaseHolder>> result = new CompletableFuture<>();
@@ -86,6 +91,7 @@ public final class LeaseWaiter {
     private boolean mayBeSkipped;
 
     private boolean hasFailed;
+    private boolean hasTriedClaim;
 
     /** False if the queue refuses this client for good. It then waits in no order. */
     private boolean hasQueue = true;
@@ -99,8 +105,8 @@ public final class LeaseWaiter {
     private long holderSinceNs;
     private long readNs;
 
-    /** The latest changes of the lease, if the last read has found it free. */
-    private @Nullable List<Version> changes;
+    /** The latest change of the lease, if the last read has found it free. */
+    private @Nullable Version lastChange;
 
     private @Nullable UUID head;
 
@@ -113,12 +119,13 @@ public final class LeaseWaiter {
      */
     private long graceCount;
 
-    LeaseWaiter(final LeaseCalls calls, final byte[] key, final UUID id, final Request request) {
+    LeaseWaiter(final LeaseCalls calls, final byte[] key, final UUID id, final byte[] value, final Request request) {
         this.calls = calls;
         this.env = calls.env();
         this.key = key;
         this.queueKey = LeaseQueue.keyOf(key);
         this.id = id;
+        this.value = value;
         this.request = request;
         this.holderSinceNs = env.nowNs();
         this.nextJoinNs = holderSinceNs;
@@ -127,8 +134,7 @@ public final class LeaseWaiter {
 
     /** Begins to wait. The result is empty if the time is up. */
     public CompletableFuture<Optional<LeaseHolder>> start() {
-        // Both keys at once, so that a lease that nobody wants takes no round trip for its queue.
-        calls.post(() -> poll(read(queueKey)));
+        calls.post(this::begin);
         return result;
     }
 
@@ -142,26 +148,36 @@ public final class LeaseWaiter {
         return joined;
     }
 
-    private void poll(final @Nullable CompletableFuture<Verdict> queue) {
+    private void begin() {
+        final Operation queue = read(queueKey);
+        if (calls.hadValue(queueKey)) {
+            poll(queue);
+        } else {
+            queue.onEnd(ended -> calls.resumeLast());
+            claim(queue);
+        }
+    }
+
+    private void poll(final @Nullable Operation queue) {
         if (hasEnded()) {
             return;
         }
         if (mayHold) {
-            claim();
+            claim(null);
         } else {
             then(read(key), lease -> onLease(lease, queue), this::onError);
         }
     }
 
-    private void onLease(final Verdict lease, final @Nullable CompletableFuture<Verdict> queue) {
+    private void onLease(final Verdict lease, final @Nullable Operation queue) {
         observe(lease);
         if (id.equals(holder)) {
             // A claim that was in doubt has been adopted late.
-            claim();
+            claim(null);
         } else if (lease.after() != null) {
             keepWaiting(lease);
         } else if (!hasQueue || (isQueued && !mayBeSkipped && ahead.isEmpty())) {
-            claim();
+            claim(null);
         } else {
             then(
                     queue == null ? read(queueKey) : queue,
@@ -181,11 +197,11 @@ public final class LeaseWaiter {
     private void observe(final Verdict lease) {
         final long nowNs = env.nowNs();
         final Entry held = lease.after();
-        if (held == null && lease.lineage().attempts().equals(changes)) {
+        if (held == null && lease.found().lastChange().equals(lastChange)) {
             // During an outage, the waiters ahead could not claim it either.
             freeNs += Math.min(nowNs - readNs, graceNs() / 2);
         }
-        changes = held == null ? lease.lineage().attempts() : null;
+        lastChange = held == null ? lease.found().lastChange() : null;
         readNs = nowNs;
 
         final UUID present = held == null ? null : LeaseHolder.idOf(held.value());
@@ -229,9 +245,12 @@ public final class LeaseWaiter {
         // A caller that does not wait cannot watch the lease, so it goes by the date of the release.
         final long unusedNs = leftNs() > 0
                 ? freeNs
-                : TimeUnit.MILLISECONDS.toNanos(lease.found().absentMs());
+                : TimeUnit.MILLISECONDS.toNanos(lease.found().absentMs(request.ttlMs()));
         if (clientsAhead == 0 || unusedNs >= graceCount * graceNs()) {
-            claim();
+            claim(null);
+        } else if (request.waitNs() == 0 && lease.found().isUndated() && !hasTriedClaim) {
+            // So that the next such caller has a date.
+            then(calls.run(key, Changes.SETTLE, Long.MAX_VALUE), this::keepWaiting, error -> keepWaiting(lease));
         } else {
             keepWaiting(lease);
         }
@@ -281,21 +300,40 @@ public final class LeaseWaiter {
         calls.after(Math.min(jitteredNs, leftNs()), () -> poll(null));
     }
 
-    private void claim() {
-        final LeaseHolder lease = new LeaseHolder(calls, key, id, request.ttlMs(), request.atLeastMs());
+    /** A claim, which with a read of the queue applies only if that has found no waiter. */
+    private record Claim(LeaseHolder lease, @Nullable Operation queue) implements Change {
+        @Override
+        public Kind kind() {
+            return Kind.CLAIMING;
+        }
+
+        @Override
+        public boolean isReady() {
+            return queue == null || queue.hasEnded();
+        }
+
+        @Override
+        public @Nullable Edit editOf(final @Nullable Entry present) {
+            return queue == null || LeaseQueue.isEmpty(queue.verdict()) ? lease.claim(present) : null;
+        }
+    }
+
+    private void claim(final @Nullable Operation queue) {
+        final Claim claim = new Claim(new LeaseHolder(calls, key, value, request.ttlMs(), request.atLeastMs()), queue);
         final boolean mayHaveHeld = mayHold;
         mayHold = true;
-        then(calls.run(key, lease.claim(), Long.MAX_VALUE), verdict -> onClaim(lease, verdict), error -> {
+        hasTriedClaim = true;
+        then(calls.run(key, claim, Long.MAX_VALUE), verdict -> onClaim(claim, verdict), error -> {
             mayHold = mayHaveHeld || error instanceof InDoubtException;
             onError(error);
         });
     }
 
-    private void onClaim(final LeaseHolder lease, final Verdict verdict) {
+    private void onClaim(final Claim claim, final Verdict verdict) {
+        final LeaseHolder lease = claim.lease();
         mayHold = verdict.isApplied();
         if (!verdict.isApplied()) {
-            observe(verdict);
-            keepWaiting(verdict);
+            onLease(verdict, claim.queue());
         } else if (lease.isHeld()) {
             lease.begin(Objects.requireNonNull(verdict.after()), leave(ahead));
             result.complete(Optional.of(lease));
@@ -305,9 +343,9 @@ public final class LeaseWaiter {
         }
     }
 
-    private CompletableFuture<?> leave(final List<Place> skipped) {
+    private @Nullable Operation leave(final List<Place> skipped) {
         if (!mayBeQueued && skipped.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+            return null;
         }
         final List<UUID> ids = new ArrayList<>(List.of(id));
         skipped.forEach(place -> ids.add(place.id()));
@@ -315,10 +353,8 @@ public final class LeaseWaiter {
     }
 
     /** Only so that others need not wait for the TTL. */
-    private CompletableFuture<?> undoClaim() {
-        return mayHold
-                ? calls.runUrgently(key, LeaseHolder.free(LeaseHolder.valueOf(id)), Long.MAX_VALUE)
-                : CompletableFuture.completedFuture(null);
+    private @Nullable Operation undoClaim() {
+        return mayHold ? calls.runUrgently(key, LeaseHolder.free(value), Long.MAX_VALUE) : null;
     }
 
     private void onError(final QuorateException error) {
@@ -338,11 +374,14 @@ public final class LeaseWaiter {
         calls.cancelLast();
         final Throwable told =
                 mayHold && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error;
-        final Runnable cancelTimer = calls.after(CLEAN_UP_NS, () -> result.completeExceptionally(told));
-        CompletableFuture.allOf(undoClaim(), leave(List.of())).whenComplete((none, ignored) -> {
-            cancelTimer.run();
+        final Timers.Timer timer = calls.after(CLEAN_UP_NS, () -> result.completeExceptionally(told));
+        final Operation undoing = undoClaim();
+        final Operation leaving = leave(List.of());
+        final Runnable tell = () -> {
+            calls.cancel(timer);
             result.completeExceptionally(told);
-        });
+        };
+        LeaseCalls.whenEnded(undoing, () -> LeaseCalls.whenEnded(leaving, tell));
     }
 
     private boolean hasEnded() {
@@ -353,20 +392,19 @@ public final class LeaseWaiter {
         return error.retryable() || (error.getCause() instanceof QuorateException cause && cause.retryable());
     }
 
-    private CompletableFuture<Verdict> read(final byte[] name) {
+    private Operation read(final byte[] name) {
         return calls.run(name, Changes.GET, Long.MAX_VALUE);
     }
 
     private void then(
-            final CompletableFuture<Verdict> operation,
-            final Consumer<Verdict> onVerdict,
-            final Consumer<QuorateException> onError) {
-        operation.whenComplete((verdict, error) -> {
+            final Operation operation, final Consumer<Verdict> onVerdict, final Consumer<QuorateException> onError) {
+        operation.onEnd(ended -> {
+            final Verdict verdict = ended.verdict();
             try {
-                if (!hasEnded() && error == null) {
+                if (!hasEnded() && verdict != null) {
                     onVerdict.accept(verdict);
                 } else if (!hasEnded()) {
-                    onError.accept((QuorateException) error);
+                    onError.accept(Objects.requireNonNull(ended.error()));
                 }
             } catch (final Throwable fault) {
                 fail(fault);

@@ -4,10 +4,8 @@ import io.quorate.quorum.internal.atomic.StepAborted;
 import io.quorate.thread.internal.Ownership;
 import io.quorate.time.Env;
 import java.util.ArrayDeque;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,15 +33,6 @@ final class Mailbox {
 
     private static final int MAX_TASKS_PER_PASS = 4_096;
 
-    /**
-     * A task that runs at an instant.
-     *
-     * @param atNs the instant
-     * @param number orders timers with the same instant
-     * @param task the task
-     */
-    record Timer(long atNs, long number, Runnable task) {}
-
     /** Whoever catches it is no longer the worker, and must throw it on. */
     static final class Evicted extends StepAborted {
         private static final long serialVersionUID = 1L;
@@ -64,10 +53,7 @@ final class Mailbox {
     /** The number of the user code that the worker is in, or 0. Whoever resets it owns the mailbox. */
     private final AtomicLong userCode = new AtomicLong();
 
-    private final NavigableSet<Timer> timers = new TreeSet<>((first, second) -> first.atNs() == second.atNs()
-            ? Long.compare(first.number(), second.number())
-            : Long.signum(first.atNs() - second.atNs()));
-    private long timerCount;
+    private final Timers timers;
     private long userCodeCount;
 
     /** What the worker is here for; null if it is a thread of the client. */
@@ -83,6 +69,7 @@ final class Mailbox {
     /** {@code afterPass} runs after each series of tasks, so that it can do their work together. */
     Mailbox(final Env env, final Runnable afterPass, final Consumer<Throwable> onFault) {
         this.env = env;
+        this.timers = new Timers(env.nowNs());
         this.afterPass = afterPass;
         this.onFault = onFault;
     }
@@ -140,14 +127,14 @@ final class Mailbox {
 
     // ---- within a task
 
-    Timer schedule(final long atNs, final Runnable task) {
-        final Timer timer = new Timer(atNs, timerCount++, task);
-        timers.add(timer);
-        return timer;
+    Timers.Timer schedule(final long atNs, final Runnable task) {
+        return timers.schedule(atNs, env.nowNs(), task);
     }
 
-    void cancel(final Timer timer) {
-        timers.remove(timer);
+    void cancel(final Timers.@Nullable Timer timer) {
+        if (timer != null) {
+            timers.cancel(timer);
+        }
     }
 
     /** There is no timer thread from now on, so every timer is due at once. */
@@ -216,14 +203,21 @@ final class Mailbox {
         for (int i = 0; i < MAX_TASKS_PER_PASS && !tasks.isEmpty(); i++) {
             runAndTell(tasks.remove());
         }
-        while (!timers.isEmpty() && (isClosed || timers.first().atNs() - env.nowNs() <= 0)) {
-            runAndTell(Objects.requireNonNull(timers.pollFirst()).task());
+        for (Runnable due = nextTimer(); due != null; due = nextTimer()) {
+            runAndTell(due);
         }
         runAndTell(afterPass);
         needsTick = !timers.isEmpty() || !userTasks.isEmpty();
         if (needsTick) {
-            env.wakeAt(userTasks.isEmpty() ? timers.first().atNs() : env.nowNs());
+            env.wakeAt(userTasks.isEmpty() ? timers.nextPollNs() : env.nowNs());
         }
+    }
+
+    private @Nullable Runnable nextTimer() {
+        if (isClosed) {
+            timers.expireAll();
+        }
+        return timers.isEmpty() ? null : timers.poll(env.nowNs());
     }
 
     private void runAndTell(final Runnable task) {

@@ -51,6 +51,11 @@ final class UserChange implements Change {
     }
 
     @Override
+    public Kind kind() {
+        return Kind.UPDATING;
+    }
+
+    @Override
     public @Nullable Edit editOf(final @Nullable Entry present) {
         if (last == null || !last.isFor(present)) {
             evaluate(present);

@@ -17,7 +17,6 @@ import io.quorate.quorum.internal.atomic.Phase;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.ring.RingSnapshot;
 import io.quorate.time.Env;
-import io.quorate.transport.ReplicaRequest;
 import java.util.Objects;
 
 /**
@@ -66,8 +65,7 @@ public final class PhaseStart {
 
     /** Starts or refuses a phase. If this throws, nothing was sent, and the listener is not called. */
     public long begin(final byte[] key, final Phase phase, final long deadlineNs, final Listener listener) {
-        final byte operation =
-                phase.kind() == ReplicaRequest.READ_PAIR ? OperationCodes.ATOMIC_GET : OperationCodes.ATOMIC_WRITE;
+        final byte operation = phase.onlyReads() ? OperationCodes.ATOMIC_GET : OperationCodes.ATOMIC_WRITE;
         final Topology current = topology.get();
         if (current == null) {
             return refuse(new NoNodesException("the client is not connected yet", ErrorDetails.TRANSIENT), listener);

@@ -4,9 +4,8 @@ import io.quorate.engine.internal.node.Node;
 import io.quorate.transport.ReplicaReply;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +110,7 @@ final class Messages {
 
     /** Passes on the starts that are not cancelled here. One for which the taker throws stays. */
     void takeStarts(final LongConsumer taker) {
-        final Set<Long> cancelled = new TreeSet<>();
+        final LongHashSet cancelled = new LongHashSet();
         for (int i = 0; hasCancels && i < size; i++) {
             if (kind(i) == CANCEL) {
                 cancelled.add(id(i));

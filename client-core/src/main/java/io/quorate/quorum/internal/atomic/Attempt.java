@@ -2,9 +2,7 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.transport.AtomicStates;
 import io.quorate.version.Version;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,44 +10,63 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version its last step
  * @param state the state to accept
- * @param verdicts for each operation that it answers, in their order
+ * @param proposals the operations that it answers, in their order
+ * @param verdicts one for each of them
  * @param isListed whether it has changed the key, so that lineages list it
  */
-record Attempt(Version version, Envelope state, Map<Proposal, Verdict> verdicts, boolean isListed) {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdict[] verdicts, boolean isListed) {
 
     /**
      * Applies operations one after the other. Each change takes a step of its own, and so has its own version.
      *
-     * @param adopted the verdicts of an earlier attempt that the base was built from; these are not applied again
+     * @param adopted an earlier attempt that the base was built from; its operations are not applied again
      */
     static Attempt of(
-            final Base base,
-            final List<Proposal> proposals,
-            final Map<Proposal, Verdict> adopted,
-            final KeyEffects out) {
+            final Base base, final List<Proposal> proposals, final @Nullable Attempt adopted, final KeyEffects out) {
         final Lineage lineage = base.state().lineage();
         final long latestMs = base.clocks().latestMs(out.nowNs(), out.wallMs());
-        final Found found = new Found(base.state(), base.clocks().earliestMs(out.nowNs(), out.wallMs()));
+        final Found found =
+                new Found(base.state(), base.version(), base.clocks().earliestMs(out.nowNs(), out.wallMs()));
         Entry entry = found.hasExpired() ? null : base.state().entry();
-        final Map<Proposal, Verdict> verdicts = new LinkedHashMap<>();
+        final Verdict[] verdicts = new Verdict[proposals.size()];
         Version step = base.step();
-        for (final Proposal proposal : proposals) {
-            Verdict verdict = adopted.get(proposal);
+        for (int i = 0; i < verdicts.length; i++) {
+            Verdict verdict = adopted == null ? null : adopted.verdictOf(proposals.get(i));
             if (verdict == null) {
-                verdict = apply(proposal.change, entry, Ballots.nextStep(step), latestMs, found);
+                final Version next = Ballots.nextStep(step);
+                verdict = apply(proposals.get(i).change, entry, next, latestMs, found);
                 entry = verdict.after();
-                step = verdict.isApplied() ? Ballots.nextStep(step) : step;
+                step = verdict.isApplied() ? next : step;
             }
-            verdicts.put(proposal, verdict);
+            verdicts[i] = verdict;
         }
         final boolean isChanged = !step.equals(base.step());
         // An attempt that changes nothing takes a step too, because answers may only come from a chosen state.
         final Version version = isChanged ? step : Ballots.nextStep(step);
+        // The expiry of an absent key tells since when it is absent, so a round that changes nothing keeps it.
+        final boolean keepsDate = !isChanged && base.state().entry() == null && !found.isUndated();
+        final long emptyUntilMs = keepsDate ? base.state().expiresAtMs() : latestMs + Lineage.MEMORY_MS;
         final Envelope state = new Envelope(
                 entry,
-                isChanged ? lineage.with(version, out.isCurrentWriter(version)) : lineage,
-                entry == null ? latestMs + Lineage.MEMORY_MS : entry.expiresAtMs());
-        return new Attempt(version, state, verdicts, isChanged);
+                isChanged ? lineage.with(version, out.isCurrentWriter(version)) : lineage.detached(),
+                entry == null ? emptyUntilMs : entry.expiresAtMs());
+        return new Attempt(version, state, proposals, verdicts, isChanged);
+    }
+
+    @Nullable
+    Verdict verdictOf(final Proposal proposal) {
+        final int index = proposals.indexOf(proposal);
+        return index < 0 ? null : verdicts[index];
+    }
+
+    boolean hasClaimed() {
+        for (int i = 0; i < verdicts.length; i++) {
+            if (verdicts[i].isApplied() && proposals.get(i).change.kind() == Change.Kind.CLAIMING) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The verdict of an operation that leaves a chosen state as it is; null if it would change it. */

@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param step the ballot, or its last step
  * @param state what to build on
+ * @param version that of its record
  * @param clocks the replicas' clocks when it became the base
  * @param ownMs the client's wall clock at that time
  * @param preparedNs when the ballot was won
  */
-record Base(Version step, Envelope state, Clocks clocks, long ownMs, long preparedNs) {
+record Base(Version step, Envelope state, Version version, Clocks clocks, long ownMs, long preparedNs) {
 
     /** A ballot is used for at most this long, which keeps versions close to the wall clock. */
     private static final long BALLOT_LIFE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -26,7 +27,9 @@ record Base(Version step, Envelope state, Clocks clocks, long ownMs, long prepar
     static @Nullable Base of(final Version ballot, final PhaseResult.Answered found, final KeyEffects out) {
         final byte[] bytes = found.state();
         final Envelope state = bytes == null ? Envelope.empty(floorOf(ballot, found)) : Envelope.decode(bytes);
-        return state == null ? null : new Base(ballot, state, found.clocks(), out.wallMs(), out.nowNs());
+        return state == null
+                ? null
+                : new Base(ballot, state, found.version(), found.clocks(), out.wallMs(), out.nowNs());
     }
 
     /**
@@ -35,8 +38,9 @@ record Base(Version step, Envelope state, Clocks clocks, long ownMs, long prepar
      */
     private static Version floorOf(final Version ballot, final PhaseResult.Answered found) {
         final long droppedUpToMs = Math.max(0, Ballots.wallMsOf(ballot) - Lineage.MEMORY_MS);
-        final Version purged = Ballots.max(
-                new Version(found.purgedUpTo(), -1), new Version(HybridLogicalClock.of(droppedUpToMs, 0), 0));
+        final long dropped = HybridLogicalClock.of(droppedUpToMs, 0);
+        final boolean isPurgeLater = Long.compareUnsigned(found.purgedUpTo(), dropped) >= 0;
+        final Version purged = new Version(isPurgeLater ? found.purgedUpTo() : dropped, isPurgeLater ? -1 : 0);
         return Ballots.max(found.version(), purged);
     }
 

@@ -6,20 +6,35 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Change {
 
-    /** When a read can answer an operation in place of a round. */
+    /** Which phase an operation begins with. */
     enum Kind {
         /** Changes nothing. It takes part in a round only to complete an expiry, or the round of a dead client. */
         GET,
         /** May leave an absent key absent. So a read comes first, unless the key is known to have a value. */
         CONDITIONAL,
+        /** As {@link #CONDITIONAL}, but changes any value. So its read is a conditional prepare. */
+        UPDATING,
         /** Gives an absent key a value, so it can begin with a prepare. */
         CREATING,
+        /** Gives an absent key a value, and leaves those of others alone. So it begins with a conditional prepare. */
+        CLAIMING,
         /** Needs a round even if it changes nothing, because it must end the chances of earlier attempts. */
-        SETTLING
+        SETTLING,
+        /** As {@link #SETTLING}, for the delete of a claim. Its verdict may show a value that had expired. See {@link OwnClaim}. */
+        RELEASING;
+
+        boolean settles() {
+            return this == SETTLING || this == RELEASING;
+        }
     }
 
     default Kind kind() {
         return Kind.CONDITIONAL;
+    }
+
+    /** False while it lacks a fact that is on its way. Its round waits a moment for that, and then asks it anyway. */
+    default boolean isReady() {
+        return true;
     }
 
     /** Returns null to leave the key as it is: the condition has failed. */

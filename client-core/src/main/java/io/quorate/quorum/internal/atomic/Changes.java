@@ -16,9 +16,15 @@ import org.jspecify.annotations.Nullable;
 /** What the operations on atomic keys do to the value that they find. */
 public final class Changes {
 
-    public static final Change DELETE = present -> present == null ? null : Change.Edit.DELETE;
+    public static final Change DELETE =
+            as(Change.Kind.UPDATING, present -> present == null ? null : Change.Edit.DELETE);
 
     public static final Change GET = as(Change.Kind.GET, present -> null);
+
+    /**
+     * Its verdict has a lineage that tells the fate of earlier attempts. It is a round, not a get: only a state that is
+     * chosen after the attempts ends their chances.
+     */
     public static final Change SETTLE = as(Change.Kind.SETTLING, present -> null);
 
     private record OfKind(Kind kind, Change change) implements Change {
@@ -39,7 +45,7 @@ public final class Changes {
     }
 
     public static Change ifAbsent(final Change change) {
-        return as(change.kind(), present -> present == null ? change.editOf(null) : null);
+        return as(Change.Kind.CLAIMING, present -> present == null ? change.editOf(null) : null);
     }
 
     public static Change ifVersion(final Version expected, final Change change) {
@@ -49,6 +55,11 @@ public final class Changes {
 
     public static Change ifValue(final byte[] expected, final Change change) {
         return present -> present != null && Arrays.equals(present.value(), expected) ? change.editOf(present) : null;
+    }
+
+    /** Frees the key if it has this value, which must name its owner. Also ends the chances of that owner's writes in doubt. */
+    public static Change release(final byte[] value) {
+        return as(Change.Kind.RELEASING, ifValue(value, DELETE));
     }
 
     /** {@code check} returns the error of a value that must not be written. */

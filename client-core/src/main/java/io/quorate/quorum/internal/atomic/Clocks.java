@@ -1,14 +1,13 @@
 package io.quorate.quorum.internal.atomic;
 
 import io.quorate.version.HybridLogicalClock;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
  * What the replicas' wall clocks said during a phase. Expiry goes by the median of these and the client's own clock, so
  * one wrong clock expires nothing early. A client on a replica's machine shares its clock, which then counts twice.
  *
- * @param replicaMs their readings, in milliseconds since 1970
+ * @param replicaMs their readings in ascending order, in milliseconds since 1970
  * @param askedNs no reading was taken before this instant
  * @param answeredNs none was taken after this one
  */
@@ -25,24 +24,21 @@ public record Clocks(long[] replicaMs, long askedNs, long answeredNs) {
 
     /** A lower bound of the cluster's present time. Expiry is checked against it, so that nothing expires early. */
     long earliestMs(final long nowNs, final long ownMs) {
-        final long[] sorted = sortedNow(nowNs - answeredNs, ownMs);
-        return sorted[(sorted.length - 1) / 2];
+        return rankedNow(replicaMs.length / 2, nowNs - answeredNs, ownMs);
     }
 
     /** An upper bound of the cluster's present time. A TTL counts from it, so that it is never cut short. */
     long latestMs(final long nowNs, final long ownMs) {
-        final long[] sorted = sortedNow(nowNs - askedNs, ownMs);
+
         // Both a reading and the time since were rounded down.
-        return sorted[sorted.length / 2] + 2;
+        return rankedNow((replicaMs.length + 1) / 2, nowNs - askedNs, ownMs) + 2;
     }
 
-    private long[] sortedNow(final long sinceNs, final long ownMs) {
-        final long[] now = new long[replicaMs.length + 1];
-        for (int i = 0; i < replicaMs.length; i++) {
-            now[i] = replicaMs[i] + TimeUnit.NANOSECONDS.toMillis(sinceNs);
-        }
-        now[replicaMs.length] = ownMs;
-        Arrays.sort(now);
-        return now;
+    /** The clock with this rank among all, the client's included. */
+    private long rankedNow(final int rank, final long sinceNs, final long ownMs) {
+        final long sinceMs = TimeUnit.NANOSECONDS.toMillis(sinceNs);
+        final long atLeastMs = rank == 0 ? Long.MIN_VALUE : replicaMs[rank - 1] + sinceMs;
+        final long atMostMs = rank == replicaMs.length ? Long.MAX_VALUE : replicaMs[rank] + sinceMs;
+        return Math.max(atLeastMs, Math.min(ownMs, atMostMs));
     }
 }

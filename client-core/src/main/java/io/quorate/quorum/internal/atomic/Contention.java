@@ -75,8 +75,8 @@ final class Contention {
     }
 
     /** The pause before the next read. It leaves an operation time for further reads, which disturb nobody. */
-    long pauseNs(final Proposal proposal, final KeyEffects out) {
-        final long boundNs = proposal.isUrgent()
+    long pauseNs(final Proposal proposal, final boolean isShort, final KeyEffects out) {
+        final long boundNs = isShort
                 ? URGENT_ROUND_TRIPS * out.roundTripNs()
                 : (long) (ROUND_TRIPS_PER_RIVAL * out.roundTripNs() * Math.max(1, rivals));
         final long leftNs = proposal.deadlineNs - out.nowNs();

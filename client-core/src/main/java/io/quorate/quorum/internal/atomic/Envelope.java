@@ -2,10 +2,13 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.transport.AtomicStates;
 import io.quorate.version.Version;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs) {
 
+    /** A tombstone, or no record, as a read finds it. */
+    static final Envelope UNKNOWN = empty(Lineage.KNOWS_NOTHING);
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int VERSION_BYTES = 2 * Long.BYTES;
-    private static final int HEADER_BYTES = 3 + Long.BYTES + 2 * VERSION_BYTES;
+    private static final int EXPIRY_AT = 1;
+    private static final int HAS_VALUE_AT = EXPIRY_AT + Long.BYTES;
+    private static final int VERSION_AT = HAS_VALUE_AT + 1;
+    private static final int FLOOR_AT = VERSION_AT + VERSION_BYTES;
+    private static final int COUNT_AT = FLOOR_AT + VERSION_BYTES;
+    private static final int HEADER_BYTES = COUNT_AT + 1;
     private static final byte[] NO_VALUE = {};
 
     /** The state of a key whose record is a tombstone, or absent. */
@@ -32,48 +44,72 @@ public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs)
     public byte[] encode() {
         final byte[] value = entry == null ? NO_VALUE : entry.value();
         final List<Version> attempts = lineage.attempts();
-        final ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + attempts.size() * VERSION_BYTES + value.length);
-        out.put(AtomicStates.FORMAT).putLong(expiresAtMs).put((byte) (entry == null ? 0 : 1));
-        put(entry == null ? Version.NONE : entry.version(), out);
-        put(lineage.floor(), out);
-        out.put((byte) attempts.size());
-        for (final Version attempt : attempts) {
-            put(attempt, out);
+        final byte[] out = new byte[attemptAt(attempts.size()) + value.length];
+        out[0] = AtomicStates.FORMAT;
+        LONG.set(out, EXPIRY_AT, expiresAtMs);
+        out[HAS_VALUE_AT] = (byte) (entry == null ? 0 : 1);
+        put(entry == null ? Version.NONE : entry.version(), out, VERSION_AT);
+        put(lineage.floor(), out, FLOOR_AT);
+        out[COUNT_AT] = (byte) attempts.size();
+        for (int i = 0; i < attempts.size(); i++) {
+            put(attempts.get(i), out, attemptAt(i));
         }
-        return out.put(value).array();
+        System.arraycopy(value, 0, out, out.length - value.length, value.length);
+        return out;
     }
 
-    /** Returns null if the bytes are no envelope of this format. */
+    /** Returns null if the bytes are no envelope of this format. They must not change afterwards. */
     public static @Nullable Envelope decode(final byte[] bytes) {
         if (bytes.length < HEADER_BYTES || bytes[0] != AtomicStates.FORMAT) {
             return null;
         }
-        final ByteBuffer in = ByteBuffer.wrap(bytes).position(1);
-        final long expiresAtMs = in.getLong();
-        final byte hasValue = in.get();
-        final Version version = versionOf(in);
-        final Version floor = versionOf(in);
-        final int count = Byte.toUnsignedInt(in.get());
-        final int valueLength = in.remaining() - count * VERSION_BYTES;
+        final long expiresAtMs = (long) LONG.get(bytes, EXPIRY_AT);
+        final byte hasValue = bytes[HAS_VALUE_AT];
+        final int count = Byte.toUnsignedInt(bytes[COUNT_AT]);
+        final int valueLength = bytes.length - attemptAt(count);
         if (count > Lineage.MAX_ATTEMPTS
                 || valueLength < 0
                 || !(hasValue == 1 || (hasValue == 0 && valueLength == 0))) {
             return null;
         }
-        final List<Version> attempts = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            attempts.add(versionOf(in));
+        final Entry entry = hasValue == 0
+                ? null
+                : new Entry(
+                        Arrays.copyOfRange(bytes, attemptAt(count), bytes.length),
+                        versionAt(bytes, VERSION_AT),
+                        expiresAtMs);
+        return new Envelope(entry, new Lineage(new StoredAttempts(bytes), versionAt(bytes, FLOOR_AT)), expiresAtMs);
+    }
+
+    /** A view, since most operations never look at the attempts. */
+    private static final class StoredAttempts extends AbstractList<Version> {
+        private final byte[] bytes;
+
+        StoredAttempts(final byte[] bytes) {
+            this.bytes = bytes;
         }
-        final byte[] value = Arrays.copyOfRange(bytes, in.position(), bytes.length);
-        final Entry entry = hasValue == 0 ? null : new Entry(value, version, expiresAtMs);
-        return new Envelope(entry, new Lineage(attempts, floor), expiresAtMs);
+
+        @Override
+        public Version get(final int index) {
+            return versionAt(bytes, attemptAt(Objects.checkIndex(index, size())));
+        }
+
+        @Override
+        public int size() {
+            return Byte.toUnsignedInt(bytes[COUNT_AT]);
+        }
     }
 
-    private static void put(final Version version, final ByteBuffer out) {
-        out.putLong(version.timestamp()).putLong(version.writerId());
+    private static int attemptAt(final int index) {
+        return HEADER_BYTES + index * VERSION_BYTES;
     }
 
-    private static Version versionOf(final ByteBuffer in) {
-        return new Version(in.getLong(), in.getLong());
+    private static void put(final Version version, final byte[] out, final int at) {
+        LONG.set(out, at, version.timestamp());
+        LONG.set(out, at + Long.BYTES, version.writerId());
+    }
+
+    private static Version versionAt(final byte[] bytes, final int at) {
+        return new Version((long) LONG.get(bytes, at), (long) LONG.get(bytes, at + Long.BYTES));
     }
 }

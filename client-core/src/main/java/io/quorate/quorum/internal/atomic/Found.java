@@ -1,20 +1,25 @@
 package io.quorate.quorum.internal.atomic;
 
 import io.quorate.transport.AtomicStates;
+import io.quorate.version.Version;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state that an operation has found, and when.
  *
  * @param state the state, whose value may have expired
+ * @param version that of its record; {@link Version#NONE} if there is none
  * @param nowMs by the cluster's clocks it was at least this late
  */
-public record Found(Envelope state, long nowMs) {
+public record Found(Envelope state, Version version, long nowMs) {
     /** What a read has found to be chosen. Returns null if that cannot be decoded. */
     static @Nullable Found of(final PhaseResult.Answered read, final KeyEffects out) {
         final byte[] bytes = read.state();
-        final Envelope state = bytes == null ? Envelope.empty(Lineage.KNOWS_NOTHING) : Envelope.decode(bytes);
-        return state == null ? null : new Found(state, read.clocks().earliestMs(out.nowNs(), out.wallMs()));
+        final Envelope state = bytes == null ? Envelope.UNKNOWN : Envelope.decode(bytes);
+        return state == null
+                ? null
+                : new Found(state, read.version(), read.clocks().earliestMs(out.nowNs(), out.wallMs()));
     }
 
     /** Only a write completes an expiry, so that no client sees the value again, whatever its clock says. */
@@ -22,13 +27,22 @@ public record Found(Envelope state, long nowMs) {
         return state.entry() != null && state.expiresAtMs() <= nowMs;
     }
 
-    /** For how long the key has had no value, and no round. {@link Long#MAX_VALUE} if it no longer remembers. */
-    public long absentMs() {
-        if (state.entry() != null) {
-            return Math.max(0, nowMs - state.expiresAtMs());
+    /** Differs between two states if the key has changed in between. */
+    public Version lastChange() {
+        final List<Version> attempts = state.lineage().attempts();
+        return attempts.isEmpty() ? version : attempts.get(attempts.size() - 1);
+    }
+
+    /** Whether the key is absent, and does not tell since when. Any round gives it a date. */
+    public boolean isUndated() {
+        return state.entry() == null && state.expiresAtMs() == AtomicStates.NEVER;
+    }
+
+    /** For how long the key has had no value, at least, if its values have this TTL. */
+    public long absentMs(final long ttlMs) {
+        if (isUndated()) {
+            return nowMs - Ballots.wallMsOf(version) - Math.min(ttlMs, OwnClaim.LIFE_MS);
         }
-        return state.expiresAtMs() == AtomicStates.NEVER
-                ? Long.MAX_VALUE
-                : nowMs - (state.expiresAtMs() - Lineage.MEMORY_MS);
+        return nowMs - state.expiresAtMs() + (state.entry() == null ? Lineage.MEMORY_MS : 0);
     }
 }

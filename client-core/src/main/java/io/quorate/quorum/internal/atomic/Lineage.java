@@ -38,6 +38,11 @@ public record Lineage(List<Version> attempts, Version floor) {
         return !asked.isEmpty() && Collections.min(asked).compareTo(floor) <= 0;
     }
 
+    /** A copy that keeps no stored state in memory. */
+    Lineage detached() {
+        return new Lineage(List.copyOf(attempts), floor);
+    }
+
     boolean lists(final Version attempt) {
         return attempts.contains(attempt);
     }
@@ -48,8 +53,15 @@ public record Lineage(List<Version> attempts, Version floor) {
      * @param replacesOwn whether nobody will ask for the earlier attempts of its writer
      */
     Lineage with(final Version attempt, final boolean replacesOwn) {
+        if (attempts.isEmpty()
+                || (attempts.size() == 1
+                        && replacesOwn
+                        && Ballots.writerOf(attempts.get(0)) == Ballots.writerOf(attempt))) {
+            return new Lineage(List.of(attempt), floor);
+        }
         final List<Version> next = new ArrayList<>(attempts.size() + 1);
-        for (final Version earlier : attempts) {
+        for (int i = 0; i < attempts.size(); i++) {
+            final Version earlier = attempts.get(i);
             if (!replacesOwn || Ballots.writerOf(earlier) != Ballots.writerOf(attempt)) {
                 next.add(earlier);
             }

@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.Version;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,17 @@ public record Phase(byte kind, Version version, byte @Nullable [] state) {
         return new Phase(ReplicaRequest.PREPARE, ballot, null);
     }
 
+    static Phase prepare(final Version ballot, final PrepareCondition condition) {
+        return new Phase(
+                ReplicaRequest.READ_PAIR, new Version(ballot.timestamp(), condition.addTo(ballot.writerId())), null);
+    }
+
     static Phase accept(final Version step, final byte @Nullable [] state) {
         return new Phase(ReplicaRequest.ACCEPT, step, state);
+    }
+
+    /** False for a conditional prepare. */
+    public boolean onlyReads() {
+        return kind == ReplicaRequest.READ_PAIR && version.timestamp() == 0;
     }
 }

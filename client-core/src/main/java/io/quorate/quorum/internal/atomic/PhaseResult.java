@@ -10,20 +10,24 @@ public sealed interface PhaseResult {
     /**
      * A majority has answered.
      *
+     * @param kind that of the phase; for a conditional prepare, a prepare if a majority has promised, and otherwise a read
      * @param isWon a prepare has the promises of a majority; the state of an accept or a read is chosen
-     * @param version that of the highest state reported; {@link Version#NONE} if all are absent
+     * @param version that of the highest state reported; {@link Version#NONE} if all are absent, and for an accept
      * @param state its envelope; null if it is a tombstone or absent, and for an accept
-     * @param promise the highest promise reported
+     * @param promise the highest promise reported, unless a prepare or an accept is won
+     * @param showsOpenRound whether the phase has lost to a round between its prepare and its accept
      * @param outbidTimestamp a ballot with a higher timestamp beats all that stood against this phase
      * @param purgedUpTo the highest timestamp that a replica without a state may have purged
      * @param clocks the replicas' clocks
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Answered(
+            byte kind,
             boolean isWon,
             Version version,
             byte @Nullable [] state,
             Version promise,
+            boolean showsOpenRound,
             long outbidTimestamp,
             long purgedUpTo,
             Clocks clocks)
@@ -31,11 +35,6 @@ public sealed interface PhaseResult {
         /** Whether a replica has refused the ballot for its age. No real promise has the writer that it then reports. */
         boolean isBelowFloor() {
             return promise.writerId() == -1;
-        }
-
-        /** Whether a read has met a round between its prepare and its accept. */
-        boolean showsOpenRound() {
-            return !isWon && promise.compareTo(version) > 0;
         }
     }
 

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One caller's operation on an atomic key. Drivers extend it by what they need to answer the caller. */
-public class Proposal {
+public class Proposal extends Chain.Link<Proposal> {
     final Change change;
     final long timeoutNs;
     final long deadlineNs;
 
     /** The attempts in which it has changed the key, in ascending order. At most one of them is ever chosen. */
-    final List<Version> attempts = new ArrayList<>(2);
+    List<Version> attempts = List.of();
 
     /** The highest ballot that a get had seen when it asked for a round. */
     long outbidTimestamp;
@@ -34,6 +34,25 @@ public class Proposal {
     /** Whether others wait for it, so that its backoff does not grow with the number of rivals. */
     protected boolean isUrgent() {
         return false;
+    }
+
+    /** Whether it may be applied twice, as a change that goes by its owner's name. No lineage need tell its fate then. */
+    protected boolean isRepeatable() {
+        return change.kind() == Change.Kind.RELEASING;
+    }
+
+    final void addAttempt(final Version attempt) {
+        if (attempts.isEmpty()) {
+            attempts = List.of(attempt);
+        } else {
+            attempts = new ArrayList<>(attempts);
+            attempts.add(attempt);
+        }
+    }
+
+    final void removeAttempt(final Version attempt) {
+        attempts = new ArrayList<>(attempts);
+        attempts.remove(attempt);
     }
 
     final boolean isGet() {

@@ -2,16 +2,12 @@ package io.quorate.quorum.internal.atomic;
 
 import io.quorate.error.QuorateException;
 import io.quorate.transport.AtomicStates;
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaRequest;
 import io.quorate.version.HybridLogicalClock;
 import io.quorate.version.Version;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * such a read finds also tells the fate of lost attempts, and answers operations that would not change it. A read also
  * comes first where a prepare might create the records of a key that stays absent.
  *
+ * <p><b>Short paths.</b> Without rivals, that read and the prepare are one phase, with a {@link PrepareCondition}, and an
+ * {@link OwnClaim} is released without a prepare. A client whose round has ended is no rival: the two only take turns.
+ *
  * <p>Source: D. Rystsov, "CASPaxos: Replicated State Machines without logs", arXiv 1802.07000, 2018.
  */
 public final class Proposer implements KeyMachine {
@@ -48,7 +47,10 @@ public final class Proposer implements KeyMachine {
     /** More than a read, a prepare and an accept. */
     private static final int LEAD_ROUND_TRIPS = 4;
 
-    private final Set<Proposal> waiting = new LinkedHashSet<>();
+    /** How long a prepared round waits for a change that is not ready. Others give it more before they take over. */
+    private static final int READY_ROUND_TRIPS = 3;
+
+    private final Chain<Proposal> waiting = new Chain<>();
 
     /** The attempts that may yet be chosen, and have operations that wait; oldest first. */
     private final List<Attempt> open = new ArrayList<>(2);
@@ -57,6 +59,7 @@ public final class Proposer implements KeyMachine {
     private final OpenRound otherRound = new OpenRound();
 
     private @Nullable Base base;
+    private @Nullable OwnClaim claim;
     private @Nullable ActivePhase active;
     private @Nullable QuorateException lastError;
     private long outbidTimestamp;
@@ -69,6 +72,9 @@ public final class Proposer implements KeyMachine {
     /** Whether the next prepare needs no read before it. */
     private boolean mayPrepare;
 
+    /** Whether another client has written between the last two rounds. A step without a prepare would likely lose then. */
+    private boolean takesTurns;
+
     private Version ownBallot = Version.NONE;
 
     /**
@@ -77,7 +83,7 @@ public final class Proposer implements KeyMachine {
      * @param phase the phase
      * @param proposals the operations that it is for
      * @param deadlineNs the latest of their deadlines
-     * @param from the base of an accept
+     * @param from the base of an accept; null for the release of a claim
      * @param attempt what an accept proposes
      * @param mayBeOutdated whether a loss says only that the ballot was too low, not that another client is at work
      */
@@ -101,7 +107,7 @@ public final class Proposer implements KeyMachine {
         }
         // A pause that was chosen for other operations must not use up the time of this one.
         isPaused &= !proposal.isGet()
-                && !proposal.isUrgent()
+                && !isHurried(proposal)
                 && proposal.deadlineNs - pausedUntilNs > proposal.timeoutNs / 2;
     }
 
@@ -112,41 +118,84 @@ public final class Proposer implements KeyMachine {
             out.wakeAt(pausedUntilNs);
         } else if (active == null && !isIdle()) {
             isPaused = false;
-            if (base != null && !base.isUsable(MAX_PER_ROUND, out)) {
-                base = null;
-            }
-            if (base != null) {
-                failOvertaken(base.state().lineage(), out);
-                accept(base, out);
-            } else if (!mayPrepare && needsRead(out)) {
-                final List<Proposal> proposals = nextRound();
-                begin(new ActivePhase(Phase.READ, proposals, lastDeadlineNs(proposals), null, null, false), out);
-            } else {
-                prepare(out);
-            }
+            advance(out);
         }
         if (!isIdle() && !endsWithPhase(firstDeadlineNs)) {
             out.wakeAt(firstDeadlineNs);
         }
     }
 
-    private boolean needsRead(final KeyEffects out) {
-        if (contention.isContended(out) || !open.isEmpty()) {
-            return true;
+    private void advance(final KeyEffects out) {
+        if (base != null && !base.isUsable(MAX_PER_ROUND, out)) {
+            base = null;
         }
-        for (final Proposal proposal : waiting) {
-            if (proposal.change.kind() == Change.Kind.CREATING) {
-                return false;
-            }
+        if (base != null && !waiting.first().change.isReady() && out.nowNs() - readyByNs(base, out) < 0) {
+            out.wakeAt(readyByNs(base, out));
+        } else if (base != null) {
+            failOvertaken(base.state().lineage(), out);
+            accept(base, out);
+        } else if (mayPrepare) {
+            prepare(null, out);
+        } else if (contention.isContended(out) || !open.isEmpty()) {
+            read(out);
+        } else if (claim != null && claim.isReleasedBy(waiting.first().change, out)) {
+            release(claim, out);
+        } else {
+            beginWithoutRivals(out);
         }
-        return !out.hadValue();
     }
 
-    private void prepare(final KeyEffects out) {
+    private static long readyByNs(final Base known, final KeyEffects out) {
+        return known.clocks().answeredNs() + READY_ROUND_TRIPS * out.roundTripNs();
+    }
+
+    private void beginWithoutRivals(final KeyEffects out) {
+        int claims = 0;
+        boolean creates = false;
+        boolean updates = false;
+        for (Proposal proposal = waiting.first(); proposal != null && !creates; proposal = proposal.next()) {
+            final Change.Kind kind = proposal.change.kind();
+            claims += kind == Change.Kind.CLAIMING ? 1 : 0;
+            creates = kind == Change.Kind.CREATING;
+            updates |= kind == Change.Kind.UPDATING || kind == Change.Kind.RELEASING;
+        }
+        if (claims == waiting.size()) {
+            prepare(PrepareCondition.IF_ABSENT, out);
+        } else if (creates || claims > 0 || out.hadValue()) {
+            prepare(null, out);
+        } else if (updates) {
+            prepare(PrepareCondition.IF_PRESENT, out);
+        } else {
+            read(out);
+        }
+    }
+
+    private void read(final KeyEffects out) {
+        final List<Proposal> proposals = nextRound();
+        begin(new ActivePhase(Phase.READ, proposals, lastDeadlineNs(proposals), null, null, false), out);
+    }
+
+    private void prepare(final @Nullable PrepareCondition condition, final KeyEffects out) {
         ownBallot = out.newBallot(outbidTimestamp);
-        final Phase phase = Phase.prepare(ownBallot);
+        final Phase phase = condition == null ? Phase.prepare(ownBallot) : Phase.prepare(ownBallot, condition);
         final List<Proposal> proposals = nextRound();
         begin(new ActivePhase(phase, proposals, lastDeadlineNs(proposals), null, null, !mayPrepare), out);
+    }
+
+    private void release(final OwnClaim held, final KeyEffects out) {
+        final Proposal release = waiting.first();
+        final Attempt attempt = held.release(List.of(release), out);
+        claim = null;
+        release.addAttempt(attempt.version());
+        begin(
+                new ActivePhase(
+                        Phase.accept(attempt.version(), null),
+                        attempt.proposals(),
+                        release.deadlineNs,
+                        null,
+                        attempt,
+                        true),
+                out);
     }
 
     private void accept(final Base known, final KeyEffects out) {
@@ -156,17 +205,16 @@ public final class Proposer implements KeyMachine {
         }
         final Attempt listed = listedIn(known.state().lineage());
         final List<Proposal> proposals = nextRound();
-        final Attempt attempt =
-                Attempt.of(known, proposals, listed == null ? Collections.emptyMap() : listed.verdicts(), out);
+        final Attempt attempt = Attempt.of(known, proposals, listed, out);
         // A base is used once, so that no version ever has two values. A step that is aborted has sent nothing.
         base = null;
         if (attempt.isListed()) {
             open.add(attempt);
-            attempt.verdicts().forEach((proposal, verdict) -> {
-                if (verdict.isApplied()) {
-                    proposal.attempts.add(attempt.version());
+            for (int i = 0; i < proposals.size(); i++) {
+                if (attempt.verdicts()[i].isApplied()) {
+                    proposals.get(i).addAttempt(attempt.version());
                 }
-            });
+            }
         }
         final Phase phase = Phase.accept(attempt.version(), attempt.state().encode());
         final boolean wasIdle = known.ageNs(out) > IDLE_ROUND_TRIPS * out.roundTripNs();
@@ -181,11 +229,7 @@ public final class Proposer implements KeyMachine {
 
     /** The operations that have waited longest. So every operation of an open attempt is among them. */
     private List<Proposal> nextRound() {
-        final List<Proposal> proposals = new ArrayList<>(Math.min(waiting.size(), MAX_PER_ROUND));
-        for (Iterator<Proposal> all = waiting.iterator(); all.hasNext() && proposals.size() < MAX_PER_ROUND; ) {
-            proposals.add(all.next());
-        }
-        return proposals;
+        return waiting.oldest(MAX_PER_ROUND);
     }
 
     /**
@@ -207,7 +251,7 @@ public final class Proposer implements KeyMachine {
         if (ended == null) {
             return;
         }
-        if (ended.phase().kind() == ReplicaRequest.READ_PAIR && result instanceof PhaseResult.Answered read) {
+        if (result instanceof PhaseResult.Answered read && read.kind() == ReplicaRequest.READ_PAIR) {
             // While the phase is still active, so that the result can come once more if this step is aborted.
             answerFromRead(ended, read, out);
         }
@@ -216,14 +260,16 @@ public final class Proposer implements KeyMachine {
             onFailed(ended, failed, out);
         } else if (result instanceof PhaseResult.Answered answered) {
             lastError = null;
-            if (ended.phase().kind() == ReplicaRequest.READ_PAIR) {
+            if (answered.kind() == ReplicaRequest.READ_PAIR) {
                 onRead(answered, out);
             } else if (!answered.isWon()) {
                 onLost(ended, answered, out);
             } else if (ended.attempt() == null) {
                 onPrepared(ended, answered, out);
+            } else if (ended.from() == null) {
+                answer(ended.attempt(), out);
             } else {
-                onChosen(Objects.requireNonNull(ended.from()), ended.attempt(), answered, out);
+                onChosen(ended.from(), ended.attempt(), answered, out);
             }
         }
     }
@@ -268,7 +314,7 @@ public final class Proposer implements KeyMachine {
 
     /** Whether the operations should rather fail as not applied than risk a round against rivals. */
     private boolean areAllLate(final KeyEffects out) {
-        for (final Proposal proposal : waiting) {
+        for (Proposal proposal = waiting.first(); proposal != null; proposal = proposal.next()) {
             if (!contention.isTooLate(proposal, out)) {
                 return false;
             }
@@ -289,7 +335,11 @@ public final class Proposer implements KeyMachine {
         if (listed != null) {
             answer(listed, out);
         }
-        nextRound().forEach(proposal -> proposal.attempts.clear());
+        for (final Proposal proposal : nextRound()) {
+            if (!chosen.state().lineage().mayHaveDroppedAny(proposal.attempts)) {
+                proposal.attempts = List.of();
+            }
+        }
     }
 
     /** Answers operations that were called before the read, in their order, up to the first that needs a round. */
@@ -302,9 +352,10 @@ public final class Proposer implements KeyMachine {
         final boolean mayHaveAttempts = !read.version().equals(Version.NONE);
         for (final Proposal proposal : asked) {
             if (waiting.contains(proposal)) {
-                final Verdict verdict = mayHaveAttempts && proposal.change.kind() == Change.Kind.SETTLING
-                        ? null
-                        : Attempt.ifUnchanged(proposal.change, chosen);
+                final Verdict verdict =
+                        mayHaveAttempts && proposal.change.kind().settles()
+                                ? null
+                                : Attempt.ifUnchanged(proposal.change, chosen);
                 if (verdict == null) {
                     return;
                 }
@@ -315,7 +366,8 @@ public final class Proposer implements KeyMachine {
     }
 
     private void onPrepared(final ActivePhase ended, final PhaseResult.Answered found, final KeyEffects out) {
-        base = Base.of(ended.phase().version(), found, out);
+        takesTurns &= Ballots.writerOf(found.version()) != Ballots.writerOf(ownBallot);
+        base = Base.of(ownBallot, found, out);
         if (base == null) {
             ended.proposals().forEach(proposal -> fail(proposal, KeyEffects.Reason.UNREADABLE, out));
         }
@@ -325,28 +377,43 @@ public final class Proposer implements KeyMachine {
             final Base from, final Attempt chosen, final PhaseResult.Answered answered, final KeyEffects out) {
         open.clear();
 
-        // A state that expires is not kept as a base, because its next step is reserved for its tombstone.
-        if (chosen.state().expiresAtMs() == AtomicStates.NEVER && out.isCurrentWriter(chosen.version())) {
-            base = new Base(chosen.version(), chosen.state(), answered.clocks(), out.wallMs(), from.preparedNs());
-        }
         answer(chosen, out);
+        final boolean expires = chosen.state().expiresAtMs() != AtomicStates.NEVER;
+        final boolean isClaim = expires && chosen.state().entry() != null && (claim != null || chosen.hasClaimed());
+        claim = isClaim ? new OwnClaim(chosen.version(), chosen.state(), from.preparedNs()) : null;
+        final boolean mayGoOn = !takesTurns || !isIdle() || contention.isContended(out);
+        // A state that expires is not kept as a base, because its next step is reserved for its tombstone.
+        if (!expires && mayGoOn && out.isCurrentWriter(chosen.version())) {
+            base = new Base(
+                    chosen.version(),
+                    chosen.state(),
+                    chosen.version(),
+                    answered.clocks(),
+                    out.wallMs(),
+                    from.preparedNs());
+        }
     }
 
     private void answer(final Attempt chosen, final KeyEffects out) {
-        chosen.verdicts().forEach((proposal, verdict) -> {
-            if (waiting.remove(proposal)) {
-                out.succeed(proposal, verdict);
+        for (int i = 0; i < chosen.verdicts().length; i++) {
+            if (waiting.remove(chosen.proposals().get(i))) {
+                out.succeed(chosen.proposals().get(i), chosen.verdicts()[i]);
             }
-        });
+        }
     }
 
     private void onLost(final ActivePhase ended, final PhaseResult.Answered answered, final KeyEffects out) {
         outbidTimestamp = answered.outbidTimestamp();
         final boolean isPrepare = ended.attempt() == null;
+        final boolean wasFurtherStep =
+                ended.from() != null && !ended.from().step().equals(ownBallot);
+        takesTurns |= wasFurtherStep;
         if (isPrepare && answered.promise().equals(ownBallot)) {
             // The prepare lost only to a state with the same timestamp. Other clients now wait for this round, so
             // prepare again at once.
             mayPrepare = true;
+        } else if (!answered.showsOpenRound() && (wasFurtherStep || ended.mayBeOutdated())) {
+            mayPrepare = !contention.isContended(out);
         } else if (!ended.mayBeOutdated()) {
             contention.onRivals(1, out);
             backOff(out);
@@ -397,7 +464,7 @@ public final class Proposer implements KeyMachine {
         if (ended.attempt() != null && !failed.mayBeStored()) {
             final Version withdrawn = ended.attempt().version();
             open.removeIf(attempt -> attempt.version().equals(withdrawn));
-            ended.proposals().forEach(proposal -> proposal.attempts.remove(withdrawn));
+            ended.proposals().forEach(proposal -> proposal.removeAttempt(withdrawn));
         }
         for (final Proposal proposal : ended.proposals()) {
             if (proposal.attempts.isEmpty() || !failed.error().retryable()) {
@@ -409,7 +476,7 @@ public final class Proposer implements KeyMachine {
     }
 
     private boolean isLastReadAmongRivals(final ActivePhase ended, final KeyEffects out) {
-        return ended.phase().kind() == ReplicaRequest.READ_PAIR
+        return ended.phase().onlyReads()
                 && out.nowNs() - ended.deadlineNs() >= 0
                 && contention.isTooLate(ended.proposals().get(0), out);
     }
@@ -417,18 +484,27 @@ public final class Proposer implements KeyMachine {
     private void pause(final KeyEffects out) {
         isPaused = !isIdle();
         if (isPaused) {
-            pausedUntilNs = out.nowNs() + contention.pauseNs(mostPressing(), out);
+            final Proposal pressing = mostPressing();
+            pausedUntilNs = out.nowNs() + contention.pauseNs(pressing, isHurried(pressing), out);
         }
     }
 
-    /** An urgent operation, or else the oldest. */
+    /**
+     * Whether its pauses stay short. A claim that paused for long could miss its rival's whole turn, and then win too. It needs
+     * only a read to learn that it has lost.
+     */
+    private boolean isHurried(final Proposal proposal) {
+        return proposal.isUrgent() || (proposal.change.kind() == Change.Kind.CLAIMING && lastError == null);
+    }
+
+    /** An operation in a hurry, or else the oldest. */
     private Proposal mostPressing() {
-        for (final Proposal proposal : waiting) {
-            if (proposal.isUrgent()) {
+        for (Proposal proposal = waiting.first(); proposal != null; proposal = proposal.next()) {
+            if (isHurried(proposal)) {
                 return proposal;
             }
         }
-        return waiting.iterator().next();
+        return waiting.first();
     }
 
     private void failOvertaken(final Lineage lineage, final KeyEffects out) {
@@ -437,8 +513,8 @@ public final class Proposer implements KeyMachine {
         }
         final Attempt listed = listedIn(lineage);
         for (final Proposal proposal : nextRound()) {
-            final boolean isAnswered = listed != null && listed.verdicts().containsKey(proposal);
-            if (!isAnswered && lineage.mayHaveDroppedAny(proposal.attempts)) {
+            final boolean isAnswered = listed != null && listed.verdictOf(proposal) != null;
+            if (!isAnswered && !proposal.isRepeatable() && lineage.mayHaveDroppedAny(proposal.attempts)) {
                 fail(proposal, KeyEffects.Reason.OVERTAKEN, out);
             }
         }
@@ -469,7 +545,8 @@ public final class Proposer implements KeyMachine {
 
     private static long lastDeadlineNs(final List<Proposal> proposals) {
         long lastNs = proposals.get(0).deadlineNs;
-        for (final Proposal proposal : proposals) {
+        for (int i = 1; i < proposals.size(); i++) {
+            final Proposal proposal = proposals.get(i);
             lastNs = proposal.deadlineNs - lastNs > 0 ? proposal.deadlineNs : lastNs;
         }
         return lastNs;
@@ -487,8 +564,7 @@ public final class Proposer implements KeyMachine {
     public void drop(final Proposal proposal) {
         waiting.remove(proposal);
         // An attempt is of use as long as one of its operations waits.
-        open.removeIf(attempt -> attempt.verdicts().containsKey(proposal)
-                && Collections.disjoint(waiting, attempt.verdicts().keySet()));
+        open.removeIf(attempt -> !isAwaited(attempt));
         if (isIdle()) {
             active = null;
             lastError = null;
@@ -497,9 +573,19 @@ public final class Proposer implements KeyMachine {
         }
     }
 
+    private boolean isAwaited(final Attempt attempt) {
+        // From the end, since the oldest time out first.
+        for (int i = attempt.proposals().size() - 1; i >= 0; i--) {
+            if (waiting.contains(attempt.proposals().get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     @Override
     public List<Proposal> waiting() {
-        return List.copyOf(waiting);
+        return waiting.toList();
     }
 
     @Override
@@ -507,18 +593,19 @@ public final class Proposer implements KeyMachine {
         return waiting.isEmpty();
     }
 
-    /** Whether it knows something that its next round needs: a base, or that the key has rivals. */
+    /** Whether it knows something that its next round needs: a base, a claim, or that the key has other writers. */
     public boolean isWorthKeeping(final KeyEffects out) {
-        return base != null || contention.isContended(out);
+        return base != null || claim != null || takesTurns || contention.isContended(out);
     }
 
     /** The size of the value that it keeps for its next round, in bytes. */
     public int keptBytes() {
-        if (base == null) {
-            return 0;
-        }
-        final Entry entry = base.state().entry();
+        return (base == null ? 0 : bytesOf(base.state())) + (claim == null ? 0 : bytesOf(claim.state()));
+    }
+
+    private static int bytesOf(final Envelope state) {
+        final Entry entry = state.entry();
         return (entry == null ? 0 : entry.value().length)
-                + base.state().lineage().attempts().size() * Lineage.BYTES_IN_MEMORY;
+                + state.lineage().attempts().size() * Lineage.BYTES_IN_MEMORY;
     }
 }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reader implements KeyMachine {
 
-    private final OpenRound round = new OpenRound();
+    /** Null until it has met a writer. */
+    private @Nullable OpenRound round;
 
     private @Nullable Proposal get;
     private @Nullable Phase phase;
@@ -26,7 +27,6 @@ public final class Reader implements KeyMachine {
     /** What the last read has found. */
     private PhaseResult.@Nullable Answered found;
 
-    private boolean hasMetWriter;
     private boolean isPaused;
     private long pausedUntilNs;
 
@@ -115,15 +115,16 @@ public final class Reader implements KeyMachine {
 
     private void awaitWriter(final Proposal open, final KeyEffects out) {
         final PhaseResult.Answered read = Objects.requireNonNull(found);
+        final boolean hasMetWriter = round != null;
+        round = Objects.requireNonNullElseGet(round, OpenRound::new);
         round.observe(read, out);
         if (round.isAbandoned(open.timeoutNs, out)) {
             help(open, read, out);
         } else if (hasMetWriter) {
+            // An accept follows its prepare after one round trip, so only the third read needs a pause.
             isPaused = true;
             pausedUntilNs = out.nowNs() + Math.floorMod(out.random(), Math.max(out.roundTripNs(), round.ageNs() / 2));
         }
-        // An accept follows its prepare after one round trip, so the second read needs no pause.
-        hasMetWriter = true;
     }
 
     @Override

@@ -12,13 +12,13 @@ import java.util.List;
 @SuppressWarnings("ImmutableEnumChecker") // the list never changes
 enum AtomicBug {
     // The round.
-    ACCEPT_IGNORES_PROMISE(0, in("Pairs", "promises[replica].compareTo(version) <= 0 &&", "")),
+    ACCEPT_IGNORES_PROMISE(0, in("Pairs", "promises.compare(replica, timestamp, writerId) <= 0 &&", "")),
     TWIN_READ_BEFORE_STORE(
             "shouldLetOneSeeTheOtherWhenAPrepareComesAmidAnAccept",
             in(
                     "AtomicExchange",
-                    "exchange.store(request, AtomicNames.stateOf(exchange.key), request.flags(), state);",
-                    "exchange.later = () -> exchange.store(request, AtomicNames.stateOf(exchange.key), request.flags(), state);"
+                    "exchange.store( AtomicNames.stateOf(exchange.key), request.flags(), state);",
+                    "exchange.later = () -> exchange.store( AtomicNames.stateOf(exchange.key), request.flags(), state);"
                             + " exchange.read(ReplicaRequest.READ_VERSION, AtomicNames.promiseOf(exchange.key));"),
             in("AtomicExchange", "private boolean isSecondStep;", "private boolean isSecondStep; Runnable later;"),
             in(
@@ -34,13 +34,13 @@ enum AtomicBug {
             0,
             in(
                     "Attempt",
-                    "final Map<Proposal, Verdict> verdicts = new",
+                    "final Verdict[] verdicts = new",
                     "entry = entry == null ? null : new Entry(entry.value(), base.step(), entry.expiresAtMs());"
-                            + " final Map<Proposal, Verdict> verdicts = new")),
+                            + " final Verdict[] verdicts = new")),
 
     // Gets.
     GET_UNCONFIRMED(0, in("Reader", "if (read.isWon())", "if (true)")),
-    GET_IGNORES_PROMISES(0, in("Pairs", "&& promises[replica].compareTo(found) <= 0", "")),
+    GET_IGNORES_PROMISES(0, in("Pairs", "&& promises.compare(replica, foundTimestamp, foundWriterId) <= 0", "")),
     GET_READS_PROMISE_FIRST(
             "shouldNotShowAStateAsAcceptedWhenAHigherPromiseCameBeforeIt",
             in(
@@ -73,10 +73,7 @@ enum AtomicBug {
     ONLY_LAST_ATTEMPT_REMEMBERED(893, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
     GET_ENDS_THE_DOUBT(
             "shouldEndTheChanceOfAnAttemptWhenItIsSettledAsNotApplied",
-            in(
-                    "AtomicEngine",
-                    "return change(key, null, Changes.SETTLE, timeoutNs, handler);",
-                    "return get(key, timeoutNs, handler);")),
+            in("Changes", "SETTLE = as(Change.Kind.SETTLING,", "SETTLE = as(Change.Kind.GET,")),
     ABSENT_KEY_WITHOUT_FLOOR(
             "shouldNotCallAnAttemptDeadWhenItsStateHasExpiredAndIsPurged",
             in("Base", "return Ballots.max(found.version(), purged);", "return found.version();")),
@@ -91,8 +88,53 @@ enum AtomicBug {
                     "outbidTimestamp = answered.outbidTimestamp(); base = ended.from();"),
             in("Proposer", "lastError = failed.error();", "lastError = failed.error(); base = ended.from();")),
     STEP_SHARED_BY_COMBINED_CHANGES(
+            0, in("Attempt", "entry, next, latestMs", "entry, Ballots.nextStep(base.step()), latestMs")),
+
+    // Short paths.
+    RELEASE_FROM_THE_CLOCK(0, in("OwnClaim", "afterExpiry(step)", "afterExpiry(out.newBallot(0))")),
+    LOST_RELEASE_COUNTS(
             0,
-            in("Attempt", "entry, Ballots.nextStep(step), latestMs", "entry, Ballots.nextStep(base.step()), latestMs")),
+            in(
+                    "Proposer",
+                    "if (!answered.isWon())",
+                    "if (!answered.isWon() && (ended.attempt() == null || ended.from() != null))")),
+    RELEASE_NEVER_IN_DOUBT(0, in("Proposer", "release.addAttempt(attempt.version());", "")),
+    RELEASE_OF_ANY_VALUE(
+            "shouldFreeTheKeyWhenItsClaimHasNoExpiryOrWasRewritten",
+            in("OwnClaim", "&& change.editOf(state.entry()) != null", "")),
+    DELETE_AS_RELEASE(
+            0,
+            in(
+                    "OwnClaim",
+                    "change.kind() == Change.Kind.RELEASING",
+                    "change.editOf(state.entry()) == Change.Edit.DELETE")),
+    READ_COUNTS_AS_PROMISE(
+            0, in("Pairs", "mayWrite() && grants(replica)", "isConditional || mayWrite() && grants(replica)")),
+    MIXED_ANSWERS_WIN(
+            0,
+            in("Pairs", "isConditional && !isHighestGranted ? 0", "isConditional && grantedMask != 0 ? answeredMask")),
+    STATE_FROM_BEFORE_THE_PROMISE(
+            "shouldReportAStateWhenItArrivesBetweenAConditionAndItsPromise",
+            in("AtomicExchange", "kind = ReplicaRequest.PREPARE;", "kind = ReplicaRequest.PREPARE; takeState(reply);"),
+            in(
+                    "AtomicExchange",
+                    "if (wasSecondStep) {",
+                    "if (wasSecondStep || condition != null && kind == ReplicaRequest.PREPARE) {")),
+    PROMISE_OF_A_DUPLICATE_CLAIMED(
+            "shouldNotClaimAPromiseWhenADuplicateHasMadeItAfterTheRead",
+            in(
+                    "AtomicExchange",
+                    "condition != null && kind == ReplicaRequest.PREPARE",
+                    "condition != null && reply.timestamp() == timestamp")),
+    LOST_PREPARE_PASSES_FOR_READ(
+            "shouldAnswerAsAReadWhenAConditionalPrepareMeetsAHigherPromise",
+            in("AtomicExchange", "else if (kind == ReplicaRequest.PREPARE && (", "else if (false && (")),
+    TURN_FORGETS_ITS_ATTEMPT(
+            0,
+            in(
+                    "Proposer",
+                    "takesTurns |= wasFurtherStep;",
+                    "if (wasFurtherStep && !answered.showsOpenRound()) { open.clear(); }")),
 
     // Stores.
     PROMISE_NOT_SYNCED(
@@ -183,9 +225,7 @@ enum AtomicBug {
             "shouldNotUncoverAnOlderValueWhenANewerOneExpiresWithoutOneReplica",
             in("ExpirySweep", "after.timestamp(), after.writerId()", "state.timestamp(), state.writerId()"),
             in("ExpirySweep", "store.put(", "store.drop(")),
-    STEP_AFTER_EXPIRY(
-            "shouldLeaveTheNextStepToTheTombstoneWhenAStateExpires",
-            in("Proposer", "chosen.state().expiresAtMs() == AtomicStates.NEVER &&", "")),
+    STEP_AFTER_EXPIRY("shouldLeaveTheNextStepToTheTombstoneWhenAStateExpires", in("Proposer", "!expires &&", "")),
     EXPIRY_NOT_WRITTEN(
             "shouldNeverShowAValueAgainWhenAGetHasFoundItExpired",
             in(
@@ -225,7 +265,7 @@ enum AtomicBug {
                 "Proposer",
                 "if (attempt.isListed()) {",
                 "if (" + condition + ") { open.clear();"
-                        + " attempt.verdicts().forEach((one, verdict) -> { waiting.remove(one); out.succeed(one, verdict); });"
+                        + " answer(attempt, out);"
                         + " out.wakeAt(out.nowNs()); return; } if (attempt.isListed()) {");
     }
 

@@ -36,6 +36,7 @@ import io.quorate.testkit.ForwardingEngine;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
 import io.quorate.transport.AtomicStates;
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -148,13 +149,11 @@ final class AtomicScriptsTest {
     }
 
     private Entry get() {
-        return assertInstanceOf(Verdict.class, call((engine, handler) -> engine.get(KEY, SECOND_NS, handler)))
-                .after();
+        return assertInstanceOf(Verdict.class, change(Changes.GET)).after();
     }
 
     private Lineage settle() {
-        return assertInstanceOf(Verdict.class, call((engine, handler) -> engine.settle(KEY, SECOND_NS, handler)))
-                .lineage();
+        return assertInstanceOf(Verdict.class, change(Changes.SETTLE)).lineage();
     }
 
     /** Cuts the client off from nodes, or with -1 ends that. */
@@ -224,8 +223,12 @@ final class AtomicScriptsTest {
         }
 
         TestReply ask(final TestRequest request, final Runnable meanwhile) {
+            return ask(request, 2, meanwhile);
+        }
+
+        TestReply ask(final TestRequest request, final int beforeStep, final Runnable meanwhile) {
             between = meanwhile;
-            stepsToGo = 2;
+            stepsToGo = beforeStep;
             return ask(request);
         }
     }
@@ -262,6 +265,71 @@ final class AtomicScriptsTest {
                 () -> node.node.updateRing(node.node.config().withEpoch(2).ringState(0)));
 
         assertNull(accepted);
+    }
+
+    // ---- short paths
+
+    private static TestRequest prepare(final Version ballot, final PrepareCondition condition) {
+        return TestRequest.of(ReplicaRequest.READ_PAIR, KEY, NONE, new Version(ballot.timestamp(), condition.addTo(0)));
+    }
+
+    @Test
+    void shouldReportAStateWhenItArrivesBetweenAConditionAndItsPromise() {
+        final InterruptedNode node = new InterruptedNode();
+
+        final TestReply promised = node.ask(
+                prepare(new Version(2, 0), PrepareCondition.IF_ABSENT), () -> node.ask(accept(new Version(1, 0))));
+
+        assertEquals(new Version(1, 1), promised.previousVersion());
+    }
+
+    @Test
+    void shouldNotClaimAPromiseWhenADuplicateHasMadeItAfterTheRead() {
+        final InterruptedNode node = new InterruptedNode();
+        final TestRequest request = prepare(new Version(2, 0), PrepareCondition.IF_PRESENT);
+
+        final TestReply read = node.ask(request, () -> {
+            node.ask(accept(new Version(1, 0)));
+            node.ask(request);
+        });
+
+        assertEquals(List.of(new Version(2, 0), ReplicaReply.ABSENT), List.of(read.version(), read.previous()));
+    }
+
+    @Test
+    void shouldAnswerAsAReadWhenAConditionalPrepareMeetsAHigherPromise() {
+        final InterruptedNode node = new InterruptedNode();
+        node.ask(prepare(new Version(2, 0)));
+
+        final TestReply read = node.ask(prepare(new Version(1, 0), PrepareCondition.IF_ABSENT), 3, () -> {
+            node.ask(prepare(new Version(3, 0)));
+            node.ask(accept(new Version(2, 0)));
+        });
+
+        assertEquals(new Version(3, 0), read.version());
+    }
+
+    @Test
+    void shouldNotPromiseWhenTheEpochRisesAmidAConditionalPrepare() {
+        final InterruptedNode node = new InterruptedNode();
+
+        assertNull(node.ask(
+                prepare(new Version(1, 0), PrepareCondition.IF_ABSENT),
+                () -> node.node.updateRing(node.node.config().withEpoch(2).ringState(0))));
+    }
+
+    @Test
+    void shouldFreeTheKeyWhenItsClaimHasNoExpiryOrWasRewritten() {
+        start(0, options -> options);
+        for (final Ttl ttl : List.of(Ttl.NONE, Ttl.of(60_000))) {
+            change(Changes.ifAbsent(Changes.put(KEY, ttl)));
+            settle();
+
+            change(Changes.release(new byte[] {'x'}));
+            assertNotNull(get());
+            change(Changes.release(KEY));
+            assertNull(get());
+        }
     }
 
     // ---- stores and members

@@ -118,6 +118,13 @@ final class Crowd {
         return newWaiter(client, waitNs, 0).start();
     }
 
+    /** The result is the error, or null. */
+    static CompletableFuture<Throwable> release(final LeaseHolder holder) {
+        final CompletableFuture<Throwable> end = new CompletableFuture<>();
+        holder.release(end::complete);
+        return end;
+    }
+
     /** A future would swallow a failed assertion. */
     <T> void then(final CompletableFuture<T> future, final BiConsumer<T, Throwable> action) {
         final var unused = future.whenComplete((result, error) -> {

@@ -1,5 +1,6 @@
 package io.quorate.testkit.simulation;
 
+import static io.quorate.testkit.simulation.Crowd.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -94,12 +95,6 @@ final class CrowdedLeaseTest {
         }
     }
 
-    private static CompletableFuture<Throwable> release(final LeaseHolder holder) {
-        final CompletableFuture<Throwable> end = new CompletableFuture<>();
-        holder.release(end::complete);
-        return end;
-    }
-
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"1, 5", "10, 5", "50, 5", "10, 0"})
@@ -122,6 +117,12 @@ final class CrowdedLeaseTest {
         final int few = new Rotation(new Crowd(3, 50, 0), 5 * SECOND_NS, 1).turns;
 
         assertTrue(3 * new Rotation(new Crowd(100, 50, 0), 5 * SECOND_NS, 1).turns >= few);
+    }
+
+    /** A release leaves no lineage, so a claim that has lost its round must find its fate by its name. */
+    @Test
+    void shouldLeaveNobodyInDoubtWhenCallersThatDoNotWaitTakeShortTurns() {
+        assertTrue(new Rotation(new Crowd(5, 10, 100), 0, 0).turns > 100);
     }
 
     private final Crowd crowd = new Crowd(5, 10, 0);

@@ -5,6 +5,7 @@ import io.quorate.engine.internal.atomic.AtomicEngine;
 import io.quorate.error.InDoubtException;
 import io.quorate.error.QuorateException;
 import io.quorate.metrics.OperationKind;
+import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Lineage;
 import io.quorate.quorum.internal.atomic.Verdict;
@@ -14,6 +15,7 @@ import io.quorate.testkit.check.AtomicOperation;
 import io.quorate.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,9 @@ final class AtomicClient {
     private static final double SHORTEST_SETTLE_DELAY_NS = 1e5;
     private static final double LONGEST_SETTLE_DELAY_NS = 8e9;
     private static final long SETTLE_TIMEOUT_NS = 2_000_000_000;
+    private static final double RELEASE_PROBABILITY = 0.7;
+    private static final double SHORTEST_HOLD_NS = 1e4;
+    private static final double LONGEST_HOLD_NS = 3e8;
 
     private final SimulatedWorld world;
     private final ClientProcess client;
@@ -92,6 +97,11 @@ final class AtomicClient {
                             invokedNs,
                             verdict.isApplied() ? AtomicOperation.End.APPLIED : AtomicOperation.End.UNCHANGED,
                             verdict);
+                    if (verdict.isApplied()
+                            && call.kind() == AtomicOperation.Kind.PUT_IF_ABSENT
+                            && random.chance(RELEASE_PROBABILITY)) {
+                        releaseLater(call.key(), Objects.requireNonNull(verdict.after()));
+                    }
                     then.accept(null);
                 },
                 error -> {
@@ -104,19 +114,42 @@ final class AtomicClient {
                     }
                     then.accept(error);
                 });
-        if (call.kind() == AtomicOperation.Kind.GET) {
-            engine().get(bytesOf(call.key()), timeoutNs, handler);
-        } else {
-            engine().change(bytesOf(call.key()), null, call.change(), timeoutNs, handler);
-        }
+        engine().change(bytesOf(call.key()), null, call.change(), timeoutNs, handler);
+    }
+
+    private void releaseLater(final String key, final Entry claimed) {
+        openCount++;
+        client.process().after((long) random.logUniform(SHORTEST_HOLD_NS, LONGEST_HOLD_NS), () -> {
+            openCount--;
+            final var call = new AtomicWorkload.Call(key, AtomicOperation.Kind.DELETE_IF, null, claimed.version(), 0);
+            final long invokedNs = world.stampNs();
+            final long timeoutNs = workload.timeoutNs(random);
+            world.note(() -> client.name() + " releases " + call);
+            final AtomicCall.Handler handler = onTime(
+                    timeoutNs,
+                    verdict -> {
+                        workload.onReleased(claimed.version());
+                        record(call, invokedNs, AtomicOperation.End.IN_DOUBT, null);
+                    },
+                    error -> record(
+                            call,
+                            invokedNs,
+                            error instanceof InDoubtException
+                                    ? AtomicOperation.End.IN_DOUBT
+                                    : AtomicOperation.End.NOT_APPLIED,
+                            null));
+            engine().change(bytesOf(key), null, Changes.release(claimed.value()), timeoutNs, handler);
+        });
     }
 
     private void settleLater(final AtomicWorkload.Call call, final long invokedNs, final List<Version> attempts) {
         openCount++;
         client.process().after((long) random.logUniform(SHORTEST_SETTLE_DELAY_NS, LONGEST_SETTLE_DELAY_NS), () -> {
             openCount--;
-            engine().settle(
+            engine().change(
                             bytesOf(call.key()),
+                            null,
+                            Changes.SETTLE,
                             SETTLE_TIMEOUT_NS,
                             onTime(
                                     SETTLE_TIMEOUT_NS,
@@ -210,6 +243,7 @@ final class AtomicClient {
                 verdict == null ? null : seenOf(verdict.before()),
                 verdict == null ? null : seenOf(verdict.after()));
         history.add(operation);
+        workload.checkNotReleased(operation);
         world.trace(TraceType.RETURN, client.name(), end.ordinal());
         world.note(() -> client.name() + " is told " + operation);
         if (operation.after() != null) {

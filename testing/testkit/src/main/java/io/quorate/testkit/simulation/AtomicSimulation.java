@@ -97,6 +97,10 @@ public final class AtomicSimulation {
         final KeyValuePolicy policy = KeyValuePolicy.binary(LONGEST_NAME_BYTES, LONGEST_NAME_BYTES);
         this.cluster = new SimulatedCluster(
                 world, options, workload.keys(), policy, EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
+        final SeededRandom releases = world.random("older nodes");
+        if (releases.below(ONE_OF_FOUR) == 0) {
+            cluster.nodes().stream().filter(node -> releases.below(2) == 0).forEach(SimulatedNode::ignoreConditions);
+        }
         cluster.clients().forEach(client -> clients.add(new AtomicClient(world, client, workload, history)));
     }
 

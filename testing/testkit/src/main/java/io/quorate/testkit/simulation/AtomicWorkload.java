@@ -43,7 +43,8 @@ final class AtomicWorkload {
             final Change put = Changes.put(String.valueOf(written).getBytes(StandardCharsets.US_ASCII), Ttl.of(ttlMs));
             return switch (kind) {
                 case GET -> Changes.GET;
-                case PUT -> put;
+                // Every other one runs like an update.
+                case PUT -> Objects.hashCode(written) % 2 == 0 ? put : Changes.as(Change.Kind.UPDATING, put);
                 case PUT_IF_ABSENT -> Changes.ifAbsent(put);
                 case REPLACE -> Changes.ifVersion(Objects.requireNonNull(expected), put);
                 case DELETE -> Changes.DELETE;
@@ -73,6 +74,7 @@ final class AtomicWorkload {
     private final List<AtomicOperation.Kind> mix = new ArrayList<>();
 
     private final Map<String, Version> lastSeen = new TreeMap<>();
+    private final Map<Version, Long> releasedNs = new TreeMap<>();
     private final double ttlShare;
     private final double meanThinkNs;
 
@@ -146,6 +148,18 @@ final class AtomicWorkload {
     /** Conditions use the version that any client has seen last, so that several of them compete for it. */
     void saw(final String key, final Version version) {
         lastSeen.put(key, version);
+    }
+
+    void onReleased(final Version value) {
+        releasedNs.putIfAbsent(value, world.stampNs());
+    }
+
+    /** A release has no result, so the checker takes it for a delete in doubt. This checks that it has taken effect. */
+    void checkNotReleased(final AtomicOperation operation) {
+        final AtomicOperation.Seen found = operation.before();
+        if (found != null && releasedNs.getOrDefault(found.version(), Long.MAX_VALUE) < operation.invokedNs()) {
+            throw new IllegalStateException("a value is found after its release: " + operation);
+        }
     }
 
     long timeoutNs(final SeededRandom random) {

@@ -170,9 +170,7 @@ final class SimulatedConnection implements ReplicaConnection {
                 wire.encode(copy, call.callId, Math.max(0, expiresNs - world.nowNs()) / NS_PER_US);
         call.copies = network.transmit(
                 requests,
-                copy.kind() == ReplicaRequest.STORE
-                        || copy.kind() == ReplicaRequest.PREPARE
-                        || copy.kind() == ReplicaRequest.ACCEPT,
+                ReplicaRequest.mayWrite(copy) && copy.kind() != ReplicaRequest.REPAIR,
                 () -> wire.decodeRequest(message, (id, at) -> serve(id, at, overloaded, loop)));
         client.at(expiresNs, call::expire);
         if (faults.strikes(FaultClass.DISCONNECT, requests.name())) {

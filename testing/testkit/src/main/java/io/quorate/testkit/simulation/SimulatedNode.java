@@ -21,6 +21,7 @@ import io.quorate.ring.StoreRecord;
 import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
@@ -116,6 +117,7 @@ final class SimulatedNode {
     private int crashCount;
     private int unanswered;
     private long servedData;
+    private boolean ignoresConditions;
     private long atomicHorizonMs = NodeConfig.KEEP_TOMBSTONES;
 
     SimulatedNode(
@@ -189,6 +191,11 @@ final class SimulatedNode {
                         followsRing() && !bug.ignoresPlacement() ? history.connect() : null)
                 .start();
         return opened;
+    }
+
+    /** Makes it serve conditional prepares as reads, as an older release does. */
+    void ignoreConditions() {
+        ignoresConditions = true;
     }
 
     void setAtomicHorizonMs(final long horizonMs) {
@@ -403,6 +410,9 @@ final class SimulatedNode {
     void serve(final TestRequest request, final boolean overloaded, final AnswerSink sink) {
         if (foreignNode != null) {
             foreignNode.serve(request, overloaded, sink);
+        } else if (ignoresConditions && PrepareCondition.of(request) != null) {
+            final TestRequest read = TestRequest.of(request.kind(), request.key(), request.value(), Version.NONE);
+            serve(read.withRingEpoch(request.ringEpoch()).withRoster(request.roster()), overloaded, sink);
         } else {
             serveHere(request, overloaded || isOverloaded, sink);
         }

@@ -1,0 +1,100 @@
+package io.quorate.engine.internal.atomic;
+
+import io.quorate.quorum.internal.atomic.Chain;
+import io.quorate.quorum.internal.atomic.Proposer;
+import io.quorate.ring.KeyHash;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.agrona.collections.Object2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the lane that writes a key. It also keeps those of recently written keys, because their next round needs no prepare,
+ * or must mind rivals.
+ *
+ * <p><b>Threads.</b> Confined to the {@link Mailbox}.
+ */
+final class WriterLanes {
+    private static final int MAX_KEPT_KEYS = 16_384;
+    private static final long MAX_KEPT_BYTES = 16 << 20;
+
+    /** A user's key. Its hash has a secret, since keys that collide would make an open-addressing map slow. */
+    @SuppressWarnings("ArrayRecordComponent") // compared by content
+    record Key(byte[] bytes, int hash) {
+        @Override
+        public boolean equals(final @Nullable Object other) {
+            return other instanceof Key that && hash == that.hash && Arrays.equals(bytes, that.bytes);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+
+    private final LongSupplier random;
+    private final Function<byte[], Lane> newLane;
+
+    /** Never iterated, so that nothing depends on the secret. */
+    private final Object2ObjectHashMap<Key, Lane> byKey = new Object2ObjectHashMap<>();
+
+    /** Idle lanes, the least recently used first. */
+    private final Chain<Lane> kept = new Chain<>();
+
+    private @Nullable KeyHash hash;
+    private long keptBytes;
+
+    /** As in {@link Timers}. */
+    private boolean hasFailedPut;
+
+    WriterLanes(final LongSupplier random, final Function<byte[], Lane> newLane) {
+        this.random = random;
+        this.newLane = newLane;
+    }
+
+    /** Finds or makes a key's lane. It stays until {@link #retire}. */
+    Lane take(final byte[] key) {
+        if (hash == null) {
+            hash = KeyHash.keyed(ByteBuffer.allocate(KeyHash.KEY_BYTES)
+                    .putLong(random.getAsLong())
+                    .putLong(random.getAsLong())
+                    .array());
+        }
+        final Key name = new Key(key, (int) hash.hash(key, 0, key.length));
+        Lane lane = byKey.get(name);
+        if (lane == null) {
+            lane = newLane.apply(key);
+            lane.name = name;
+            if (hasFailedPut) {
+                byKey.compact();
+            }
+            hasFailedPut = true;
+            byKey.put(name, lane);
+            hasFailedPut = false;
+        } else if (kept.remove(lane)) {
+            keptBytes -= bytesOf(lane);
+        }
+        return lane;
+    }
+
+    void retire(final Lane idle) {
+        if (!((Proposer) idle.machine()).isWorthKeeping(idle)) {
+            byKey.remove(idle.name);
+            return;
+        }
+        kept.add(idle);
+        keptBytes += bytesOf(idle);
+        while (kept.size() > MAX_KEPT_KEYS || keptBytes > MAX_KEPT_BYTES) {
+            final Lane oldest = kept.first();
+            kept.remove(oldest);
+            keptBytes -= bytesOf(oldest);
+            byKey.remove(oldest.name);
+        }
+    }
+
+    private static long bytesOf(final Lane lane) {
+        return (long) lane.key().length + ((Proposer) lane.machine()).keptBytes();
+    }
+}
