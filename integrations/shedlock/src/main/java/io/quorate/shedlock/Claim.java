@@ -21,6 +21,7 @@ final class Claim {
 
     private static final int MAX_DOUBTS = 3;
     private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
+    private static final AtomicResult RELEASED = new AtomicResult(true, AtomicValue.ABSENT, AtomicValue.ABSENT);
 
     private final AtomicKeys keys;
     private final String key;
@@ -29,6 +30,8 @@ final class Claim {
 
     private volatile @Nullable Version granted;
     private volatile @Nullable Instant heldUntil;
+    private volatile Duration minimumHold = Duration.ZERO;
+    private volatile long grantedNs;
 
     Claim(final AtomicKeys keys, final String key) {
         this.keys = keys;
@@ -48,6 +51,8 @@ final class Claim {
             return false;
         }
         granted = held.version();
+        minimumHold = atLeast;
+        grantedNs = System.nanoTime();
         heldUntil = atLeast.compareTo(Duration.ZERO) > 0
                 ? held.expiresAt().minus(atMost).plus(atLeast)
                 : null;
@@ -56,8 +61,8 @@ final class Claim {
 
     void release() {
         final Instant until = heldUntil;
-        if (until != null) {
-            final long beganNs = System.nanoTime();
+        final long beganNs = System.nanoTime();
+        if (until != null && Duration.ofNanos(beganNs - grantedNs).compareTo(minimumHold) < 0) {
             final AtomicValue kept =
                     write(own -> keys.withExpiry(until).replace(key, owner, Objects.requireNonNull(own)));
             // An expiry after the minimum hold is the cluster's time, overestimated by up to the time of the call.
@@ -67,7 +72,10 @@ final class Claim {
             }
             granted = kept.version();
         }
-        write(own -> keys.delete(key, Objects.requireNonNull(own)));
+        write(own -> {
+            keys.release(key, owner);
+            return RELEASED;
+        });
     }
 
     /** Returns what it has written, or no value if the key is not this owner's. */
