@@ -41,6 +41,8 @@ final class AtomicExchange implements ReplySink {
     private byte kind;
     private boolean hasCheckedCondition;
     private boolean isSecondStep;
+    private int purgeCount;
+    private boolean mayBeOld;
 
     /** Null unless its write is in flight. */
     private InFlight.@Nullable Group writing;
@@ -56,6 +58,7 @@ final class AtomicExchange implements ReplySink {
             final NodeReply answer) {
         this.engine = engine;
         this.floor = floor;
+        this.purgeCount = floor.purgeCount();
         this.due = due;
         this.answer = answer;
         this.kind = request.kind();
@@ -106,10 +109,9 @@ final class AtomicExchange implements ReplySink {
 
     private void write(final Reserve reserve) {
         writing = floor.beginWrite();
-        // An old tombstone brings nothing back. It gets no vote, but lets the next read find the replicas in agreement.
-        if ((kind == ReplicaRequest.PREPARE || written.length > 0) && floor.isTooOld(timestamp)) {
+        if (!mayBeOld && floor.isTooOld(timestamp)) {
             endWrite(false);
-            answerTooOld();
+            onTooOld(reserve);
             return;
         }
         stepReply.begin(null, this, step);
@@ -119,6 +121,25 @@ final class AtomicExchange implements ReplySink {
         } catch (final Throwable e) {
             onFault(e);
         }
+    }
+
+    /**
+     * An old tombstone gets no vote, but lets the next read find the replicas in agreement. It must not replace a value,
+     * which may have become chosen when the tombstone's promise was purged.
+     */
+    private void onTooOld(final Reserve reserve) {
+        if (kind == ReplicaRequest.PREPARE || written.length > 0) {
+            answerTooOld();
+            return;
+        }
+        AtomicReserve.read(engine, AtomicNames.stateOf(key), held -> {
+            mayBeOld = held == null || AtomicStates.valueLength(held) < 0;
+            if (mayBeOld) {
+                write(reserve);
+            } else {
+                answerTooOld();
+            }
+        });
     }
 
     private void endWrite(final boolean mayBeStored) {
@@ -229,6 +250,11 @@ final class AtomicExchange implements ReplySink {
         // Check the age again: a promise that outranks this ballot may have been purged meanwhile.
         if (kind != ReplicaRequest.READ_PAIR && floor.isTooOld(timestamp)) {
             answerTooOld();
+        } else if (kind == ReplicaRequest.READ_PAIR && answer.timestamp() == 0 && purgeCount != floor.purgeCount()) {
+            purgeCount = floor.purgeCount();
+            isSecondStep = false;
+            answer.clear();
+            read(ReplicaRequest.READ, AtomicNames.stateOf(key));
         } else {
             answer.complete();
         }

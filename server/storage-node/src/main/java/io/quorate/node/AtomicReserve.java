@@ -59,7 +59,7 @@ final class AtomicReserve {
     }
 
     /** The value is null if the record is absent or unreadable. */
-    private static void read(final StorageEngine engine, final byte[] name, final Consumer<byte @Nullable []> then) {
+    static void read(final StorageEngine engine, final byte[] name, final Consumer<byte @Nullable []> then) {
         final NodeRequest request = new NodeRequest().begin(ReplicaRequest.READ).key(name);
         final NodeReply found = new NodeReply();
         found.begin(

@@ -64,8 +64,9 @@ public final class Reader implements KeyMachine {
                 answer(open, Objects.requireNonNull(found), out);
             } else if (result instanceof PhaseResult.Answered refused
                     && refused.isBelowFloor()
-                    && ended.state() != null) {
-                // No writer is at work, and only a new ballot can complete so old a state.
+                    && (ended.state() != null || round != null)) {
+                // No writer is at work, and only a new ballot can complete so old a state. Replicas without a value
+                // store a tombstone all the same, so that gets one more read.
                 help(open, refused, out);
             } else {
                 awaitWriter(open, out);

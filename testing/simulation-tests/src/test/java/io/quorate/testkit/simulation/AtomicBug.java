@@ -176,6 +176,12 @@ enum AtomicBug {
     OLD_TOMBSTONE_HIDES_THE_FLOOR(
             "shouldNotCallAnAttemptDeadWhenAnOlderTombstoneArrivesAfterItsPurge",
             in("AtomicExchange", "&& reply.result() == ReplicaReply.TOMBSTONE", "&& false")),
+    READ_STRADDLES_A_PURGE(
+            "shouldNotConfirmALostStateWhenItsReadStallsUntilThePromiseIsPurged",
+            in("PurgeSteps", "store.ballots().countPurge();", "")),
+    OLD_TOMBSTONE_REPLACES_A_VALUE(
+            "shouldKeepAValueWhenATombstoneArrivesAfterItsPromiseIsPurged",
+            in("AtomicExchange", "held == null ||", "true ||")),
     OPEN_ROUND_IGNORED(
             "shouldKeepTheTombstoneWhenANewRoundHasReadTheOldValue", in("AtomicPurge", "&& !mayHaveRound", "")),
     OLD_VOTER_GOES_ON(

@@ -261,6 +261,38 @@ final class PurgeScriptsTest {
     }
 
     @Test
+    void shouldNotConfirmALostStateWhenItsReadStallsUntilThePromiseIsPurged() {
+        start(3);
+        final TestRequest lost = putForEver();
+        final TestRequest won = putForEver(1, 2);
+        node(0).ask(TestRequest.of(ReplicaRequest.PREPARE, KEY, NONE, new Version(won.timestamp(), 0)));
+        node(0).ask(lost);
+        node(0).stallsNextReadOfPromise = true;
+        node(0).ask(TestRequest.of(ReplicaRequest.READ_PAIR, KEY, NONE, Version.NONE));
+        node(0).ask(won);
+        awaitPurge();
+
+        assertEquals(1, node(0).resume());
+
+        assertEquals(Version.NONE, node(0).lastReply.version());
+        assertEquals(won.version(), node(0).lastReply.previousVersion());
+    }
+
+    @Test
+    void shouldKeepAValueWhenATombstoneArrivesAfterItsPromiseIsPurged() {
+        start(3);
+        putForEver(0, 1, 2);
+        final Version promised = ballot();
+        nodes.forEach(node -> node.ask(TestRequest.of(ReplicaRequest.PREPARE, KEY, NONE, promised)));
+        awaitPurge();
+
+        node(0).ask(TestRequest.of(ReplicaRequest.ACCEPT, KEY, NONE, new Version(promised.timestamp(), 2))
+                .withFlags(ReplicaRequest.FLAG_TOMBSTONE));
+
+        assertEquals(ReplicaReply.VALUE, stateOf(0));
+    }
+
+    @Test
     void shouldPurgeWhenARepairNeverEnds() {
         start(3);
         letDie(0, 1, 2);

@@ -34,6 +34,10 @@ final class ScriptedNode {
     final MemoryEngine keys;
     boolean isUp;
     boolean stallsNextWrite;
+    boolean stallsNextReadOfPromise;
+    /** The latest reply to {@link #ask}, also one that had stalled. */
+    TestReply lastReply;
+
     long visitCount;
 
     /** Which of its calls get their answers only at {@link #resume}. */
@@ -93,12 +97,13 @@ final class ScriptedNode {
         ask(new StorageNode(node.config(), keys, env), request);
     }
 
-    private static TestReply ask(final StorageNode asked, final TestRequest request) {
+    private TestReply ask(final StorageNode asked, final TestRequest request) {
         final TestReply[] answer = new TestReply[1];
         asked.handle(request, new NodeReply(), new ReplySink() {
             @Override
             public void onReply(final NodeReply reply) {
                 answer[0] = TestReply.copyOf(reply);
+                lastReply = answer[0];
             }
 
             @Override
@@ -124,6 +129,16 @@ final class ScriptedNode {
                 stalled.add(() -> super.store(request, reply));
             } else {
                 super.store(request, reply);
+            }
+        }
+
+        @Override
+        public void read(final ReplicaRequest request, final NodeReply reply) {
+            if (stallsNextReadOfPromise && request.kind() == ReplicaRequest.READ_VERSION) {
+                stallsNextReadOfPromise = false;
+                stalled.add(() -> super.read(request, reply));
+            } else {
+                super.read(request, reply);
             }
         }
 

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>A promise</b> goes by the key's <em>state</em>. A promise above a state says that the state may not be chosen. So it
  * goes only if every replica's state is at or above it, or if all have the same state or none. Its own accept can no
- * longer arrive, so every later round builds on that state. Otherwise refused writes would leave promises for ever.
+ * longer change a value, so every later round builds on that state. Otherwise refused writes would leave promises for ever.
  *
  * <p><b>Why no deleted value comes back.</b> Once all have confirmed, no member holds an older value, and none can get one:
  *

@@ -4,6 +4,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.history.PurgeLimits;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The timestamp up to which a store refuses ballots. It stands in for all purged promises, and keeps a paused client from
@@ -14,6 +15,7 @@ import io.quorate.version.HybridLogicalClock;
 public final class BallotFloor {
     private final Env env;
     private final InFlight writes = new InFlight();
+    private final AtomicInteger purgeCount = new AtomicInteger();
     private volatile long floor;
 
     /** No write of a ballot up to this timestamp is in flight. */
@@ -47,6 +49,16 @@ public final class BallotFloor {
     /** Whether no client can store a value up to this timestamp any more, however long a thread or the disk has stalled. */
     public boolean hasSettledAt(final long timestamp) {
         return Long.compareUnsigned(settledFloor, timestamp) >= 0;
+    }
+
+    /** Call it after all members have confirmed some records, and before these are dropped. */
+    void countPurge() {
+        purgeCount.incrementAndGet();
+    }
+
+    /** If this changes during a read, a promise may be gone that stood against the state that it has found. */
+    public int purgeCount() {
+        return purgeCount.get();
     }
 
     public boolean isTooOld(final long timestamp) {

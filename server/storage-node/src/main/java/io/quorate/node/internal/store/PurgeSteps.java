@@ -65,6 +65,7 @@ public final class PurgeSteps {
 
     /** A page that was requested before the confirmation may hold a deleted value. So it must still meet the tombstone. */
     public void drop(final List<PeerEntry> records, final long floor, final Consumer<StoreTally> then) {
+        store.ballots().countPurge();
         store.pulls().pages().afterCurrent(() -> StoreTally.run(upTo(floor, records), store::drop, then));
     }
 
