@@ -232,6 +232,9 @@ public final class AtomicKeys {
      * tell whether it had. In return it takes one round trip if this client has written the value with a TTL in the last
      * 30 s. It is safe to repeat after any error.
      *
+     * <p>As after an expiry, the key forgets its earlier changes. So a rival's {@code putIfAbsent} can end in an
+     * {@link InDoubtException} whose fate is unknown. The rival repeats it, and holds the lock if it finds its own value.
+     *
      * @param key the key
      * @param owner the value, which no other holder may ever use
      */

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes a {@link ReplicaRequest#READ_PAIR} a <i>conditional prepare</i>. The request carries a ballot, with the condition in
  * the 16 bits that count a ballot's steps. If the condition holds, the replica serves a {@link ReplicaRequest#PREPARE} of
- * that ballot instead of the read. So a change that finds the key as it needs saves a round trip, and any other writes nothing.
+ * that ballot instead of the read. So a change that finds the key as it needs saves a round trip, and any other writes nothing,
+ * except on a replica that is behind.
  *
  * <p>To withhold a promise is always safe. A replica that knows no conditions just serves the read.
  *

@@ -38,7 +38,7 @@ final class AtomicErrors {
                     ErrorDetails.PERMANENT);
         }
         final String why = reason == KeyEffects.Reason.OVERTAKEN
-                ? " was overtaken by so many changes that the key no longer remembers it: use fewer clients on one key"
+                ? " was overtaken by a release, an expiry or many changes, so the key no longer remembers it: read the key"
                 : " was not chosen within " + TimeUnit.NANOSECONDS.toMillis(nowNs - call.beginNs)
                         + " ms, because other clients change the key or replicas are slow: raise the timeout";
         return new QuorumNotMetException(

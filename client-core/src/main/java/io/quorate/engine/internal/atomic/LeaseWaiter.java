@@ -3,6 +3,7 @@ package io.quorate.engine.internal.atomic;
 import io.quorate.engine.internal.atomic.LeaseCalls.Operation;
 import io.quorate.engine.internal.atomic.LeaseQueue.Place;
 import io.quorate.error.InDoubtException;
+import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
@@ -91,13 +92,15 @@ public final class LeaseWaiter {
     private boolean mayBeSkipped;
 
     private boolean hasFailed;
-    private boolean hasTriedClaim;
 
     /** False if the queue refuses this client for good. It then waits in no order. */
     private boolean hasQueue = true;
 
     /** Whether the lease's key may hold this waiter's value. */
     private boolean mayHold;
+
+    /** The latest claim, unless one before it is in doubt. */
+    private @Nullable Operation onlyClaim;
 
     private @Nullable Version joined;
     private long nextJoinNs;
@@ -245,10 +248,10 @@ public final class LeaseWaiter {
         // A caller that does not wait cannot watch the lease, so it goes by the date of the release.
         final long unusedNs = leftNs() > 0
                 ? freeNs
-                : TimeUnit.MILLISECONDS.toNanos(lease.found().absentMs(request.ttlMs()));
+                : TimeUnit.MILLISECONDS.toNanos(lease.found().absentMs());
         if (clientsAhead == 0 || unusedNs >= graceCount * graceNs()) {
             claim(null);
-        } else if (request.waitNs() == 0 && lease.found().isUndated() && !hasTriedClaim) {
+        } else if (leftNs() <= 0 && lease.found().isUndated()) {
             // So that the next such caller has a date.
             then(calls.run(key, Changes.SETTLE, Long.MAX_VALUE), this::keepWaiting, error -> keepWaiting(lease));
         } else {
@@ -322,8 +325,10 @@ public final class LeaseWaiter {
         final Claim claim = new Claim(new LeaseHolder(calls, key, value, request.ttlMs(), request.atLeastMs()), queue);
         final boolean mayHaveHeld = mayHold;
         mayHold = true;
-        hasTriedClaim = true;
-        then(calls.run(key, claim, Long.MAX_VALUE), verdict -> onClaim(claim, verdict), error -> {
+
+        final Operation claiming = calls.run(key, claim, Long.MAX_VALUE);
+        onlyClaim = mayHaveHeld ? null : claiming;
+        then(claiming, verdict -> onClaim(claim, verdict), error -> {
             mayHold = mayHaveHeld || error instanceof InDoubtException;
             onError(error);
         });
@@ -372,16 +377,23 @@ public final class LeaseWaiter {
         hasFailed = true;
         // Cancel first, or the clean-up could overtake a claim or a join that waits in the backlog.
         calls.cancelLast();
+        LeaseCalls.whenEnded(onlyClaim, () -> cleanUp(error));
+    }
+
+    private void cleanUp(final Throwable error) {
+        final QuorateException ofClaim = onlyClaim == null ? null : onlyClaim.error();
+        final boolean isInDoubt = mayHold && (ofClaim == null || ofClaim.outcome() != Outcome.NOT_APPLIED);
         final Throwable told =
-                mayHold && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error;
+                isInDoubt && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error;
         final Timers.Timer timer = calls.after(CLEAN_UP_NS, () -> result.completeExceptionally(told));
+        // Also ends a round that was only prepared, for which others would wait.
         final Operation undoing = undoClaim();
         final Operation leaving = leave(List.of());
         final Runnable tell = () -> {
             calls.cancel(timer);
             result.completeExceptionally(told);
         };
-        LeaseCalls.whenEnded(undoing, () -> LeaseCalls.whenEnded(leaving, tell));
+        LeaseCalls.whenEnded(isInDoubt ? undoing : null, () -> LeaseCalls.whenEnded(leaving, tell));
     }
 
     private boolean hasEnded() {

@@ -2,6 +2,7 @@ package io.quorate.engine.internal.atomic;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DeadlineTimerWheel;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -43,11 +44,12 @@ final class Timers {
     /** The wheel compares instants by size, so it counts from here. */
     private final long originNs;
 
-    private final DeadlineTimerWheel wheel =
-            new DeadlineTimerWheel(TimeUnit.NANOSECONDS, 0, TICK_NS, TICKS, TIMERS_PER_TICK);
     private final Long2ObjectHashMap<Timer> byId = new Long2ObjectHashMap<>();
     private final Queue<Timer> expired = new ArrayDeque<>();
     private final DeadlineTimerWheel.TimerHandler onExpiry = (unit, now, id) -> expire(id);
+
+    private DeadlineTimerWheel wheel = newWheel();
+    private boolean hasGrown;
 
     /** On the wheel's clock. */
     private long nextPoll = Long.MAX_VALUE;
@@ -61,8 +63,15 @@ final class Timers {
         this.originNs = nowNs;
     }
 
+    private static DeadlineTimerWheel newWheel() {
+        return new DeadlineTimerWheel(TimeUnit.NANOSECONDS, 0, TICK_NS, TICKS, TIMERS_PER_TICK);
+    }
+
     Timer schedule(final long atNs, final long nowNs, final Runnable task) {
         if (wheel.timerCount() == 0) {
+            // A wheel never shrinks.
+            wheel = hasGrown ? newWheel() : wheel;
+            hasGrown = false;
             wheel.currentTickTime(nowNs - originNs);
             nextPoll = Long.MAX_VALUE;
         }
@@ -72,6 +81,7 @@ final class Timers {
         final Timer timer = new Timer(atNs, task);
         nextPoll = Math.min(nextPoll, atNs - originNs);
         timer.id = wheel.scheduleTimer(atNs - originNs);
+        hasGrown |= wheel.timerCount() > MAX_SEARCHED;
         hasFailedPut = true;
         byId.put(timer.id, timer);
         hasFailedPut = false;
@@ -115,7 +125,10 @@ final class Timers {
     /** Makes every timer due. */
     void expireAll() {
         if (wheel.timerCount() > 0) {
-            wheel.forEach((deadline, id) -> expire(id));
+            // Not by the wheel's forEach, whose IDs are wrong in Agrona 1.x.
+            for (final long id : new TreeSet<>(byId.keySet())) {
+                expire(id);
+            }
             wheel.clear();
         }
     }

@@ -45,7 +45,11 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
         // An attempt that changes nothing takes a step too, because answers may only come from a chosen state.
         final Version version = isChanged ? step : Ballots.nextStep(step);
         // The expiry of an absent key tells since when it is absent, so a round that changes nothing keeps it.
-        final boolean keepsDate = !isChanged && base.state().entry() == null && !found.isUndated();
+        // But not to its end, since the lineage must still tell of the attempts that this round has ended.
+        final boolean keepsDate = !isChanged
+                && base.state().entry() == null
+                && !found.isUndated()
+                && found.absentMs() < Lineage.MEMORY_MS / 2;
         final long emptyUntilMs = keepsDate ? base.state().expiresAtMs() : latestMs + Lineage.MEMORY_MS;
         final Envelope state = new Envelope(
                 entry,

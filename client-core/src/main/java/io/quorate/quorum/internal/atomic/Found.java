@@ -38,10 +38,10 @@ public record Found(Envelope state, Version version, long nowMs) {
         return state.entry() == null && state.expiresAtMs() == AtomicStates.NEVER;
     }
 
-    /** For how long the key has had no value, at least, if its values have this TTL. */
-    public long absentMs(final long ttlMs) {
+    /** For how long the key has had no value, at least. */
+    public long absentMs() {
         if (isUndated()) {
-            return nowMs - Ballots.wallMsOf(version) - Math.min(ttlMs, OwnClaim.LIFE_MS);
+            return nowMs - Ballots.wallMsOf(version) - OwnClaim.LIFE_MS;
         }
         return nowMs - state.expiresAtMs() + (state.entry() == null ? Lineage.MEMORY_MS : 0);
     }

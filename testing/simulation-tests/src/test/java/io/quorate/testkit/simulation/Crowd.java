@@ -150,7 +150,7 @@ final class Crowd {
         return clients.get(client).engine().metrics().value(counter);
     }
 
-    private AtomicEngine engine(final int client) {
+    AtomicEngine engine(final int client) {
         return clients.get(client).engine().part(AtomicEngine.class);
     }
 

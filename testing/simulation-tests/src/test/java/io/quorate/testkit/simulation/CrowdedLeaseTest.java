@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
+import io.quorate.error.Outcome;
+import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.version.Version;
@@ -18,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -191,6 +194,45 @@ final class CrowdedLeaseTest {
         crowd.await(release(take(2)));
 
         assertTrue(take(3).isHeld());
+    }
+
+    @Test
+    void shouldPassADeadWaiterAfterASecondWhenACallerKeepsWaitingBriefly() {
+        final LeaseHolder first = take(0);
+        queue(LONG_NS, 1);
+        crowd.cut(1, 1);
+        assertEquals(Optional.empty(), crowd.await(crowd.acquire(2, SECOND_NS / 5)));
+        crowd.await(release(first));
+
+        assertTrue(Stream.generate(() -> crowd.await(crowd.acquire(2, SECOND_NS / 5)))
+                .limit(7)
+                .anyMatch(Optional::isPresent));
+    }
+
+    @Test
+    void shouldPassNoWaiterWhenACallerWithAShortTtlComesRightAfterARelease() {
+        final LeaseHolder first = take(0);
+        queue(LONG_NS, 1);
+        crowd.run(3 * SECOND_NS);
+        crowd.cut(1, 1);
+        crowd.await(release(first));
+
+        assertEquals(
+                Optional.empty(),
+                crowd.await(crowd.engine(2)
+                        .newWaiter(Crowd.KEY, new LeaseWaiter.Request(500, 0, 0, SECOND_NS))
+                        .start()));
+    }
+
+    @Test
+    void shouldLeaveNoDoubtWhenAWaitIsCancelledDuringItsFirstPrepare() {
+        crowd.cut(0, 1);
+        final LeaseWaiter waiter = crowd.newWaiter(0, LONG_NS, 0);
+        final var outcome = waiter.start().handle((none, error) -> ((QuorateException) error).outcome());
+
+        waiter.cancel();
+
+        assertEquals(Outcome.NOT_APPLIED, outcome.getNow(null));
     }
 
     @Test
