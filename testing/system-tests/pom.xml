@@ -75,6 +75,28 @@
           <name>!maven.test.skip</name>
         </property>
       </activation>
+      <build>
+        <plugins>
+          <!-- For OlderAgronaTest. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.agrona:agrona:1.17.1</artifact>
+                  <outputDirectory>${project.build.testOutputDirectory}/older</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
       <dependencies>
         <dependency>
           <groupId>io.quorate</groupId>

@@ -92,7 +92,7 @@ public final class AsyncAtomicKeys {
      * @return the value, if any, and its version
      */
     public CompletableFuture<AtomicValue> get(final byte[] key) {
-        return calls.get(key);
+        return calls.get(key.clone());
     }
 
     /**
@@ -114,7 +114,7 @@ public final class AsyncAtomicKeys {
      * @return the new value and the previous one
      */
     public CompletableFuture<AtomicResult> put(final byte[] key, final byte[] value) {
-        return calls.put(key, value, UnaryOperator.identity());
+        return calls.put(key.clone(), value.clone(), UnaryOperator.identity());
     }
 
     /**
@@ -136,7 +136,7 @@ public final class AsyncAtomicKeys {
      * @return whether it was written, and what the key holds
      */
     public CompletableFuture<AtomicResult> putIfAbsent(final byte[] key, final byte[] value) {
-        return calls.put(key, value, Changes::ifAbsent);
+        return calls.put(key.clone(), value.clone(), Changes::ifAbsent);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class AsyncAtomicKeys {
      * @return whether it was written, and what the key holds
      */
     public CompletableFuture<AtomicResult> replace(final byte[] key, final byte[] value, final Version expected) {
-        return calls.put(key, value, put -> Changes.ifVersion(expected, put));
+        return calls.put(key.clone(), value.clone(), put -> Changes.ifVersion(expected, put));
     }
 
     /**
@@ -180,7 +180,7 @@ public final class AsyncAtomicKeys {
      * @return whether there was one, and which
      */
     public CompletableFuture<AtomicResult> delete(final byte[] key) {
-        return calls.change(key, null, Changes.DELETE);
+        return calls.change(key.clone(), null, Changes.DELETE);
     }
 
     /**
@@ -202,7 +202,7 @@ public final class AsyncAtomicKeys {
      * @return whether it was deleted, and what the key holds
      */
     public CompletableFuture<AtomicResult> delete(final byte[] key, final Version expected) {
-        return calls.change(key, null, Changes.ifVersion(expected, Changes.DELETE));
+        return calls.change(key.clone(), null, Changes.ifVersion(expected, Changes.DELETE));
     }
 
     /**
@@ -224,7 +224,7 @@ public final class AsyncAtomicKeys {
      * @return the new value and the previous one
      */
     public CompletableFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
-        return calls.update(key, function);
+        return calls.update(key.clone(), function);
     }
 
     /**
@@ -246,7 +246,7 @@ public final class AsyncAtomicKeys {
      * @return the new {@linkplain AtomicValue#number() number} and the previous one
      */
     public CompletableFuture<AtomicResult> increment(final byte[] key, final long delta) {
-        return calls.increment(key, delta);
+        return calls.increment(key.clone(), delta);
     }
 
     /**

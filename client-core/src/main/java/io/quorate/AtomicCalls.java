@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts every operation on an atomic key, for the blocking and the future-based API.
  *
- * <p><b>Threads.</b> Thread-safe; only {@link #blocking()} calls block, while they wait for capacity.
+ * <p><b>Threads.</b> Thread-safe; only {@link #blocking()} calls block, while they wait for capacity. <b>Ownership.</b> Gets and changes keep
+ * the arrays that they are given.
  *
  * @param calls the client's calls
  * @param options timeout and executor
@@ -114,8 +115,7 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
     }
 
     CallFuture<AtomicResult> put(final byte[] key, final byte[] value, final UnaryOperator<Change> condition) {
-        final byte[] copy = value.clone();
-        return change(key, copy, condition.apply(Changes.put(copy, ttl)));
+        return change(key, value, condition.apply(Changes.put(value, ttl)));
     }
 
     CallFuture<AtomicResult> update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
@@ -173,7 +173,7 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
         if (asked.isEmpty()) {
             throw new IllegalArgumentException("attempts is empty: pass the attempts() of the InDoubtException");
         }
-        return begin(key, null, Changes.SETTLE, verdict -> fateOf(asked, verdict.lineage()));
+        return begin(key.clone(), null, Changes.SETTLE, verdict -> fateOf(asked, verdict.lineage()));
     }
 
     private static AtomicFate fateOf(final List<Version> attempts, final Lineage lineage) {
@@ -186,27 +186,31 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
     private <T> CallFuture<T> begin(
             final byte[] key, final byte @Nullable [] value, final Change change, final Function<Verdict, T> reader) {
         final ManagedFuture<T> future = new ManagedFuture<>(calls, options.executor());
-        final Caller<T> caller = new Caller<>(future, reader, whenFull);
-        final byte[] copy = key.clone();
-        final AtomicCall first = engine().change(copy, value, change, timeoutNs(), caller);
-        final AtomicCall call = caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED
+        final Caller<T> caller = new Caller<>(future, reader);
+
+        final AtomicCall first = engine().change(key, value, change, timeoutNs(), caller);
+        caller.call = caller.admissionState() == WaitingCaller.AdmissionState.DEFERRED
                 ? calls.gate().retry(caller, first.bytes(), timeoutNs(), leftNs -> engine().change(
-                                copy, value, change, leftNs, caller))
+                                key, value, change, leftNs, caller))
                 : first;
-        future.onAbort(() -> engine().cancel(call));
+        future.onAbort(caller);
         return future;
     }
 
-    /** Ends a future with its operation. */
-    private static final class Caller<T> extends WaitingCaller implements AtomicCall.Handler {
+    /** Ends a future with its operation. To run it cancels the operation. */
+    private final class Caller<T> extends WaitingCaller implements AtomicCall.Handler, Runnable {
         private final ManagedFuture<T> future;
         private final Function<Verdict, T> reader;
-        private final WhenFull whenFull;
+        private @Nullable AtomicCall call;
 
-        Caller(final ManagedFuture<T> future, final Function<Verdict, T> reader, final WhenFull whenFull) {
+        Caller(final ManagedFuture<T> future, final Function<Verdict, T> reader) {
             this.future = future;
             this.reader = reader;
-            this.whenFull = whenFull;
+        }
+
+        @Override
+        public void run() {
+            engine().cancel(Objects.requireNonNull(call));
         }
 
         @Override

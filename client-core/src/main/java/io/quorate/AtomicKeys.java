@@ -112,7 +112,7 @@ public final class AtomicKeys {
      * @return the value, if any, and its version
      */
     public AtomicValue get(final byte[] key) {
-        return await("get", () -> calls.get(key));
+        return await("get", () -> calls.get(key.clone()));
     }
 
     /**
@@ -134,7 +134,7 @@ public final class AtomicKeys {
      * @return the new value and the previous one
      */
     public AtomicResult put(final byte[] key, final byte[] value) {
-        return await("put", () -> calls.put(key, value, UnaryOperator.identity()));
+        return await("put", () -> calls.put(key.clone(), value.clone(), UnaryOperator.identity()));
     }
 
     /**
@@ -156,7 +156,7 @@ public final class AtomicKeys {
      * @return whether it was written, and what the key holds
      */
     public AtomicResult putIfAbsent(final byte[] key, final byte[] value) {
-        return await("putIfAbsent", () -> calls.put(key, value, Changes::ifAbsent));
+        return await("putIfAbsent", () -> calls.put(key.clone(), value.clone(), Changes::ifAbsent));
     }
 
     /**
@@ -182,7 +182,7 @@ public final class AtomicKeys {
      * @return whether it was written, and what the key holds
      */
     public AtomicResult replace(final byte[] key, final byte[] value, final Version expected) {
-        return await("replace", () -> calls.put(key, value, put -> Changes.ifVersion(expected, put)));
+        return await("replace", () -> calls.put(key.clone(), value.clone(), put -> Changes.ifVersion(expected, put)));
     }
 
     /**
@@ -202,7 +202,7 @@ public final class AtomicKeys {
      * @return whether there was one, and which
      */
     public AtomicResult delete(final byte[] key) {
-        return await("delete", () -> calls.change(key, null, Changes.DELETE));
+        return await("delete", () -> calls.change(key.clone(), null, Changes.DELETE));
     }
 
     /**
@@ -224,7 +224,7 @@ public final class AtomicKeys {
      * @return whether it was deleted, and what the key holds
      */
     public AtomicResult delete(final byte[] key, final Version expected) {
-        return await("delete", () -> calls.change(key, null, Changes.ifVersion(expected, Changes.DELETE)));
+        return await("delete", () -> calls.change(key.clone(), null, Changes.ifVersion(expected, Changes.DELETE)));
     }
 
     /**
@@ -265,7 +265,7 @@ public final class AtomicKeys {
      * @return the new value and the previous one
      */
     public AtomicResult update(final byte[] key, final UnaryOperator<byte @Nullable []> function) {
-        return await("update", () -> calls.update(key, function));
+        return await("update", () -> calls.update(key.clone(), function));
     }
 
     /**
@@ -288,7 +288,7 @@ public final class AtomicKeys {
      * @return the new {@linkplain AtomicValue#number() number} and the previous one
      */
     public AtomicResult increment(final byte[] key, final long delta) {
-        return await("increment", () -> calls.increment(key, delta));
+        return await("increment", () -> calls.increment(key.clone(), delta));
     }
 
     /**
@@ -370,7 +370,8 @@ public final class AtomicKeys {
             final byte[] key, final Function<@Nullable Version, UnaryOperator<byte @Nullable []>> function) {
         final Change change = present -> calls.updateBy(function.apply(present == null ? null : present.version()))
                 .editOf(present);
-        return await("update", () -> calls.change(key, null, calls.engine().guarded(change)));
+        return await(
+                "update", () -> calls.change(key.clone(), null, calls.engine().guarded(change)));
     }
 
     private <T> T await(final String what, final Supplier<CallFuture<T>> start) {

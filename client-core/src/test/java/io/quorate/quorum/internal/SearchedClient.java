@@ -146,7 +146,7 @@ final class SearchedClient {
             while (phase == null && told.size() < role.operations().size()) {
                 final Change next = role.operations().get(told.size());
                 if (machine.isIdle() && next.kind() == Change.Kind.GET) {
-                    machine = new Reader(new Proposal(next, FAR_NS, STEP_NS));
+                    read(new Proposal(next, FAR_NS, STEP_NS));
                 } else if (machine.isIdle()) {
                     proposer.add(new Proposal(next, FAR_NS, STEP_NS));
                 }
@@ -227,7 +227,8 @@ final class SearchedClient {
 
         @Override
         public void read(final Proposal get) {
-            machine = new Reader(get);
+            machine = new Reader();
+            machine.add(get);
         }
 
         @Override

@@ -28,6 +28,9 @@ final class AtomicExchange implements ReplySink {
     private static final Logger LOG = LoggerFactory.getLogger(AtomicExchange.class);
     private static final byte[] NO_VALUE = {};
 
+    /** The buffers for one record at a time. */
+    record Step(NodeRequest request, NodeReply reply) {}
+
     private final StorageEngine engine;
     private final BallotFloor floor;
     private final DueRecords due;
@@ -36,8 +39,8 @@ final class AtomicExchange implements ReplySink {
     private final long timestamp;
     private final long writerId;
     private final byte[] key;
-    private final NodeRequest step = new NodeRequest();
-    private final NodeReply stepReply = new NodeReply();
+    private final NodeRequest step;
+    private final NodeReply stepReply;
     private byte kind;
     private boolean hasCheckedCondition;
     private boolean isSecondStep;
@@ -61,6 +64,8 @@ final class AtomicExchange implements ReplySink {
         this.purgeCount = floor.purgeCount();
         this.due = due;
         this.answer = answer;
+        this.step = answer.atomicStep().request();
+        this.stepReply = answer.atomicStep().reply();
         this.kind = request.kind();
         this.timestamp = request.timestamp();
         this.writerId = request.writerId();

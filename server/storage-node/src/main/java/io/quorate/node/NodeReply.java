@@ -26,10 +26,12 @@ public final class NodeReply extends ReplyFields implements Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(NodeReply.class);
     private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0);
     private static final byte[] NO_KEY = new byte[0];
+    private static final int MAX_KEPT_STEP_BYTES = 2_048;
 
     private ByteBuffer buffer = NO_BYTES;
     private byte[] keyScratch = NO_KEY;
     private @Nullable Lookup lookup;
+    private AtomicExchange.@Nullable Step atomicStep;
 
     private @Nullable StorageNode node;
     private @Nullable ReplySink sink;
@@ -137,6 +139,7 @@ public final class NodeReply extends ReplyFields implements Refusals {
      * @param maxBytes the largest buffer to keep
      */
     public void trim(final int maxBytes) {
+
         if (lookup != null) {
             lookup.clear();
         }
@@ -165,6 +168,15 @@ public final class NodeReply extends ReplyFields implements Refusals {
             lookup = new Lookup();
         }
         return lookup;
+    }
+
+    /** Scratch space for a request on an atomic key. */
+    AtomicExchange.Step atomicStep() {
+        // It stays open if an engine has thrown.
+        if (atomicStep == null || atomicStep.reply().isOpen) {
+            atomicStep = new AtomicExchange.Step(new NodeRequest(), new NodeReply());
+        }
+        return atomicStep;
     }
 
     /** Gives the reply a value of this length, which the caller then copies to the start of the array. */
@@ -272,6 +284,10 @@ public final class NodeReply extends ReplyFields implements Refusals {
         if (answerListener != null && node != null) {
             listener = null;
             answerListener.onAnswer(kind, fate, node.nowNs() - startedNs);
+        }
+        if (ReplicaRequest.isAtomic(kind) && atomicStep != null) {
+            atomicStep.request().trim(MAX_KEPT_STEP_BYTES);
+            atomicStep.reply().trim(MAX_KEPT_STEP_BYTES);
         }
         isOpen = false;
 

@@ -8,6 +8,7 @@ import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ final class Answers {
 
     void succeed(final AtomicCall call, final Verdict verdict) {
         end(call, verdict.fault() instanceof QuorateException error ? error : null);
-        answer(call, () -> call.handler.onVerdict(verdict));
+        answer(call, AtomicCall.Handler::onVerdict, verdict);
     }
 
     void fail(final AtomicCall call, final QuorateException cause) {
@@ -50,21 +51,21 @@ final class Answers {
             ballots.becomeAnotherWriter();
         }
         end(call, error);
-        answer(call, () -> call.handler.onError(error));
+        answer(call, AtomicCall.Handler::onError, error);
     }
 
-    private void answer(final AtomicCall call, final Runnable handler) {
+    private <T> void answer(final AtomicCall call, final BiConsumer<AtomicCall.Handler, T> method, final T end) {
         // A blocking call has no continuations, but should not return before the listener has heard of it.
         if (call.handler.lease() != null || (call.handler.caller() != null && listener.isSilent())) {
-            runGuarded(handler);
+            runGuarded(call, method, end);
         } else {
-            mailbox.tell(call.origin, () -> runGuarded(handler));
+            mailbox.tell(call.origin, () -> runGuarded(call, method, end));
         }
     }
 
-    private void runGuarded(final Runnable handler) {
+    private <T> void runGuarded(final AtomicCall call, final BiConsumer<AtomicCall.Handler, T> method, final T end) {
         try {
-            handler.run();
+            method.accept(call.handler, end);
         } catch (final Throwable fault) {
             listener.onHandlerFault(fault);
         }

@@ -40,7 +40,6 @@ public final class AtomicCall extends Proposal {
     final byte[] key;
     final long bytes;
     final long beginNs;
-    final long latestBeginNs;
     final Handler handler;
 
     volatile @Nullable GuardedTrace trace;
@@ -65,8 +64,12 @@ public final class AtomicCall extends Proposal {
         this.key = key;
         this.bytes = bytes;
         this.beginNs = beginNs;
-        this.latestBeginNs = OperationLimits.latestBeginNs(beginNs, beginNs + timeoutNs);
+
         this.handler = handler;
+    }
+
+    long latestBeginNs() {
+        return OperationLimits.latestBeginNs(beginNs, deadlineNs());
     }
 
     /** What it counts against the limit of bytes in flight. */

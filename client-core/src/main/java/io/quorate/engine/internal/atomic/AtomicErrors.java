@@ -91,7 +91,7 @@ final class AtomicErrors {
     static QuorateException notBegun(final AtomicCall call) {
         return new QuorumNotMetException(
                 describe(call) + " was not sent within "
-                        + TimeUnit.NANOSECONDS.toMillis(call.latestBeginNs - call.beginNs)
+                        + TimeUnit.NANOSECONDS.toMillis(call.latestBeginNs() - call.beginNs)
                         + " ms, since too many other operations awaited answers: start fewer, or raise the timeout",
                 QuorumNotMetException.Reason.DEADLINE,
                 0,

@@ -36,7 +36,7 @@ final class Backlog {
     }
 
     void add(final AtomicCall call) {
-        wakeAt(call.latestBeginNs);
+        wakeAt(call.latestBeginNs());
         calls.add(call);
     }
 
@@ -69,10 +69,10 @@ final class Backlog {
         for (Proposal next = isEmpty() ? null : calls.first(); next != null; ) {
             final AtomicCall call = (AtomicCall) next;
             next = call.next();
-            if (nowNs - call.latestBeginNs >= 0) {
+            if (nowNs - call.latestBeginNs() >= 0) {
                 fail(call, AtomicErrors.notBegun(call));
             } else {
-                leftNs = Math.min(leftNs, call.latestBeginNs - nowNs);
+                leftNs = Math.min(leftNs, call.latestBeginNs() - nowNs);
             }
         }
         if (!isEmpty()) {

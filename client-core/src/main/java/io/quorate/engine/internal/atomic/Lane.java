@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Lane extends Chain.Link<Lane> implements KeyEffects {
 
-    private final byte[] key;
     private final KeyMachine machine;
     private final Lanes lanes;
+    private byte[] key = {};
     private Timers.@Nullable Timer timer;
 
     private long phaseId = Engine.NO_OPERATION;
@@ -78,10 +78,14 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
         }
     }
 
-    Lane(final byte[] key, final KeyMachine machine, final Lanes lanes) {
-        this.key = key;
+    Lane(final KeyMachine machine, final Lanes lanes) {
+
         this.machine = machine;
         this.lanes = lanes;
+    }
+
+    void serve(final byte[] newKey) {
+        key = newKey;
     }
 
     byte[] key() {

@@ -40,6 +40,7 @@ final class Lanes {
     private final RoundTrip writes = new RoundTrip();
     private final Shards shards;
     private final WriterLanes writers;
+    private final LanePool readers = new LanePool(() -> new Lane(new Reader(), this));
     private final Chain<Lane> busy = new Chain<>();
     private final Queue<Lane> due = new ArrayDeque<>();
 
@@ -62,7 +63,7 @@ final class Lanes {
         this.mailbox = new Mailbox(env, this::proceed, onFault);
         this.answers = newAnswers.apply(mailbox);
         this.backlog = new Backlog(env, mailbox, answers);
-        this.writers = new WriterLanes(env::random, key -> new Lane(key, new Proposer(), this));
+        this.writers = new WriterLanes(env::random, new LanePool(() -> new Lane(new Proposer(), this)));
     }
 
     void begin(final AtomicCall call) {
@@ -86,7 +87,7 @@ final class Lanes {
         if (due.isEmpty()) {
             while (!backlog.isEmpty() && hasCapacity()) {
                 final AtomicCall call = backlog.take();
-                if (env.nowNs() - call.latestBeginNs > 0) {
+                if (env.nowNs() - call.latestBeginNs() > 0) {
                     answers.fail(call, AtomicErrors.notBegun(call));
                 } else {
                     start(call);
@@ -97,22 +98,18 @@ final class Lanes {
     }
 
     void start(final AtomicCall call) {
-        if (call.kind == OperationKind.ATOMIC_GET) {
-            final Lane lane = new Lane(call.key, new Reader(call), this);
-            busy.add(lane);
-            call.lane = lane;
-            due(lane);
-        } else {
-            propose(call);
-        }
+        assign(call, call.kind == OperationKind.ATOMIC_GET ? readers.take(call.key) : writers.take(call.key));
     }
 
-    void propose(final AtomicCall call) {
-        final Lane lane = writers.take(call.key);
+    void propose(final AtomicCall get) {
+        assign(get, writers.take(get.key));
+    }
+
+    private void assign(final AtomicCall call, final Lane lane) {
         if (!busy.contains(lane)) {
             busy.add(lane);
         }
-        ((Proposer) lane.machine()).add(call);
+        lane.machine().add(call);
         call.lane = lane;
         due(lane);
     }
@@ -133,8 +130,8 @@ final class Lanes {
             for (Lane lane = nextDue(); lane != null; lane = nextDue()) {
                 lane.isDue = false;
                 lane.proceed();
-                if (lane.machine().isIdle() && busy.remove(lane) && lane.machine() instanceof Proposer) {
-                    writers.retire(lane);
+                if (lane.machine().isIdle() && busy.remove(lane)) {
+                    retire(lane);
                 }
             }
         } catch (final Throwable fault) {
@@ -165,6 +162,14 @@ final class Lanes {
 
     void leaveStuckShards() {
         busy.toList().stream().filter(Lane::needsRepeat).forEach(this::due);
+    }
+
+    private void retire(final Lane idle) {
+        if (idle.machine() instanceof Proposer) {
+            writers.retire(idle);
+        } else {
+            readers.giveBack(idle);
+        }
     }
 
     void learn(final PhaseResult result) {

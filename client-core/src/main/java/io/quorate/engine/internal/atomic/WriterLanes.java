@@ -5,7 +5,6 @@ import io.quorate.quorum.internal.atomic.Proposer;
 import io.quorate.ring.KeyHash;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.agrona.collections.Object2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,7 @@ final class WriterLanes {
     }
 
     private final LongSupplier random;
-    private final Function<byte[], Lane> newLane;
+    private final LanePool pool;
 
     /** Never iterated, so that nothing depends on the secret. */
     private final Object2ObjectHashMap<Key, Lane> byKey = new Object2ObjectHashMap<>();
@@ -49,9 +48,9 @@ final class WriterLanes {
     /** As in {@link Timers}. */
     private boolean hasFailedPut;
 
-    WriterLanes(final LongSupplier random, final Function<byte[], Lane> newLane) {
+    WriterLanes(final LongSupplier random, final LanePool pool) {
         this.random = random;
-        this.newLane = newLane;
+        this.pool = pool;
     }
 
     /** Finds or makes a key's lane. It stays until {@link #retire}. */
@@ -65,7 +64,7 @@ final class WriterLanes {
         final Key name = new Key(key, (int) hash.hash(key, 0, key.length));
         Lane lane = byKey.get(name);
         if (lane == null) {
-            lane = newLane.apply(key);
+            lane = pool.take(key);
             lane.name = name;
             if (hasFailedPut) {
                 byKey.compact();
@@ -81,7 +80,7 @@ final class WriterLanes {
 
     void retire(final Lane idle) {
         if (!((Proposer) idle.machine()).isWorthKeeping(idle)) {
-            byKey.remove(idle.name);
+            forget(idle);
             return;
         }
         kept.add(idle);
@@ -90,8 +89,13 @@ final class WriterLanes {
             final Lane oldest = kept.first();
             kept.remove(oldest);
             keptBytes -= bytesOf(oldest);
-            byKey.remove(oldest.name);
+            forget(oldest);
         }
+    }
+
+    private void forget(final Lane idle) {
+        byKey.remove(idle.name);
+        pool.giveBack(idle);
     }
 
     private static long bytesOf(final Lane lane) {

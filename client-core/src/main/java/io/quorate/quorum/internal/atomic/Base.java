@@ -26,7 +26,8 @@ record Base(Version step, Envelope state, Version version, Clocks clocks, long o
     /** Builds on what a prepare has found. Returns null if that cannot be read. */
     static @Nullable Base of(final Version ballot, final PhaseResult.Answered found, final KeyEffects out) {
         final byte[] bytes = found.state();
-        final Envelope state = bytes == null ? Envelope.empty(floorOf(ballot, found)) : Envelope.decode(bytes);
+        final Envelope state =
+                bytes == null ? Envelope.empty(floorOf(ballot, found)) : Envelope.decode(bytes, found.version());
         return state == null
                 ? null
                 : new Base(ballot, state, found.version(), found.clocks(), out.wallMs(), out.nowNs());

@@ -34,6 +34,14 @@ public final class Changes {
         }
     }
 
+    /** Saves the most frequent changes a wrapper. */
+    private interface Creating extends Change {
+        @Override
+        default Kind kind() {
+            return Kind.CREATING;
+        }
+    }
+
     private Changes() {}
 
     public static Change as(final Change.Kind kind, final Change change) {
@@ -41,7 +49,7 @@ public final class Changes {
     }
 
     public static Change put(final byte[] value, final Ttl ttl) {
-        return as(Change.Kind.CREATING, present -> new Change.Edit(value, ttl.ofPut(present), ttl.notBeforeMs()));
+        return (Creating) present -> new Change.Edit(value, ttl.ofPut(present), ttl.notBeforeMs());
     }
 
     public static Change ifAbsent(final Change change) {
@@ -82,7 +90,7 @@ public final class Changes {
     }
 
     public static Change increment(final long delta, final Ttl ttl) {
-        return as(Change.Kind.CREATING, present -> {
+        return (Creating) present -> {
             final long before = present == null ? 0 : numberOf(present.value());
             final long after;
             try {
@@ -94,7 +102,7 @@ public final class Changes {
             }
             return new Change.Edit(
                     Long.toString(after).getBytes(StandardCharsets.US_ASCII), ttl.ofUpdate(present), ttl.notBeforeMs());
-        });
+        };
     }
 
     @SuppressWarnings("UnusedException") // its message would show the value

@@ -31,6 +31,12 @@ final class Contention {
 
     private Version seenPromise = Version.NONE;
 
+    void clear() {
+        rivals = 0;
+        hasMetRival = false;
+        seenPromise = Version.NONE;
+    }
+
     /** Records a conflict with another client. The count is 0 if it was the same client as before. */
     void onRivals(final int count, final KeyEffects out) {
         rivals = isContended(out) ? Math.min(rivals + count, MAX_RIVALS) : 1;

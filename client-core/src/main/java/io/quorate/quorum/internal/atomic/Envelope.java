@@ -60,6 +60,11 @@ public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs)
 
     /** Returns null if the bytes are no envelope of this format. They must not change afterwards. */
     public static @Nullable Envelope decode(final byte[] bytes) {
+        return decode(bytes, Version.NONE);
+    }
+
+    /** {@code stored} is the record's version. Mostly it is the value's too, and saves a copy. */
+    static @Nullable Envelope decode(final byte[] bytes, final Version stored) {
         if (bytes.length < HEADER_BYTES || bytes[0] != AtomicStates.FORMAT) {
             return null;
         }
@@ -76,22 +81,25 @@ public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs)
                 ? null
                 : new Entry(
                         Arrays.copyOfRange(bytes, attemptAt(count), bytes.length),
-                        versionAt(bytes, VERSION_AT),
+                        versionAt(bytes, VERSION_AT, stored),
                         expiresAtMs);
-        return new Envelope(entry, new Lineage(new StoredAttempts(bytes), versionAt(bytes, FLOOR_AT)), expiresAtMs);
+        return new Envelope(
+                entry, new Lineage(new StoredAttempts(bytes, stored), versionAt(bytes, FLOOR_AT, stored)), expiresAtMs);
     }
 
     /** A view, since most operations never look at the attempts. */
     private static final class StoredAttempts extends AbstractList<Version> {
         private final byte[] bytes;
+        private final Version stored;
 
-        StoredAttempts(final byte[] bytes) {
+        StoredAttempts(final byte[] bytes, final Version stored) {
+            this.stored = stored;
             this.bytes = bytes;
         }
 
         @Override
         public Version get(final int index) {
-            return versionAt(bytes, attemptAt(Objects.checkIndex(index, size())));
+            return versionAt(bytes, attemptAt(Objects.checkIndex(index, size())), stored);
         }
 
         @Override
@@ -109,7 +117,11 @@ public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs)
         LONG.set(out, at + Long.BYTES, version.writerId());
     }
 
-    private static Version versionAt(final byte[] bytes, final int at) {
-        return new Version((long) LONG.get(bytes, at), (long) LONG.get(bytes, at + Long.BYTES));
+    private static Version versionAt(final byte[] bytes, final int at, final Version likely) {
+        final long timestamp = (long) LONG.get(bytes, at);
+        final long writerId = (long) LONG.get(bytes, at + Long.BYTES);
+        return timestamp == likely.timestamp() && writerId == likely.writerId()
+                ? likely
+                : new Version(timestamp, writerId);
     }
 }

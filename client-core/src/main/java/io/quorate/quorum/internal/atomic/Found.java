@@ -16,7 +16,7 @@ public record Found(Envelope state, Version version, long nowMs) {
     /** What a read has found to be chosen. Returns null if that cannot be decoded. */
     static @Nullable Found of(final PhaseResult.Answered read, final KeyEffects out) {
         final byte[] bytes = read.state();
-        final Envelope state = bytes == null ? Envelope.UNKNOWN : Envelope.decode(bytes);
+        final Envelope state = bytes == null ? Envelope.UNKNOWN : Envelope.decode(bytes, read.version());
         return state == null
                 ? null
                 : new Found(state, read.version(), read.clocks().earliestMs(out.nowNs(), out.wallMs()));

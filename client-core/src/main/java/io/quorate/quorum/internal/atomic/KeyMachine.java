@@ -11,6 +11,9 @@ import java.util.List;
  */
 public interface KeyMachine {
 
+    /** Takes an operation. A {@link Reader} takes one, when it is new or cleared. */
+    void add(Proposal proposal);
+
     /** Handles the end of the latest phase. */
     void onResult(PhaseResult result, KeyEffects out);
 
@@ -25,4 +28,7 @@ public interface KeyMachine {
 
     /** Whether no operation waits. A phase that is under way no longer matters then. */
     boolean isIdle();
+
+    /** Makes an idle machine as new, for another key. */
+    void clear();
 }

@@ -19,6 +19,11 @@ final class OpenRound {
     private long sinceNs;
     private long ageNs;
 
+    void clear() {
+        step = null;
+        ageNs = 0;
+    }
+
     /** Notes a read that has found no chosen state. */
     void observe(final PhaseResult.Answered read, final KeyEffects out) {
         final Version latest = Ballots.max(read.promise(), read.version());

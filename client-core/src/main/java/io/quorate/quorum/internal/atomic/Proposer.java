@@ -95,6 +95,7 @@ public final class Proposer implements KeyMachine {
             @Nullable Attempt attempt,
             boolean mayBeOutdated) {}
 
+    @Override
     public void add(final Proposal proposal) {
         if (waiting.isEmpty() || proposal.deadlineNs - firstDeadlineNs < 0) {
             firstDeadlineNs = proposal.deadlineNs;
@@ -565,11 +566,28 @@ public final class Proposer implements KeyMachine {
         // An attempt is of use as long as one of its operations waits.
         open.removeIf(attempt -> !isAwaited(attempt));
         if (isIdle()) {
-            active = null;
-            lastError = null;
-            isPaused = false;
-            mayPrepare = false;
+            endRound();
         }
+    }
+
+    private void endRound() {
+        active = null;
+        lastError = null;
+        isPaused = false;
+        mayPrepare = false;
+    }
+
+    @Override
+    public void clear() {
+        endRound();
+        open.clear();
+        contention.clear();
+        otherRound.clear();
+        base = null;
+        claim = null;
+        takesTurns = false;
+        outbidTimestamp = 0;
+        ownBallot = Version.NONE;
     }
 
     private boolean isAwaited(final Attempt attempt) {

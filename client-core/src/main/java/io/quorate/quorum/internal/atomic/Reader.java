@@ -30,8 +30,17 @@ public final class Reader implements KeyMachine {
     private boolean isPaused;
     private long pausedUntilNs;
 
-    public Reader(final Proposal get) {
-        this.get = get;
+    @Override
+    public void add(final Proposal proposal) {
+        get = proposal;
+    }
+
+    @Override
+    public void clear() {
+        phase = null;
+        found = null;
+        round = null;
+        isPaused = false;
     }
 
     @Override

@@ -1,0 +1,94 @@
+package io.quorate.transport.grpc;
+
+import io.quorate.AtomicKeys;
+import io.quorate.AtomicResult;
+import io.quorate.AtomicValue;
+import io.quorate.Lease;
+import io.quorate.QuorateClient;
+import io.quorate.bench.Clients;
+import io.quorate.bench.Logs;
+import io.quorate.bench.ShortOperation;
+import io.quorate.transport.direct.DirectTransport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+
+/**
+ * Sessions, rate limits and locks by blocking calls, over the direct transport on loopback.
+ *
+ * <pre>java -jar benchmarks/target/benchmarks.jar ExpiringKeysBenchmark -foe true -prof gc</pre>
+ *
+ * <p>Measured: one caller, on 2^8 short text keys with a TTL and values of a few bytes. The three nodes have memory engines
+ * and run in another JVM, so {@code gc.alloc.rate.norm} counts only the client. Not measured: syncs and contention.
+ */
+@State(Scope.Thread)
+public class ExpiringKeysBenchmark extends ShortOperation {
+    private static final int KEYS = 1 << 8;
+    private static final Duration TTL = Duration.ofMinutes(10);
+
+    private final String[] keys = new String[KEYS];
+    private final String[] locks = new String[KEYS];
+    private NodesProcess nodes;
+    private QuorateClient client;
+    private AtomicKeys expiring;
+    private int next;
+
+    /** Starts the nodes, and writes the keys. */
+    @Setup
+    public void start() throws IOException, InterruptedException {
+        Logs.onlyWarnings();
+        nodes = NodesProcess.start();
+        final String addresses = nodes.ask(NodesHost.Request.START, "unused", NodeKind.MEMORY.name(), "3")
+                .get(0);
+        client = Clients.connect(List.of(addresses.split(",", -1)), DirectTransport.create());
+        expiring = client.atomic().withTtl(TTL);
+        for (int i = 0; i < KEYS; i++) {
+            keys[i] = "key" + i;
+            locks[i] = "lock" + i;
+            expiring.put(keys[i], "1");
+        }
+    }
+
+    /** Stops it all. */
+    @TearDown
+    public void stop() throws IOException {
+        client.close();
+        nodes.close();
+    }
+
+    /** One round trip. */
+    @Benchmark
+    public AtomicValue get() {
+        return expiring.get(keys[nextKey()]);
+    }
+
+    /** Two round trips. */
+    @Benchmark
+    public AtomicResult put() {
+        return expiring.put(keys[nextKey()], "1");
+    }
+
+    /** Two round trips. */
+    @Benchmark
+    public AtomicResult increment() {
+        return expiring.increment(keys[nextKey()], 1);
+    }
+
+    /** Three round trips. */
+    @Benchmark
+    public long lockAndUnlock() {
+        try (Lease lease =
+                client.atomic().acquire(locks[nextKey()], TTL, Duration.ZERO).orElseThrow()) {
+            return lease.token();
+        }
+    }
+
+    private int nextKey() {
+        return next++ & (KEYS - 1);
+    }
+}
