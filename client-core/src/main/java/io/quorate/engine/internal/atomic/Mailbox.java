@@ -78,13 +78,11 @@ final class Mailbox {
 
     /** For a thread of the client. */
     void post(final Runnable task) {
-        tasks.add(task);
-        work(null);
+        submit(null, task);
     }
 
     void postAsCaller(final Object origin, final Runnable task) {
-        tasks.add(task);
-        work(origin);
+        submit(origin, task);
     }
 
     /** Posts the task that closes. The timer thread is about to stop, so no thread may leave work to it. */
@@ -178,20 +176,38 @@ final class Mailbox {
         }
     }
 
+    private void submit(final @Nullable Object origin, final Runnable task) {
+        // Mostly the mailbox is free, and the task needs no place in the queue.
+        if (!tasks.isEmpty() || !worker.tryTake()) {
+            tasks.add(task);
+            work(origin);
+        } else if (passAndLeave(origin, task)) {
+            work(origin);
+        }
+    }
+
+    /** Returns false if this thread was evicted. */
+    private boolean passAndLeave(final @Nullable Object origin, final @Nullable Runnable first) {
+        try {
+            workerOrigin = origin;
+            if (first != null) {
+                runAndTell(first);
+            }
+            pass();
+        } catch (final Evicted e) {
+            return false;
+        } catch (final Throwable fault) {
+            worker.release();
+            throw fault;
+        }
+        worker.release();
+        return true;
+    }
+
     private void work(final @Nullable Object origin) {
         int passes = 0;
         // Check again after leaving: a thread that posted just before has left its task to this one.
-        while (!tasks.isEmpty() && worker.tryTake()) {
-            try {
-                workerOrigin = origin;
-                pass();
-            } catch (final Evicted e) {
-                return;
-            } catch (final Throwable fault) {
-                worker.release();
-                throw fault;
-            }
-            worker.release();
+        while (!tasks.isEmpty() && worker.tryTake() && passAndLeave(origin, null)) {
             if (++passes >= MAX_PASSES && !isClosing && !tasks.isEmpty()) {
                 env.wakeAt(env.nowNs());
                 return;

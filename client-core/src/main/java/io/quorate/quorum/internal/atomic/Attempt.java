@@ -53,7 +53,7 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
         final long emptyUntilMs = keepsDate ? base.state().expiresAtMs() : latestMs + Lineage.MEMORY_MS;
         final Envelope state = new Envelope(
                 entry,
-                isChanged ? lineage.with(version, out.isCurrentWriter(version)) : lineage.detached(),
+                isChanged ? lineage.with(version, out.isCurrentWriter(version)) : lineage,
                 entry == null ? emptyUntilMs : entry.expiresAtMs());
         return new Attempt(version, state, proposals, verdicts, isChanged);
     }

@@ -5,10 +5,9 @@ import io.quorate.version.Version;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,15 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>On a replica it is, big-endian: the format, the expiry, 1 or 0 for whether there is a value, the value's version,
  * the floor, the number of attempts in one byte, the attempts, and the value.
- *
- * @param entry the value, or null. A delete writes an envelope without one, since a tombstone cannot hold a lineage
- * @param lineage which attempts the state was built from
- * @param expiresAtMs when replicas may replace the state by a tombstone
  */
-public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs) {
-
-    /** A tombstone, or no record, as a read finds it. */
-    static final Envelope UNKNOWN = empty(Lineage.KNOWS_NOTHING);
+public final class Envelope {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int VERSION_BYTES = 2 * Long.BYTES;
@@ -36,6 +28,62 @@ public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs)
     private static final int HEADER_BYTES = COUNT_AT + 1;
     private static final byte[] NO_VALUE = {};
 
+    /** A tombstone, or no record, as a read finds it. */
+    static final Envelope UNKNOWN = empty(Lineage.KNOWS_NOTHING);
+
+    private final @Nullable Entry entry;
+    private final long expiresAtMs;
+
+    /** Null while it is only in {@link #encoded}. A get never needs it. */
+    private @Nullable Lineage lineage;
+
+    private byte[] encoded = NO_VALUE;
+
+    public Envelope(final @Nullable Entry entry, final Lineage lineage, final long expiresAtMs) {
+        this.entry = entry;
+        this.lineage = lineage;
+        this.expiresAtMs = expiresAtMs;
+    }
+
+    private Envelope(final @Nullable Entry entry, final byte[] encoded, final long expiresAtMs) {
+        this.entry = entry;
+        this.encoded = encoded;
+        this.expiresAtMs = expiresAtMs;
+    }
+
+    /** The value, or null. A delete writes an envelope without one, since a tombstone cannot hold a lineage. */
+    public @Nullable Entry entry() {
+        return entry;
+    }
+
+    /** When replicas may replace the state by a tombstone. */
+    public long expiresAtMs() {
+        return expiresAtMs;
+    }
+
+    /** Which attempts the state was built from. */
+    public Lineage lineage() {
+        Lineage known = lineage;
+        if (known == null) {
+            known = new Lineage(decodeAttempts(), versionAt(encoded, FLOOR_AT, Version.NONE));
+            lineage = known;
+        }
+        return known;
+    }
+
+    private List<Version> decodeAttempts() {
+        final Version likely = entry == null ? Version.NONE : entry.version();
+        final int count = Byte.toUnsignedInt(encoded[COUNT_AT]);
+        if (count == 1) {
+            return List.of(versionAt(encoded, attemptAt(0), likely));
+        }
+        final List<Version> attempts = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            attempts.add(versionAt(encoded, attemptAt(i), likely));
+        }
+        return attempts;
+    }
+
     /** The state of a key whose record is a tombstone, or absent. */
     static Envelope empty(final Version floor) {
         return new Envelope(null, new Lineage(List.of(), floor), AtomicStates.NEVER);
@@ -43,13 +91,13 @@ public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs)
 
     public byte[] encode() {
         final byte[] value = entry == null ? NO_VALUE : entry.value();
-        final List<Version> attempts = lineage.attempts();
+        final List<Version> attempts = lineage().attempts();
         final byte[] out = new byte[attemptAt(attempts.size()) + value.length];
         out[0] = AtomicStates.FORMAT;
         LONG.set(out, EXPIRY_AT, expiresAtMs);
         out[HAS_VALUE_AT] = (byte) (entry == null ? 0 : 1);
         put(entry == null ? Version.NONE : entry.version(), out, VERSION_AT);
-        put(lineage.floor(), out, FLOOR_AT);
+        put(lineage().floor(), out, FLOOR_AT);
         out[COUNT_AT] = (byte) attempts.size();
         for (int i = 0; i < attempts.size(); i++) {
             put(attempts.get(i), out, attemptAt(i));
@@ -83,29 +131,7 @@ public record Envelope(@Nullable Entry entry, Lineage lineage, long expiresAtMs)
                         Arrays.copyOfRange(bytes, attemptAt(count), bytes.length),
                         versionAt(bytes, VERSION_AT, stored),
                         expiresAtMs);
-        return new Envelope(
-                entry, new Lineage(new StoredAttempts(bytes, stored), versionAt(bytes, FLOOR_AT, stored)), expiresAtMs);
-    }
-
-    /** A view, since most operations never look at the attempts. */
-    private static final class StoredAttempts extends AbstractList<Version> {
-        private final byte[] bytes;
-        private final Version stored;
-
-        StoredAttempts(final byte[] bytes, final Version stored) {
-            this.stored = stored;
-            this.bytes = bytes;
-        }
-
-        @Override
-        public Version get(final int index) {
-            return versionAt(bytes, attemptAt(Objects.checkIndex(index, size())), stored);
-        }
-
-        @Override
-        public int size() {
-            return Byte.toUnsignedInt(bytes[COUNT_AT]);
-        }
+        return new Envelope(entry, bytes, expiresAtMs);
     }
 
     private static int attemptAt(final int index) {

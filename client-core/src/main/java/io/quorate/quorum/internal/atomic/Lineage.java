@@ -38,11 +38,6 @@ public record Lineage(List<Version> attempts, Version floor) {
         return !asked.isEmpty() && Collections.min(asked).compareTo(floor) <= 0;
     }
 
-    /** A copy that keeps no stored state in memory. */
-    Lineage detached() {
-        return new Lineage(List.copyOf(attempts), floor);
-    }
-
     boolean lists(final Version attempt) {
         return attempts.contains(attempt);
     }
