@@ -230,7 +230,7 @@ public final class AtomicKeys {
     /**
      * Frees a lock that {@link #putIfAbsent} has taken: deletes the key if it has this value. Unlike a delete, it does not
      * tell whether it had. In return it takes one round trip if this client has written the value with a TTL in the last
-     * 30 s. It is safe to repeat after any error.
+     * 10 s. It is safe to repeat after any error.
      *
      * <p>As after an expiry, the key forgets its earlier changes. So a rival's {@code putIfAbsent} can end in an
      * {@link InDoubtException} whose fate is unknown. The rival repeats it, and holds the lock if it finds its own value.
@@ -239,7 +239,8 @@ public final class AtomicKeys {
      * @param owner the value, which no other holder may ever use
      */
     public void release(final String key, final String owner) {
-        await("release", () -> calls.change(calls.key(key), null, Changes.release(calls.value(owner))));
+        final byte[] value = calls.value(owner);
+        await("release", () -> calls.change(calls.key(key), value, Changes.release(value)));
     }
 
     /**

@@ -76,7 +76,8 @@ class SpaceTest {
         try (Stores store = open()) {
             assertFalse(takes(store, value(-1, 1), Reserve.NONE));
             for (int i = 0; i < count; i += 3) {
-                assertTrue(takes(store, tombstone(i), Reserve.NONE));
+                final Object end = store.put(tombstone(i), Reserve.NONE);
+                assertInstanceOf(TestReply.class, end, end::toString);
             }
 
             Poll.until("it takes writes", () -> disk.getAsLong() > 0 && takes(store, value(-1, 1), Reserve.NONE));

@@ -245,6 +245,7 @@ class EveryMethodTest {
                         case "put", "putIfAbsent", "replace", "resume", "increment" -> call.values.get(0);
                         case "update" -> call.updateDeletes ? null : call.values.get(0);
                         case "delete", "resumeDelete" -> null;
+                        case "release" -> call.values.get(0).equals(before) ? null : before;
                         case "get", "fateOf", "explain", "newVersion", "acquire" -> before;
                         default -> throw new AssertionError("teach the model " + name);
                     };

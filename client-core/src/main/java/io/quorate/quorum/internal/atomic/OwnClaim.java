@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 record OwnClaim(Version step, Envelope state, long preparedNs) {
     /** Nodes refuse old ballots. The limit also dates a release roughly, since its tombstone has no date. */
-    static final long LIFE_MS = 30_000;
+    static final long LIFE_MS = 10_000;
 
     boolean isReleasedBy(final Change change, final KeyEffects out) {
         return change.kind() == Change.Kind.RELEASING

@@ -74,12 +74,14 @@ final class AtomicPageTest {
                         "go on",
                         "hello, user-17",
                         "written by the leader",
+                        "the lock is mine, for at most five minutes",
                         "taken by user-17",
                         "visit number 2",
                         "replaced",
                         "go on",
                         "hello, user-17",
-                        "written by the leader"),
+                        "written by the leader",
+                        "the lock is mine, for at most five minutes"),
                 lines);
     }
 }

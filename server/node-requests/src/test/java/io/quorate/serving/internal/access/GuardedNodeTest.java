@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.node.ReplySink;
+import io.quorate.transport.PrepareCondition;
 import io.quorate.transport.ReplicaRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -70,5 +71,15 @@ class GuardedNodeTest {
         assertEquals(mayGet, passed.contains(ReplicaRequest.READ_PAIR));
         assertEquals(mayChange, passed.contains(ReplicaRequest.PREPARE));
         assertEquals(mayChange, passed.contains(ReplicaRequest.ACCEPT));
+
+        passed.clear();
+        node.handle(
+                new NodeRequest()
+                        .begin(ReplicaRequest.READ_PAIR)
+                        .version(1, PrepareCondition.IF_ABSENT.addTo(0))
+                        .key(key.getBytes(StandardCharsets.US_ASCII)),
+                new NodeReply(),
+                NOBODY);
+        assertEquals(mayChange, !passed.isEmpty(), "a conditional prepare");
     }
 }
