@@ -76,12 +76,13 @@ final class Database implements AutoCloseable {
         READ_ONLY
     }
 
-    private Database(final Path folder, final Access access, final long memoryBytes) throws RocksDBException {
+    private Database(final Path folder, final Access access, final long memoryBytes, final long freeBytes)
+            throws RocksDBException {
         boolean ok = false;
         logs = new LogSync(folder);
         compacts = access != Access.OPEN_DAMAGED;
         this.memoryBytes = memoryBytes;
-        final long freeBytes = folder.toFile().getUsableSpace();
+
         sizes = FileSizes.of(freeBytes, DiskSpace.reserveBytes(freeBytes, memoryBytes));
         // Until the CompactionGuard has seen the files.
         isHeld = !sizes.isAmple();
@@ -107,8 +108,13 @@ final class Database implements AutoCloseable {
     /** Opens or creates a database. */
     static Database open(final Path folder, final Access access, final long memoryBytes)
             throws IOException, RocksDBException {
+        return open(folder, access, memoryBytes, folder.toFile().getUsableSpace());
+    }
+
+    static Database open(final Path folder, final Access access, final long memoryBytes, final long freeBytes)
+            throws IOException, RocksDBException {
         NativeLibrary.load(folder);
-        return new Database(folder, access, memoryBytes);
+        return new Database(folder, access, memoryBytes, freeBytes);
     }
 
     private Options options(final Access access) {
@@ -161,6 +167,11 @@ final class Database implements AutoCloseable {
 
     long fileBytes() {
         return size("rocksdb.total-sst-files-size");
+    }
+
+    /** Without the files that a compaction has replaced, and that are about to go. */
+    long liveFileBytes() {
+        return size("rocksdb.live-sst-files-size");
     }
 
     long writeBufferBytes() {

@@ -87,8 +87,9 @@ final class DiskSpace {
         final long free = freeBytes.getAsLong();
         final long used = files + buffer;
         final long reserve = reserveBytes(used + free, memoryBytes);
-        borrowsFromBytes = free >= reserve / 2 ? used : Math.min(borrowsFromBytes, used);
-        final SpaceReading reading = new SpaceReading(files, buffer, free, reserve, used - borrowsFromBytes);
+        final long live = database.liveFileBytes() + buffer;
+        borrowsFromBytes = free >= reserve / 2 ? live : Math.min(borrowsFromBytes, live);
+        final SpaceReading reading = new SpaceReading(files, buffer, free, reserve, live - borrowsFromBytes);
         last = new Measured(reading, written);
         measurementCount.incrementAndGet();
         return reading;

@@ -44,18 +44,12 @@ public final class RocksEngines implements DiskEngines {
         Database database = null;
         boolean ok = false;
         try {
-            database = opened.openDatabase(config, options.memoryBytes());
+            final LongSupplier freeBytes = gauges.apply(folder);
+            database = opened.openDatabase(config, options.memoryBytes(), freeBytes);
             final StoreSummary summary =
                     opened.countBoot(database, options.sync().equals(SyncMode.ALWAYS));
             final RocksEngine engine = new RocksEngine(
-                    opened,
-                    database,
-                    summary,
-                    config.placement().hash(),
-                    options,
-                    env,
-                    allocator,
-                    gauges.apply(folder));
+                    opened, database, summary, config.placement().hash(), options, env, allocator, freeBytes);
             ok = true;
             return engine;
         } finally {

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -159,7 +160,8 @@ final class StoreFolder implements AutoCloseable {
     }
 
     /** Opens the database, or creates it in a new store. */
-    Database openDatabase(final NodeConfig config, final long memoryBytes) throws IOException {
+    Database openDatabase(final NodeConfig config, final long memoryBytes, final LongSupplier freeBytes)
+            throws IOException {
         final Path database = path.resolve(DATABASE);
         if (isNew) {
             // A first start that was killed may have left a part; no node has served it.
@@ -171,7 +173,8 @@ final class StoreFolder implements AutoCloseable {
         }
         final Database.Access existing = damageMark().isSet() ? Database.Access.OPEN_DAMAGED : Database.Access.OPEN;
         try {
-            return Database.open(database, isNew ? Database.Access.CREATE : existing, memoryBytes);
+            return Database.open(
+                    database, isNew ? Database.Access.CREATE : existing, memoryBytes, freeBytes.getAsLong());
         } catch (final RocksDBException e) {
             throw cannotOpen(path, e);
         }
