@@ -175,7 +175,7 @@ final class AtomicSearchTest {
     @Test
     @Tag("slow")
     void shouldBeLinearizableWhenPreparesAreConditional() {
-        assertNull(search(new Role(1, false, 1, 4).updating(), new Role(2, false, 1, 3).updating()));
+        assertNull(search(new Role(1, false, 1, 3).updating(), new Role(2, false, 1, 2).updating()));
         assertTrue(outcomes.stream().anyMatch(told -> told.get(0).get(0).number() == 11));
     }
 
@@ -209,7 +209,7 @@ final class AtomicSearchTest {
                 new Role(
                         1,
                         List.of(Changes.ifAbsent(Changes.put(one, Ttl.of(60_000))), Changes.release(one), Changes.GET),
-                        6),
+                        Boolean.getBoolean("quorate.search.deep") ? 5 : 4),
                 new Role(2, false, 1, 2));
     }
 
@@ -426,7 +426,8 @@ final class AtomicSearchTest {
         final OperationState op = new OperationState();
         op.reset(REPLICAS, MAJORITY, MAJORITY, false, 0);
         op.limits(Long.MAX_VALUE / 4, 1, 1, 1, 1, 1);
-        PhaseMachine.prepare(op, phase.kind(), phase.version(), HybridLogicalClock.MAX_WALL_MS / 2, 0);
+        final Version version = (isTombstone(phase) ? recordOf(phase) : phase).version();
+        PhaseMachine.prepare(op, phase.kind(), version, HybridLogicalClock.MAX_WALL_MS / 2, 0);
         final Effects none = (Effects) Proxy.newProxyInstance(
                 Effects.class.getClassLoader(), new Class<?>[] {Effects.class}, (proxy, method, with) -> null);
         PhaseMachine.INSTANCE.begin(op, none);

@@ -58,19 +58,19 @@ enum AtomicBug {
 
     // Answers.
     FAILURE_WITHOUT_ACCEPT(
-            63, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
-    SUCCESS_WITHOUT_ACCEPT(0, answersAtOnce("!attempt.isListed() && listed != null")),
+            67, answersAtOnce("!attempt.isListed() && listed == null && (known.step().writerId() & 0xFFFF) == 0")),
+    SUCCESS_WITHOUT_ACCEPT(314, answersAtOnce("!attempt.isListed() && listed != null")),
     FAILURE_FROM_CACHE(0, answersAtOnce("!attempt.isListed() && (known.step().writerId() & 0xFFFF) != 0")),
 
     // Reads between rounds.
-    ANSWER_FROM_UNCHOSEN_STATE(25, in("Proposer", "read.isWon() ? Found", "true ? Found")),
+    ANSWER_FROM_UNCHOSEN_STATE(36, in("Proposer", "read.isWon() ? Found", "true ? Found")),
     ANSWER_FROM_EARLIER_READ(
-            1352, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
+            1375, in("Proposer", "answerUnchanged(ended.proposals(),", "answerUnchanged(nextRound(),")),
 
     // The lineage.
     BLIND_RETRY(0, in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),
     FLOOR_IGNORED(465, in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
-    ONLY_LAST_ATTEMPT_REMEMBERED(893, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
+    ONLY_LAST_ATTEMPT_REMEMBERED(929, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
     GET_ENDS_THE_DOUBT(
             "shouldEndTheChanceOfAnAttemptWhenItIsSettledAsNotApplied",
             in("Changes", "SETTLE = as(Change.Kind.SETTLING,", "SETTLE = as(Change.Kind.GET,")),
@@ -91,19 +91,19 @@ enum AtomicBug {
             0, in("Attempt", "entry, next, latestMs", "entry, Ballots.nextStep(base.step()), latestMs")),
 
     // Short paths.
-    RELEASE_FROM_THE_CLOCK(0, in("OwnClaim", "afterExpiry(step)", "afterExpiry(out.newBallot(0))")),
+    RELEASE_FROM_THE_CLOCK(208, in("OwnClaim", "afterExpiry(step)", "afterExpiry(out.newBallot(0))")),
     LOST_RELEASE_COUNTS(
-            0,
+            597,
             in(
                     "Proposer",
                     "if (!answered.isWon())",
                     "if (!answered.isWon() && (ended.attempt() == null || ended.from() != null))")),
-    RELEASE_NEVER_IN_DOUBT(0, in("Proposer", "release.addAttempt(attempt.version());", "")),
+    RELEASE_NEVER_IN_DOUBT(407, in("Proposer", "release.addAttempt(attempt.version());", "")),
     RELEASE_OF_ANY_VALUE(
             "shouldFreeTheKeyWhenItsClaimHasNoExpiryOrWasRewritten",
             in("OwnClaim", "&& change.editOf(state.entry()) != null", "")),
     DELETE_AS_RELEASE(
-            0,
+            865,
             in(
                     "OwnClaim",
                     "change.kind() == Change.Kind.RELEASING",
@@ -111,7 +111,7 @@ enum AtomicBug {
     READ_COUNTS_AS_PROMISE(
             0, in("Pairs", "mayWrite() && grants(replica)", "isConditional || mayWrite() && grants(replica)")),
     MIXED_ANSWERS_WIN(
-            0,
+            213,
             in("Pairs", "isConditional && !isHighestGranted ? 0", "isConditional && grantedMask != 0 ? answeredMask")),
     STATE_FROM_BEFORE_THE_PROMISE(
             "shouldReportAStateWhenItArrivesBetweenAConditionAndItsPromise",
@@ -130,7 +130,7 @@ enum AtomicBug {
             "shouldAnswerAsAReadWhenAConditionalPrepareMeetsAHigherPromise",
             in("AtomicExchange", "else if (kind == ReplicaRequest.PREPARE && (", "else if (false && (")),
     TURN_FORGETS_ITS_ATTEMPT(
-            0,
+            105,
             in(
                     "Proposer",
                     "takesTurns |= wasFurtherStep;",
