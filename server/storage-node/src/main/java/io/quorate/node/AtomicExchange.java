@@ -45,7 +45,7 @@ final class AtomicExchange implements ReplySink {
     private boolean hasCheckedCondition;
     private boolean isSecondStep;
     private int purgeCount;
-    private boolean mayBeOld;
+    private boolean isOldWrite;
 
     /** Null unless its write is in flight. */
     private InFlight.@Nullable Group writing;
@@ -114,7 +114,7 @@ final class AtomicExchange implements ReplySink {
 
     private void write(final Reserve reserve) {
         writing = floor.beginWrite();
-        if (!mayBeOld && floor.isTooOld(timestamp)) {
+        if (!isOldWrite && floor.isTooOld(timestamp)) {
             endWrite(false);
             onTooOld(reserve);
             return;
@@ -137,17 +137,32 @@ final class AtomicExchange implements ReplySink {
             answerTooOld();
             return;
         }
-        AtomicReserve.read(engine, AtomicNames.stateOf(key), held -> {
-            mayBeOld = held == null || AtomicStates.valueLength(held) < 0;
-            if (mayBeOld) {
-                write(reserve);
-            } else {
-                answerTooOld();
-            }
-        });
+        final Runnable refuse = () -> {
+            endWrite(false);
+            answerTooOld();
+        };
+        floor.beginOldWrite();
+        isOldWrite = true;
+        AtomicReserve.read(
+                engine,
+                AtomicNames.stateOf(key),
+                held -> {
+                    if (held == null
+                            || held.length == 0
+                            || (held[0] == AtomicStates.FORMAT && AtomicStates.valueLength(held) < 0)) {
+                        write(reserve);
+                    } else {
+                        refuse.run();
+                    }
+                },
+                refuse);
     }
 
     private void endWrite(final boolean mayBeStored) {
+        if (isOldWrite) {
+            isOldWrite = false;
+            floor.endOldWrite();
+        }
         final InFlight.Group group = writing;
         if (group == null) {
             return;
@@ -255,7 +270,7 @@ final class AtomicExchange implements ReplySink {
         // Check the age again: a promise that outranks this ballot may have been purged meanwhile.
         if (kind != ReplicaRequest.READ_PAIR && floor.isTooOld(timestamp)) {
             answerTooOld();
-        } else if (kind == ReplicaRequest.READ_PAIR && answer.timestamp() == 0 && purgeCount != floor.purgeCount()) {
+        } else if (kind == ReplicaRequest.READ_PAIR && mayHaveMissedPromise()) {
             purgeCount = floor.purgeCount();
             isSecondStep = false;
             answer.clear();
@@ -263,6 +278,13 @@ final class AtomicExchange implements ReplySink {
         } else {
             answer.complete();
         }
+    }
+
+    /** Whether a promise against the state that it has read may have been purged since. */
+    private boolean mayHaveMissedPromise() {
+        return purgeCount != floor.purgeCount()
+                && answer.previous() != ReplicaReply.ABSENT
+                && Long.compareUnsigned(answer.timestamp(), floor.get()) <= 0;
     }
 
     /** Rejects a ballot that is too old. The floor stands in for all purged promises, so the reply looks like a higher promise. */

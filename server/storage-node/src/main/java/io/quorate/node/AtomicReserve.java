@@ -59,7 +59,16 @@ final class AtomicReserve {
     }
 
     /** The value is null if the record is absent or unreadable. */
-    static void read(final StorageEngine engine, final byte[] name, final Consumer<byte @Nullable []> then) {
+    private static void read(final StorageEngine engine, final byte[] name, final Consumer<byte @Nullable []> then) {
+        read(engine, name, then, () -> then.accept(null));
+    }
+
+    /** The value is null if the record is absent. */
+    static void read(
+            final StorageEngine engine,
+            final byte[] name,
+            final Consumer<byte @Nullable []> then,
+            final Runnable onFailure) {
         final NodeRequest request = new NodeRequest().begin(ReplicaRequest.READ).key(name);
         final NodeReply found = new NodeReply();
         found.begin(
@@ -75,14 +84,14 @@ final class AtomicReserve {
                     @Override
                     public void onFailure(
                             final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
-                        then.accept(null);
+                        onFailure.run();
                     }
                 },
                 request);
         try {
             engine.read(request, found);
         } catch (final Throwable e) {
-            then.accept(null);
+            onFailure.run();
         }
     }
 }

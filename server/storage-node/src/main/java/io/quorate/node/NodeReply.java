@@ -139,7 +139,6 @@ public final class NodeReply extends ReplyFields implements Refusals {
      * @param maxBytes the largest buffer to keep
      */
     public void trim(final int maxBytes) {
-
         if (lookup != null) {
             lookup.clear();
         }

@@ -82,7 +82,6 @@ final class Database implements AutoCloseable {
         logs = new LogSync(folder);
         compacts = access != Access.OPEN_DAMAGED;
         this.memoryBytes = memoryBytes;
-
         sizes = FileSizes.of(freeBytes, DiskSpace.reserveBytes(freeBytes, memoryBytes));
         // Until the CompactionGuard has seen the files.
         isHeld = !sizes.isAmple();

@@ -178,10 +178,12 @@ enum AtomicBug {
             in("AtomicExchange", "&& reply.result() == ReplicaReply.TOMBSTONE", "&& false")),
     READ_STRADDLES_A_PURGE(
             "shouldNotConfirmALostStateWhenItsReadStallsUntilThePromiseIsPurged",
-            in("PurgeSteps", "store.ballots().countPurge();", "")),
+            in("LocalStore", "ballots.countPurge();", "")),
     OLD_TOMBSTONE_REPLACES_A_VALUE(
             "shouldKeepAValueWhenATombstoneArrivesAfterItsPromiseIsPurged",
             in("AtomicExchange", "held == null ||", "true ||")),
+    STALLED_OLD_TOMBSTONE_IGNORED(
+            "shouldKeepAPromiseWhenItsOldTombstoneHasStalled", in("PurgeSteps", "== mark ?", ">= mark ?")),
     OPEN_ROUND_IGNORED(
             "shouldKeepTheTombstoneWhenANewRoundHasReadTheOldValue", in("AtomicPurge", "&& !mayHaveRound", "")),
     OLD_VOTER_GOES_ON(

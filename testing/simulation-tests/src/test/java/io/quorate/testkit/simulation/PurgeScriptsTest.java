@@ -293,6 +293,26 @@ final class PurgeScriptsTest {
     }
 
     @Test
+    void shouldKeepAPromiseWhenItsOldTombstoneHasStalled() {
+        start(3);
+        putForEver(0, 1);
+        final Version promised = ballot();
+        nodes.forEach(node -> node.ask(TestRequest.of(ReplicaRequest.PREPARE, KEY, NONE, promised)));
+        awaitPurge();
+        node(2).stallsNextWrite = true;
+        node(2).ask(TestRequest.of(ReplicaRequest.ACCEPT, KEY, NONE, new Version(promised.timestamp(), 2))
+                .withFlags(ReplicaRequest.FLAG_TOMBSTONE));
+        repair(2);
+
+        awaitPurge();
+
+        nodes.forEach(node -> assertEquals(2, node.keys.entryCount(), "a promise and a state"));
+        assertEquals(1, node(2).resume());
+        awaitPurge();
+        assertAllEmpty();
+    }
+
+    @Test
     void shouldPurgeWhenARepairNeverEnds() {
         start(3);
         letDie(0, 1, 2);

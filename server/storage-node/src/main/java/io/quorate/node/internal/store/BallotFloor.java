@@ -16,6 +16,8 @@ public final class BallotFloor {
     private final Env env;
     private final InFlight writes = new InFlight();
     private final AtomicInteger purgeCount = new AtomicInteger();
+    private final AtomicInteger begunOldWrites = new AtomicInteger();
+    private final AtomicInteger endedOldWrites = new AtomicInteger();
     private volatile long floor;
 
     /** No write of a ballot up to this timestamp is in flight. */
@@ -51,7 +53,24 @@ public final class BallotFloor {
         return Long.compareUnsigned(settledFloor, timestamp) >= 0;
     }
 
-    /** Call it after all members have confirmed some records, and before these are dropped. */
+    /** For a tombstone below the floor, which a settled floor does not stop. No purge is confirmed until {@link #endOldWrite}. */
+    public void beginOldWrite() {
+        begunOldWrites.incrementAndGet();
+    }
+
+    public void endOldWrite() {
+        endedOldWrites.incrementAndGet();
+    }
+
+    int begunOldWrites() {
+        return begunOldWrites.get();
+    }
+
+    int endedOldWrites() {
+        return endedOldWrites.get();
+    }
+
+    /** Call it before a promise is dropped. */
     void countPurge() {
         purgeCount.incrementAndGet();
     }

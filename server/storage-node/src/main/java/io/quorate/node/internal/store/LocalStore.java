@@ -8,6 +8,7 @@ import io.quorate.node.ReplySink;
 import io.quorate.node.Reserve;
 import io.quorate.node.RingPlace;
 import io.quorate.node.StorageEngine;
+import io.quorate.ring.AtomicNames;
 import io.quorate.time.Env;
 import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
@@ -196,6 +197,9 @@ public final class LocalStore {
 
     /** Drops a key, unless it has another version by now. */
     public void drop(final PeerEntry entry, final ReplySink sink) {
+        if (AtomicNames.isPromise(entry.key())) {
+            ballots.countPurge();
+        }
         write(entry, StorageEngine.FLAG_FORGET, Reserve.ALL, sink);
     }
 

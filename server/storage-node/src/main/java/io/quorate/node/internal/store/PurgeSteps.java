@@ -32,6 +32,7 @@ public final class PurgeSteps {
         if (!store.ballots().hasSettledAt(floor)) {
             return null;
         }
+        final int mark = store.ballots().endedOldWrites();
         final List<PeerEntry> held = new ArrayList<>();
         for (final PeerEntry state : states) {
             try {
@@ -44,7 +45,7 @@ public final class PurgeSteps {
                 held.add(new PeerEntry(state.key(), false, DAMAGED, 0, new byte[0]));
             }
         }
-        return held;
+        return store.ballots().begunOldWrites() == mark ? held : null;
     }
 
     /** Call it after the state is read: a prepare that has read an older state has stored its promise before that. */
@@ -65,7 +66,6 @@ public final class PurgeSteps {
 
     /** A page that was requested before the confirmation may hold a deleted value. So it must still meet the tombstone. */
     public void drop(final List<PeerEntry> records, final long floor, final Consumer<StoreTally> then) {
-        store.ballots().countPurge();
         store.pulls().pages().afterCurrent(() -> StoreTally.run(upTo(floor, records), store::drop, then));
     }
 
