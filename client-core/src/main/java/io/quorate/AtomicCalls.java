@@ -42,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * @param whenFull what they do without capacity
  */
 record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull) {
-
     /** What an operation does if the client has no capacity for it. */
     enum WhenFull {
         FAIL,

@@ -64,7 +64,6 @@ public final class AtomicCall extends Proposal {
         this.key = key;
         this.bytes = bytes;
         this.beginNs = beginNs;
-
         this.handler = handler;
     }
 

@@ -79,7 +79,6 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
     }
 
     Lane(final KeyMachine machine, final Lanes lanes) {
-
         this.machine = machine;
         this.lanes = lanes;
     }
@@ -173,11 +172,13 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
         lanes.metrics.increment(Counter.ATOMIC_PHASES);
         openPhase = next;
         isStarting = true;
+        // Read before an eviction can happen, after which the lane may serve another key.
+        final byte[] ownKey = key;
         // A transport that answers at once makes this call the listener.
         final long userCode = lanes.mailbox.beginUserCode();
         final long id;
         try {
-            id = lanes.phases.begin(key, next.phase, next.deadlineNs, next);
+            id = lanes.phases.begin(ownKey, next.phase, next.deadlineNs, next);
         } finally {
             lanes.mailbox.endUserCode(userCode);
         }
@@ -207,7 +208,6 @@ final class Lane extends Chain.Link<Lane> implements KeyEffects {
     }
 
     private void endPhase() {
-
         openPhase = null;
         untaken = null;
         lanes.phases.cancel(phaseId);

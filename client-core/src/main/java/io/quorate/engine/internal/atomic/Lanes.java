@@ -57,7 +57,6 @@ final class Lanes {
         this.env = env;
         this.phases = phases;
         this.ballots = ballots;
-
         this.shards = shards;
         this.metrics = metrics;
         this.mailbox = new Mailbox(env, this::proceed, onFault);

@@ -1,6 +1,7 @@
 package io.quorate.engine.internal.atomic;
 
 import io.quorate.engine.internal.slot.WaitingCaller;
+import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Verdict;
@@ -113,6 +114,10 @@ final class LeaseCalls {
         @Nullable
         QuorateException error() {
             return error;
+        }
+
+        boolean mayHaveApplied() {
+            return verdict != null ? verdict.isApplied() : error == null || error.outcome() != Outcome.NOT_APPLIED;
         }
 
         boolean hasEnded() {

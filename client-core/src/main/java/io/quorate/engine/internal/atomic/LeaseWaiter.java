@@ -3,7 +3,6 @@ package io.quorate.engine.internal.atomic;
 import io.quorate.engine.internal.atomic.LeaseCalls.Operation;
 import io.quorate.engine.internal.atomic.LeaseQueue.Place;
 import io.quorate.error.InDoubtException;
-import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
@@ -381,8 +380,7 @@ public final class LeaseWaiter {
     }
 
     private void cleanUp(final Throwable error) {
-        final QuorateException ofClaim = onlyClaim == null ? null : onlyClaim.error();
-        final boolean isInDoubt = mayHold && (ofClaim == null || ofClaim.outcome() != Outcome.NOT_APPLIED);
+        final boolean isInDoubt = mayHold && (onlyClaim == null || onlyClaim.mayHaveApplied());
         final Throwable told =
                 isInDoubt && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error;
         final Timers.Timer timer = calls.after(CLEAN_UP_NS, () -> result.completeExceptionally(told));

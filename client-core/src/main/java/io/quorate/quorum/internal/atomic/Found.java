@@ -38,7 +38,7 @@ public record Found(Envelope state, Version version, long nowMs) {
         return state.entry() == null && state.expiresAtMs() == AtomicStates.NEVER;
     }
 
-    /** For how long the key has had no value, at least. */
+    /** For how long the key has had no value. A tombstone counts as the latest release that it can be. */
     public long absentMs() {
         if (isUndated()) {
             return nowMs - Ballots.wallMsOf(version) - OwnClaim.LIFE_MS;

@@ -326,7 +326,6 @@ public final class Proposer implements KeyMachine {
     /** Every later state is built from a chosen one. So an attempt up to its version is in its lineage, or dead. */
     private void settle(final PhaseResult.Answered read, final Found chosen, final KeyEffects out) {
         if (open.isEmpty() || read.version().compareTo(open.get(open.size() - 1).version()) < 0) {
-
             return;
         }
         final Attempt listed = listedIn(chosen.state().lineage());
@@ -353,7 +352,8 @@ public final class Proposer implements KeyMachine {
         for (final Proposal proposal : asked) {
             if (waiting.contains(proposal)) {
                 final Verdict verdict =
-                        (mayHaveAttempts && proposal.change.kind().settles()) || !proposal.change.isReady()
+                        (mayHaveAttempts && proposal.change.kind().settles())
+                                        || (chosen.state().entry() == null && !proposal.change.isReady())
                                 ? null
                                 : Attempt.ifUnchanged(proposal.change, chosen);
                 if (verdict == null) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.testkit.TestRequest;
@@ -71,6 +72,29 @@ final class RoundTripsTest {
             assertEquals(Optional.empty(), assertTakes(1, crowd.acquire(1 - client, 0)));
             assertNull(assertTakes(1, Crowd.release(lease)));
         }
+    }
+
+    @Test
+    void shouldWriteNothingWhenAHeldLeaseAnswersBeforeItsQueue() {
+        assertTakes(2, 0, CLAIM);
+        final Change awaitingQueue = new Change() {
+            @Override
+            public Kind kind() {
+                return Kind.CLAIMING;
+            }
+
+            @Override
+            public boolean isReady() {
+                return false;
+            }
+
+            @Override
+            public Edit editOf(final Entry present) {
+                return null;
+            }
+        };
+
+        assertFalse(assertTakes(1, 1, awaitingQueue).isApplied());
     }
 
     @Test
