@@ -43,6 +43,9 @@ public final class GuardedNode implements NodeHandler {
             node.handle(request, reply, sink);
         } else if (isWriteBack(request) && grant.includes(Role.READ) && grant.covers(request)) {
             askInstead(request, reply, sink);
+        } else if (request.kind() == ReplicaRequest.READ_PAIR && grant.includes(Role.READ) && grant.covers(request)) {
+            // A conditional prepare. Without its ballot it is a read, which answers a change that would change nothing.
+            node.handle(new NodeRequest().copyOf(request).version(0, 0), reply, sink);
         } else {
             sink.onFailure(reply, ReplicaListener.REFUSED, ReplicaListener.CODE_PERMISSION_DENIED, refusalOf(request));
         }

@@ -56,7 +56,8 @@ class GuardedNodeTest {
             final Role role, final String key, final boolean mayGet, final boolean mayChange) {
         final List<Byte> passed = new ArrayList<>();
         final GuardedNode node = new GuardedNode(
-                (request, reply, sink) -> passed.add(request.kind()),
+                (request, reply, sink) ->
+                        passed.add(PrepareCondition.of(request) == null ? request.kind() : ReplicaRequest.PREPARE),
                 new Principal("app", new Grant(role, "app/".getBytes(StandardCharsets.US_ASCII))),
                 "nowhere",
                 new AccessLog());
@@ -80,6 +81,7 @@ class GuardedNodeTest {
                         .key(key.getBytes(StandardCharsets.US_ASCII)),
                 new NodeReply(),
                 NOBODY);
-        assertEquals(mayChange, !passed.isEmpty(), "a conditional prepare");
+        assertEquals(mayChange, passed.contains(ReplicaRequest.PREPARE), "a conditional prepare");
+        assertEquals(mayGet && !mayChange, passed.contains(ReplicaRequest.READ_PAIR), "served as a read");
     }
 }
