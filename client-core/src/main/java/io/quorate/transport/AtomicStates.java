@@ -26,6 +26,7 @@ public final class AtomicStates {
     private static final int HAS_VALUE_AT = 1 + Long.BYTES;
     private static final int VERSION_BYTES = 2 * Long.BYTES;
     private static final int ATTEMPT_COUNT_AT = HAS_VALUE_AT + 1 + 2 * VERSION_BYTES;
+    private static final int FLOOR_AT = ATTEMPT_COUNT_AT - VERSION_BYTES;
 
     private AtomicStates() {}
 
@@ -92,10 +93,28 @@ public final class AtomicStates {
      * @return the value of the state
      */
     public static byte[] forgottenUpTo(final long purgedUpTo) {
-        return ByteBuffer.allocate(ATTEMPT_COUNT_AT + 1)
+        final byte[] state = ByteBuffer.allocate(ATTEMPT_COUNT_AT + 1)
                 .put(FORMAT)
                 .putLong(NEVER)
-                .position(ATTEMPT_COUNT_AT - VERSION_BYTES)
+                .array();
+        return forgottenUpTo(purgedUpTo, state);
+    }
+
+    /**
+     * Marks a state that may have been followed by others, which are purged.
+     *
+     * @param purgedUpTo an attempt up to this timestamp may have applied, although the lineage does not list it
+     * @param state the value of a state
+     * @return a copy; the same array if it needs no mark, or its format is not known
+     */
+    public static byte[] forgottenUpTo(final long purgedUpTo, final byte[] state) {
+        if (state.length <= ATTEMPT_COUNT_AT
+                || state[0] != FORMAT
+                || Long.compareUnsigned(ByteBuffer.wrap(state).getLong(FLOOR_AT), purgedUpTo) > 0) {
+            return state;
+        }
+        return ByteBuffer.wrap(state.clone())
+                .position(FLOOR_AT)
                 .putLong(purgedUpTo)
                 .putLong(-1)
                 .array();

@@ -141,8 +141,22 @@ public final class RecordImport {
             // Check again: a change of members that began meanwhile may have moved these keys without the records.
             callback.accept(failed == null ? check(epoch, fingerprint) : failed);
         });
-        records.forEach(record -> node.store().put(record, tally));
+        records.forEach(record -> node.store().put(markedIfForgotten(record), tally));
         tally.ended();
+    }
+
+    /** Later states of the key may have been purged. The restored one must not deny that their changes were applied. */
+    private PeerEntry markedIfForgotten(final PeerEntry record) {
+        final long purgedUpTo = node.store().ballots().get();
+        if (!AtomicNames.isState(record.key()) || Long.compareUnsigned(record.timestamp(), purgedUpTo) > 0) {
+            return record;
+        }
+        return new PeerEntry(
+                record.key(),
+                record.tombstone(),
+                record.timestamp(),
+                record.writerId(),
+                AtomicStates.forgottenUpTo(purgedUpTo, record.value()));
     }
 
     private @Nullable Refusal check(final long epoch, final String fingerprint) {

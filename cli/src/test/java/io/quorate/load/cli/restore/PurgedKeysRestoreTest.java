@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.AtomicFate;
 import io.quorate.AtomicKeys;
 import io.quorate.QuorateClient;
 import io.quorate.internal.net.FreePorts;
@@ -18,6 +19,7 @@ import io.quorate.testkit.internal.Poll;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.GrpcTransportOptions;
 import io.quorate.transport.grpc.RestoreCalls;
+import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,6 +152,20 @@ class PurgedKeysRestoreTest {
 
         restore(old.get(0), ExitCode.OK, "included: 3 keys", first, second, "--doubtful-keys=keep");
         assertEquals("valid", keys.get("early").text());
+    }
+
+    @Test
+    void shouldNotDenyAChangeWhenARestoreBringsBackAnOlderState() throws Exception {
+        keys.delete("early");
+        final String first = backUp(0);
+        final String second = backUp(1);
+        final List<Version> attempts =
+                List.of(keys.put("early", "applied").value().version());
+        assertEquals(AtomicFate.APPLIED, keys.fateOf("early", attempts));
+        kill("early", 2);
+
+        restore(old.get(0), ExitCode.OK, "left out", first, second, "--doubtful-keys=drop");
+        assertEquals(AtomicFate.UNKNOWN, keysOf(old.get(1)).fateOf("early", attempts));
     }
 
     @Test
