@@ -94,7 +94,9 @@ public final class Capacity {
     public void refuse(final NodeReply reply) {
         reply.failAsFull(
                 ReplicaListener.CODE_OVERLOADED,
-                "the store is full: " + entryCount + " of " + maxEntriesCount + " keys, " + usedBytes + " of "
+                "the store is full: " + entryCount
+                        + (maxEntriesCount < Integer.MAX_VALUE ? " of " + maxEntriesCount + " keys, " : " records, ")
+                        + usedBytes + " of "
                         + maxBytes + " bytes, of which " + reserveBytes
                         + " are a reserve: delete keys, or give the node more memory");
     }
