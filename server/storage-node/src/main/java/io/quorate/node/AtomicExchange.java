@@ -61,7 +61,6 @@ final class AtomicExchange implements ReplySink {
             final NodeReply answer) {
         this.engine = engine;
         this.floor = floor;
-        this.purgeCount = floor.purgeCount();
         this.due = due;
         this.answer = answer;
         this.step = answer.atomicStep().request();
@@ -72,6 +71,7 @@ final class AtomicExchange implements ReplySink {
         this.condition = PrepareCondition.of(request);
         this.key = new byte[request.keyLength()];
         request.bytes().get(request.keyOffset(), key);
+        this.purgeCount = floor.purgeCount(key);
     }
 
     /** Answers a request that the node has checked. */
@@ -271,7 +271,7 @@ final class AtomicExchange implements ReplySink {
         if (kind != ReplicaRequest.READ_PAIR && floor.isTooOld(timestamp)) {
             answerTooOld();
         } else if (kind == ReplicaRequest.READ_PAIR && mayHaveMissedPromise()) {
-            purgeCount = floor.purgeCount();
+            purgeCount = floor.purgeCount(key);
             isSecondStep = false;
             answer.clear();
             read(ReplicaRequest.READ, AtomicNames.stateOf(key));
@@ -282,9 +282,7 @@ final class AtomicExchange implements ReplySink {
 
     /** Whether a promise against the state that it has read may have been purged since. */
     private boolean mayHaveMissedPromise() {
-        return purgeCount != floor.purgeCount()
-                && answer.previous() != ReplicaReply.ABSENT
-                && Long.compareUnsigned(answer.timestamp(), floor.get()) <= 0;
+        return purgeCount != floor.purgeCount(key) && Long.compareUnsigned(answer.timestamp(), floor.get()) <= 0;
     }
 
     /** Rejects a ballot that is too old. The floor stands in for all purged promises, so the reply looks like a higher promise. */

@@ -63,35 +63,40 @@ final class AtomicReserve {
         read(engine, name, then, () -> then.accept(null));
     }
 
-    /** The value is null if the record is absent. */
+    /** The value is null if the record is absent. One of the callbacks runs even without memory, since a purge may wait for it. */
     static void read(
             final StorageEngine engine,
             final byte[] name,
             final Consumer<byte @Nullable []> then,
             final Runnable onFailure) {
-        final NodeRequest request = new NodeRequest().begin(ReplicaRequest.READ).key(name);
-        final NodeReply found = new NodeReply();
-        found.begin(
-                null,
-                new ReplySink() {
-                    @Override
-                    public void onReply(final NodeReply reply) {
-                        final byte[] value = new byte[reply.valueLength()];
-                        reply.bytes().get(reply.valueOffset(), value);
-                        then.accept(reply.result() == ReplicaReply.ABSENT ? null : value);
-                    }
-
-                    @Override
-                    public void onFailure(
-                            final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
-                        onFailure.run();
-                    }
-                },
-                request);
         try {
+            final NodeRequest request =
+                    new NodeRequest().begin(ReplicaRequest.READ).key(name);
+            final NodeReply found = new NodeReply();
+            found.begin(null, new ValueSink(then, onFailure), request);
             engine.read(request, found);
         } catch (final Throwable e) {
             onFailure.run();
+        }
+    }
+
+    private record ValueSink(Consumer<byte @Nullable []> then, Runnable otherwise) implements ReplySink {
+        @Override
+        public void onReply(final NodeReply reply) {
+            final byte[] value;
+            try {
+                value = new byte[reply.valueLength()];
+            } catch (final OutOfMemoryError e) {
+                otherwise.run();
+                return;
+            }
+            reply.bytes().get(reply.valueOffset(), value);
+            then.accept(reply.result() == ReplicaReply.ABSENT ? null : value);
+        }
+
+        @Override
+        public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
+            otherwise.run();
         }
     }
 }

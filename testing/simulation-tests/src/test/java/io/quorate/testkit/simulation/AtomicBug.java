@@ -178,7 +178,13 @@ enum AtomicBug {
             in("AtomicExchange", "&& reply.result() == ReplicaReply.TOMBSTONE", "&& false")),
     READ_STRADDLES_A_PURGE(
             "shouldNotConfirmALostStateWhenItsReadStallsUntilThePromiseIsPurged",
-            in("LocalStore", "ballots.countPurge();", "")),
+            in("LocalStore", "ballots.countPurge(AtomicNames.keyOf(entry.key()));", "")),
+    ABSENT_READ_STRADDLES_A_PURGE(
+            "shouldNotConfirmAnAbsenceWhenItsReadStallsUntilThePromiseIsPurged",
+            in(
+                    "AtomicExchange",
+                    "return purgeCount !=",
+                    "return answer.previous() != ReplicaReply.ABSENT && purgeCount !=")),
     OLD_TOMBSTONE_REPLACES_A_VALUE(
             "shouldKeepAValueWhenATombstoneArrivesAfterItsPromiseIsPurged",
             in("AtomicExchange", "held == null ||", "true ||")),

@@ -279,6 +279,21 @@ final class PurgeScriptsTest {
     }
 
     @Test
+    void shouldNotConfirmAnAbsenceWhenItsReadStallsUntilThePromiseIsPurged() {
+        start(3);
+        final TestRequest won = putForEver(1, 2);
+        node(0).ask(TestRequest.of(ReplicaRequest.PREPARE, KEY, NONE, new Version(won.timestamp(), 0)));
+        node(0).stallsNextReadOfPromise = true;
+        node(0).ask(TestRequest.of(ReplicaRequest.READ_PAIR, KEY, NONE, Version.NONE));
+        node(0).ask(won);
+        awaitPurge();
+
+        assertEquals(1, node(0).resume());
+
+        assertEquals(won.version(), node(0).lastReply.previousVersion());
+    }
+
+    @Test
     void shouldKeepAValueWhenATombstoneArrivesAfterItsPromiseIsPurged() {
         start(3);
         putForEver(0, 1, 2);

@@ -2,9 +2,11 @@ package io.quorate.node.internal.store;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.internal.history.PurgeLimits;
+import io.quorate.ring.KeyHash;
 import io.quorate.time.Env;
 import io.quorate.version.HybridLogicalClock;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
  * The timestamp up to which a store refuses ballots. It stands in for all purged promises, and keeps a paused client from
@@ -13,9 +15,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p><b>Threads.</b> Thread-safe. <b>Allocation.</b> None for requests.
  */
 public final class BallotFloor {
+    /** Purges are counted by the hash of the key, so that a large one does not restart the reads of all other keys. */
+    private static final int STRIPES = 1_024;
+
     private final Env env;
     private final InFlight writes = new InFlight();
-    private final AtomicInteger purgeCount = new AtomicInteger();
+    private final AtomicIntegerArray purgeCounts = new AtomicIntegerArray(STRIPES);
     private final AtomicInteger begunOldWrites = new AtomicInteger();
     private final AtomicInteger endedOldWrites = new AtomicInteger();
     private volatile long floor;
@@ -71,13 +76,17 @@ public final class BallotFloor {
     }
 
     /** Call it before a promise is dropped. */
-    void countPurge() {
-        purgeCount.incrementAndGet();
+    void countPurge(final byte[] key) {
+        purgeCounts.incrementAndGet(stripeOf(key));
     }
 
     /** If this changes during a read, a promise may be gone that stood against the state that it has found. */
-    public int purgeCount() {
-        return purgeCount.get();
+    public int purgeCount(final byte[] key) {
+        return purgeCounts.get(stripeOf(key));
+    }
+
+    private static int stripeOf(final byte[] key) {
+        return (int) KeyHash.XXH3_64.hash(key, 0, key.length) & (STRIPES - 1);
     }
 
     public boolean isTooOld(final long timestamp) {

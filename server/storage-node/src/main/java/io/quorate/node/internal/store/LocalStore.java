@@ -198,7 +198,7 @@ public final class LocalStore {
     /** Drops a key, unless it has another version by now. */
     public void drop(final PeerEntry entry, final ReplySink sink) {
         if (AtomicNames.isPromise(entry.key())) {
-            ballots.countPurge();
+            ballots.countPurge(AtomicNames.keyOf(entry.key()));
         }
         write(entry, StorageEngine.FLAG_FORGET, Reserve.ALL, sink);
     }
