@@ -2,6 +2,10 @@ package io.quorate.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.ChannelCredentials;
@@ -14,6 +18,9 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.AbstractBlockingStub;
 import io.grpc.stub.MetadataUtils;
+import io.quorate.Lease;
+import io.quorate.QuorateClient;
+import io.quorate.error.QuorateException;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
 import io.quorate.proto.kvstore.GetRequest;
@@ -145,6 +152,7 @@ class AccessMatrixIT {
             assertAll(EXPECTED_DIRECT.lines().map(row -> () -> assertDirect(row)));
             guarded.awaitErr("info: spiffe://acme/operator from \\S+: quorate.v1.Replica/Scan");
 
+            changeNothingAsReader();
             withdrawRights();
             assertEquals(
                     "access token UNAUTHENTICATED UNAUTHENTICATED UNAUTHENTICATED UNAUTHENTICATED",
@@ -187,6 +195,7 @@ class AccessMatrixIT {
         start("tls", good);
         start("mutual", good, "--tls-client-ca=" + ca);
         guarded = start("access", good, "--tls-client-ca=" + ca, "--access=" + rules);
+        start("alone", good, "--tls-client-ca=" + ca, "--access=" + rules, "--replication-factor=1");
         start("expired", authority.issue(longAgo, DAY, "old", HOST));
         start("early", authority.issue(later, DAY, "new", HOST));
         start("elsewhere", authority.issue(DAY, "elsewhere.example"));
@@ -270,6 +279,27 @@ class AccessMatrixIT {
             assertTrue(seen.contains(cells[2]), row + ", but: " + seen);
             assertHolds(seen.startsWith("OK OK"), cells[0], key);
         }
+    }
+
+    /** These begin with a conditional prepare, which needs no right to write if it changes nothing. */
+    private void changeNothingAsReader() {
+        try (QuorateClient writer = connect("writer");
+                QuorateClient reader = connect("reader");
+                Lease held = writer.atomic().acquire("held", DAY, Duration.ZERO).orElseThrow()) {
+            assertTrue(reader.atomic().acquire("held", DAY, Duration.ZERO).isEmpty());
+            assertFalse(reader.atomic().delete("absent").applied());
+            assertThrows(QuorateException.class, () -> reader.atomic().delete("held"));
+            assertThrows(QuorateException.class, () -> reader.atomic().acquire("free", DAY, Duration.ZERO));
+            assertNull(writer.atomic().get("free").text());
+            assertNotNull(writer.atomic().get("held").text());
+            assertTrue(held.isHeld());
+        }
+    }
+
+    private QuorateClient connect(final String client) {
+        final GrpcTls files = clientFiles.get(client);
+        return QuorateClient.connect("quorate://" + addresses.get("alone") + "?timeout=30s&dial-timeout=30s&tls-ca="
+                + files.ca() + "&tls-cert=" + files.certificate() + "&tls-key=" + files.key());
     }
 
     private DirectProbe probe(final String node, final String client) throws IOException {
