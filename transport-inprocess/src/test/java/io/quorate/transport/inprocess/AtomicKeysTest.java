@@ -50,6 +50,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +94,37 @@ final class AtomicKeysTest {
         final long before = client.metrics().value(Counter.ATOMIC_PHASES);
         operation.run();
         return client.metrics().value(Counter.ATOMIC_PHASES) - before;
+    }
+
+    @Test
+    void shouldNameTheHostAndTheTimeOfTheClaimWhenAWaiterGetsALease() {
+        keys.withTtl(HOUR).put("leader", "somebody");
+        final AtomicLong aheadMs = nodeClock.aheadMs();
+        final QuorateClient waiter = connect(aheadMs);
+        final var waiting = CompletableFuture.supplyAsync(
+                () -> waiter.atomic().acquire("leader", HOUR, HOUR).orElseThrow());
+        while (waiter.metrics().value(Counter.ATOMIC_PHASES) < 5 && !waiting.isDone()) {
+            Thread.yield();
+        }
+        final Instant freed = Instant.now().plusMillis(aheadMs.addAndGet(60_000));
+        keys.delete("leader");
+
+        try (Lease lease = waiting.join()) {
+            final Matcher value = Pattern.compile("lease of process [0-9]+, on .+ since (.+), [-0-9a-f]{36}")
+                    .matcher(keys.get("leader").text());
+            assertTrue(lease.isHeld() && value.matches());
+            assertTrue(Instant.parse(value.group(1)).getEpochSecond() >= freed.getEpochSecond(), value::group);
+        }
+        assertNull(keys.get("leader").text());
+    }
+
+    @Test
+    void shouldGrantALeaseWhenValuesAreTooShortForTheHost() {
+        try (QuorateClient small = QuorateClient.connect("quorate+embedded://?timeout=30s&max-value-bytes=64");
+                Lease lease =
+                        small.atomic().acquire("leader", HOUR, Duration.ZERO).orElseThrow()) {
+            assertTrue(lease.isHeld());
+        }
     }
 
     @Test

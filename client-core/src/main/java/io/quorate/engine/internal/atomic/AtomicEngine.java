@@ -105,7 +105,8 @@ public final class AtomicEngine {
     /** Prepares a wait for a lease. Throws if the policy refuses the name, or the holder's value. */
     public LeaseWaiter newWaiter(final byte[] key, final LeaseWaiter.Request request) {
         final UUID id = new UUID(stamps.clock().writerId(), env.random());
-        final byte[] value = LeaseHolder.valueOf(id);
+        final byte[] detailed = LeaseValue.of(id, env.wallMs());
+        final byte[] value = refusalOf(key, detailed) == null ? detailed : LeaseValue.shortOf(id);
         final QuorateException refusal = refusalOf(key, value);
         if (refusal != null) {
             accounting.refused(OperationKind.ATOMIC_GET.code(), refusal);

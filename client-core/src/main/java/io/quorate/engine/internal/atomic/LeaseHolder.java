@@ -5,9 +5,6 @@ import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,10 +28,6 @@ public final class LeaseHolder {
 
     /** Timers stand still while the machine is suspended, so the wall clock is checked this often. */
     private static final long LONGEST_TIMER_NS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final int ID_CHARS = 36;
-    private static final String BEFORE_ID =
-            "lease of process " + ProcessHandle.current().pid() + ", ";
 
     private final LeaseCalls calls;
     private final Env env;
@@ -89,28 +82,15 @@ public final class LeaseHolder {
         this.written = Moment.now(env);
     }
 
-    static byte[] valueOf(final UUID id) {
-        return (BEFORE_ID + id).getBytes(StandardCharsets.US_ASCII);
-    }
-
-    /** Returns null if the value is no holder's. */
-    static @Nullable UUID idOf(final byte[] value) {
-        final int start = Math.max(0, value.length - ID_CHARS);
-        try {
-            return UUID.fromString(new String(value, start, value.length - start, StandardCharsets.US_ASCII));
-        } catch (final IllegalArgumentException e) {
-            return null;
-        }
-    }
-
-    /** Frees the key if it has this value, and ends the chances of claims and renewals that are in doubt. */
+    /** Frees the key if it is this waiter's, and ends the chances of claims and renewals that are in doubt. */
     static Change free(final byte[] value) {
-        return Changes.as(Change.Kind.SETTLING, Changes.ifValue(value, Changes.DELETE));
+        return Changes.as(
+                Change.Kind.SETTLING, present -> LeaseValue.isOwn(present, value) ? Change.Edit.DELETE : null);
     }
 
     /** The claim's edit; null if somebody else holds the lease. */
     Change.@Nullable Edit claim(final @Nullable Entry present) {
-        return present == null || Arrays.equals(present.value(), value)
+        return present == null || LeaseValue.isOwn(present, value)
                 ? new Change.Edit(value, Math.max(ttlMs, atLeastMs))
                 : null;
     }

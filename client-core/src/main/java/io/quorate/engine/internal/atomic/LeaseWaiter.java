@@ -206,7 +206,7 @@ public final class LeaseWaiter {
         lastChange = held == null ? lease.found().lastChange() : null;
         readNs = nowNs;
 
-        final UUID present = held == null ? null : LeaseHolder.idOf(held.value());
+        final UUID present = held == null ? null : LeaseValue.idOf(held.value());
         if (!Objects.equals(present, holder)) {
             holder = present;
             mayBeSkipped |= present != null && LeaseQueue.indexOf(ahead, present) < 0;
@@ -321,7 +321,9 @@ public final class LeaseWaiter {
     }
 
     private void claim(final @Nullable Operation queue) {
-        final Claim claim = new Claim(new LeaseHolder(calls, key, value, request.ttlMs(), request.atLeastMs()), queue);
+        // Only the first claim comes with a read of the queue. Any other may follow a long wait.
+        final byte[] dated = queue == null ? LeaseValue.redated(value, id, env.wallMs()) : value;
+        final Claim claim = new Claim(new LeaseHolder(calls, key, dated, request.ttlMs(), request.atLeastMs()), queue);
         final boolean mayHaveHeld = mayHold;
         mayHold = true;
 
