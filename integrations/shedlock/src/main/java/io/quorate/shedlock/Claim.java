@@ -4,11 +4,12 @@ import io.quorate.AtomicKeys;
 import io.quorate.AtomicResult;
 import io.quorate.AtomicValue;
 import io.quorate.error.InDoubtException;
+import io.quorate.error.Outcome;
+import io.quorate.error.QuorateException;
 import io.quorate.version.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,35 +22,52 @@ final class Claim {
 
     private static final int MAX_DOUBTS = 3;
     private static final Duration SHORTEST_TTL = Duration.ofMillis(1);
-    private static final AtomicResult RELEASED = new AtomicResult(true, AtomicValue.ABSENT, AtomicValue.ABSENT);
 
     private final AtomicKeys keys;
     private final String key;
-    /** The number is the version of this format. */
-    private final String owner = "1 " + UUID.randomUUID();
+    private final String owner;
 
     private volatile @Nullable Version granted;
     private volatile @Nullable Instant heldUntil;
     private volatile Duration minimumHold = Duration.ZERO;
     private volatile long grantedNs;
+    private volatile boolean hadDoubt;
 
-    Claim(final AtomicKeys keys, final String key) {
+    /** The key has expired by then, even if a write in doubt was applied. */
+    private volatile Deadline latestEnd = Deadline.in(Duration.ZERO);
+
+    Claim(final AtomicKeys keys, final String key, final String owner) {
         this.keys = keys;
         this.key = key;
+        this.owner = owner;
     }
 
-    boolean wasGranted() {
-        return granted != null;
+    Deadline latestEnd() {
+        return latestEnd;
+    }
+
+    /** Whether a claim or an extension may be applied, although it has ended in this error. */
+    boolean mayHoldAfter(final QuorateException error) {
+        return hadDoubt || error.outcome() != Outcome.NOT_APPLIED;
     }
 
     /** Takes the lock, or extends it once it was granted. */
     boolean hold(final Duration atMost, final Duration atLeast) {
         final AtomicKeys expiring = keys.withTtl(atMost.compareTo(SHORTEST_TTL) < 0 ? SHORTEST_TTL : atMost);
-        final AtomicValue held =
-                write(own -> own == null ? expiring.putIfAbsent(key, owner) : expiring.replace(key, owner, own));
+        final AtomicValue held;
+        try {
+            held = write(own -> own == null ? expiring.putIfAbsent(key, owner) : expiring.replace(key, owner, own));
+        } catch (final QuorateException e) {
+            if (mayHoldAfter(e)) {
+                latestEnd = latestEnd.orLater(Deadline.in(atMost));
+            }
+            throw e;
+        }
         if (held.expiresAt() == null) {
             return false;
         }
+        hadDoubt = false;
+        latestEnd = Deadline.in(atMost);
         granted = held.version();
         minimumHold = atLeast;
         grantedNs = System.nanoTime();
@@ -72,10 +90,7 @@ final class Claim {
             }
             granted = kept.version();
         }
-        write(own -> {
-            keys.release(key, owner);
-            return RELEASED;
-        });
+        keys.release(key, owner);
     }
 
     /** Returns what it has written, or no value if the key is not this owner's. */
@@ -94,6 +109,7 @@ final class Claim {
                 // A write in doubt was applied. Another one gives the job back the time that this has cost.
                 own = result.value().version();
             } catch (final InDoubtException e) {
+                hadDoubt = true;
                 if (++doubts == MAX_DOUBTS) {
                     throw e;
                 }

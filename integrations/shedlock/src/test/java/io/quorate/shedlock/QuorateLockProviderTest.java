@@ -2,6 +2,7 @@ package io.quorate.shedlock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,6 +30,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,7 +69,7 @@ class QuorateLockProviderTest {
                 .toList();
 
         assertEquals(1, held.size());
-        assertTrue(client.atomic().get(KEY).text().matches("1 [-0-9a-f]{36}"));
+        assertTrue(client.atomic().get(KEY).text().matches("1 [-0-9a-f]{36} on .+ since [-0-9T:]+Z"));
         held.get(0).unlock();
         assertTrue(lock(rival, 0).isPresent());
         assertThrows(IllegalStateException.class, held.get(0)::unlock);
@@ -132,20 +134,47 @@ class QuorateLockProviderTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotWaitForTheExpiryWhenALockOrAnUnlockHasFailed() {
         // Every majority now has the node that takes the write in doubt.
         cluster.node(2).crash();
         doubts.set(Long.MAX_VALUE);
         assertThrows(LockException.class, () -> lock(provider, 0));
+        assertEquals(List.of("job"), QuorateLockProvider.awaitUnlocks(client, Duration.ZERO));
         doubts.set(0);
-        assertFalse(lock(rival, 0).isPresent());
+        assertEquals(List.of(), QuorateLockProvider.awaitUnlocks(client, Duration.ofMinutes(1)));
+        assertNull(client.atomic().get(KEY).text());
         final SimpleLock lock = lock(provider, 0).orElseThrow();
         assertFalse(lock(provider, 0).isPresent());
 
         cluster.node(0).faults().requests(FaultPlan.NONE.withRefuse(1));
         assertThrows(LockException.class, lock::unlock);
+        assertEquals(List.of("job"), QuorateLockProvider.awaitUnlocks(client, Duration.ZERO));
         cluster.node(0).faults().clear();
-        assertTrue(lock(provider, 0).isPresent());
+        assertEquals(List.of(), QuorateLockProvider.awaitUnlocks(client, Duration.ofMinutes(1)));
+        assertTrue(lock(rival, 0).isPresent());
+    }
+
+    @Test
+    void shouldStopTryingWhenTheLockHasNoTimeLeftOrTheClientIsClosed() {
+        final SimpleLock lasting = lock(provider, 0).orElseThrow();
+        final SimpleLock brief = provider.lock(
+                        new LockConfiguration(Instant.EPOCH, "brief", Duration.ofMillis(300), Duration.ZERO))
+                .orElseThrow();
+        cluster.nodes().forEach(node -> node.crash());
+
+        assertThrows(LockException.class, () -> brief.extend(HOUR, Duration.ZERO));
+        client.close();
+        assertThrows(LockException.class, () -> lasting.extend(HOUR, Duration.ZERO));
+        assertTrue(
+                assertThrows(LockException.class, lasting::unlock).getMessage().contains("ends by its lockAtMostFor"));
+    }
+
+    @Test
+    void shouldLockWhenValuesAreTooShortForTheHost() {
+        try (QuorateClient small = QuorateClient.connect("quorate+embedded://?timeout=30s&max-value-bytes=40")) {
+            assertTrue(lock(new QuorateLockProvider(small), 0).isPresent());
+        }
     }
 
     @Test

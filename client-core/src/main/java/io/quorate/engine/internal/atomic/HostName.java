@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The name of this machine. The JDK tells it only after a DNS query, which can take many seconds. */
-final class HostName {
+public final class HostName {
     private static final long LOOKUP_TIMEOUT_MS = 200;
     private static final String UNKNOWN = "an unknown host";
 
-    static final String LOCAL = find();
+    public static final String LOCAL = find();
 
     private HostName() {}
 
