@@ -1,12 +1,10 @@
 package io.quorate.spring;
 
+import io.quorate.internal.files.MemoryFiles;
 import io.quorate.url.internal.ClientUrl;
 import io.quorate.url.internal.Parameter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -15,6 +13,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -22,18 +21,18 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.util.FileSystemUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Hands an SSL bundle to the transports, which read and watch PEM files. The files are in a temporary folder that only
- * its owner may read, until the context closes.
+ * Hands an SSL bundle to the transports, which read and watch PEM files. These files exist only in memory, until the
+ * context closes.
  */
 final class BundleFiles implements DisposableBean {
 
     private final @Nullable String name;
     private final ObjectProvider<SslBundles> bundles;
-    private @Nullable Path folder;
+    private final Path authorities = Path.of("ssl-bundle-" + UUID.randomUUID(), "ca.pem");
+    private final Path identityFile = authorities.resolveSibling("identity.pem");
     private boolean isClosed;
 
     BundleFiles(final QuorateSslProperties properties, final ObjectProvider<SslBundles> bundles) {
@@ -78,20 +77,16 @@ final class BundleFiles implements DisposableBean {
             final String identity = identityOf(bundle);
             final X509TrustManager trust =
                     (X509TrustManager) bundle.getManagers().getTrustManagers()[0];
-            final ClientUrl trusting = url.with(Parameter.TLS_CA, write("ca.pem", pem(trust.getAcceptedIssuers())));
+            final ClientUrl trusting =
+                    url.with(Parameter.TLS_CA, publish(authorities, pem(trust.getAcceptedIssuers())));
             if (identity == null) {
                 return trusting;
             }
             // In one file, a certificate and its key change together.
-            final String file = write("identity.pem", identity);
+            final String file = publish(identityFile, identity);
             return trusting.with(Parameter.TLS_CERT, file).with(Parameter.TLS_KEY, file);
         } catch (final GeneralSecurityException e) {
             throw new IllegalArgumentException("the SSL bundle cannot be read: " + e.getMessage(), e);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(
-                    "the SSL bundle cannot be copied to " + System.getProperty("java.io.tmpdir")
-                            + ": make that folder writable, or use quorate.tls-ca and quorate.tls-cert",
-                    e);
         }
     }
 
@@ -134,18 +129,15 @@ final class BundleFiles implements DisposableBean {
                 + label + "-----\n";
     }
 
-    private String write(final String file, final String content) throws IOException {
-        if (folder == null) {
-            folder = Files.createTempDirectory("quorate-ssl-");
-        }
-        final Path next = Files.writeString(Files.createTempFile(folder, null, null), content);
-        return Files.move(next, folder.resolve(file), StandardCopyOption.ATOMIC_MOVE)
-                .toString();
+    private static String publish(final Path file, final String content) {
+        MemoryFiles.put(file, content.getBytes(StandardCharsets.US_ASCII));
+        return file.toString();
     }
 
     @Override
-    public synchronized void destroy() throws IOException {
+    public synchronized void destroy() {
         isClosed = true;
-        FileSystemUtils.deleteRecursively(folder);
+        MemoryFiles.remove(authorities);
+        MemoryFiles.remove(identityFile);
     }
 }

@@ -13,8 +13,13 @@ import org.springframework.context.annotation.Role;
 /** Keeps {@link QuorateProperties}, whose constructor is released API, from refusing those of other records as unknown. */
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 final class KnownProperties implements ConfigurationPropertiesBindHandlerAdvisor {
-    private static final List<String> NAMES =
-            List.of("ssl.bundle", "event-loop-threads", "keep-alive-time", "keep-alive-timeout");
+    private static final List<String> NAMES = List.of(
+            "ssl.bundle",
+            "lock.namespace",
+            "lock.shutdown-timeout",
+            "event-loop-threads",
+            "keep-alive-time",
+            "keep-alive-timeout");
 
     @Override
     public BindHandler apply(final BindHandler parent) {

@@ -1,5 +1,6 @@
 package io.quorate.spring;
 
+import io.quorate.internal.files.MemoryFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,7 +24,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
 
 /**
- * Lets the properties that name files name a resource inside a jar. Transports read and watch real files, so it is copied to a temporary file that
+ * Lets the properties that name files name a resource inside a jar. The application may read such a property too, so it is copied to a temporary file that
  * only its owner may read, until the context closes.
  */
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
@@ -85,8 +86,11 @@ final class PackagedFiles implements ConfigurationPropertiesBindHandlerAdvisor, 
         try (InputStream content = resource.getInputStream()) {
             final Path copy = Files.createTempFile("quorate-", "-" + resource.getFilename());
             copies.add(copy);
+            final byte[] bytes = content.readAllBytes();
+            // The system may clean the temporary folder, and transports read the file again for new connections.
+            MemoryFiles.put(copy, bytes);
             // Files.copy would replace the file, and with it the permissions.
-            return Files.write(copy, content.readAllBytes());
+            return Files.write(copy, bytes);
         } catch (final IOException e) {
             throw new UncheckedIOException(
                     name + " is the " + resource + ", which cannot be copied to " + System.getProperty("java.io.tmpdir")
@@ -98,6 +102,7 @@ final class PackagedFiles implements ConfigurationPropertiesBindHandlerAdvisor, 
     @Override
     public void destroy() throws IOException {
         for (final Path copy : copies) {
+            MemoryFiles.remove(copy);
             Files.deleteIfExists(copy);
         }
     }

@@ -8,6 +8,8 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 
@@ -15,6 +17,7 @@ import org.springframework.core.Ordered;
 @AutoConfiguration(after = QuorateAutoConfiguration.class)
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass({LockProvider.class, QuorateLockProvider.class})
+@EnableConfigurationProperties(QuorateLockProperties.class)
 public class QuorateLockAutoConfiguration {
 
     QuorateLockAutoConfiguration() {}
@@ -22,7 +25,14 @@ public class QuorateLockAutoConfiguration {
     @Bean
     @ConditionalOnSingleCandidate(QuorateClient.class)
     @ConditionalOnMissingBean(LockProvider.class)
-    QuorateLockProvider quorateLockProvider(final QuorateClient client) {
-        return new QuorateLockProvider(client);
+    QuorateLockProvider quorateLockProvider(final QuorateClient client, final QuorateLockProperties properties) {
+        return new QuorateLockProvider(client, properties.namespace());
+    }
+
+    /** Also for a provider that the application has made. */
+    @Bean
+    LockShutdown quorateLockShutdown(
+            final ConfigurableApplicationContext context, final QuorateLockProperties properties) {
+        return new LockShutdown(context, properties.shutdownTimeout());
     }
 }

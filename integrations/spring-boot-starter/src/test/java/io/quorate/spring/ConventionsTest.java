@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.internal.files.UserFile;
 import io.quorate.shedlock.QuorateLockProvider;
 import io.quorate.testkit.server.TestAuthority;
 import io.quorate.testkit.server.TestCertificate;
@@ -134,10 +136,12 @@ class ConventionsTest {
                 copies.add(context.getBean(BundleFiles.class)
                         .addTo(ClientUrl.parse("quorate://a:1"), second)
                         .file(Parameter.TLS_KEY));
+                assertTrue(UserFile.TLS.text(copies.get(0)).contains("PRIVATE KEY"));
+                assertFalse(Files.exists(copies.get(0)));
             });
         }
 
-        assertFalse(Files.exists(copies.get(0).getParent()));
+        assertThrows(IOException.class, () -> UserFile.TLS.text(copies.get(0)));
     }
 
     @Test

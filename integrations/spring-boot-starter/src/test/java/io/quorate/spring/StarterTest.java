@@ -15,6 +15,7 @@ import io.quorate.engine.Replication;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
+import io.quorate.internal.files.UserFile;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.quorum.Consistency;
 import io.quorate.ring.RingConfig;
@@ -306,8 +307,14 @@ class StarterTest {
                 new URLClassLoader(new URL[] {jar.toUri().toURL()}, new FilteredClassLoader(HEALTH_4))) {
             embedded.withClassLoader(loader)
                     .withPropertyValues("quorate.hash=siphash-2-4", "quorate.hash-key-file=" + location)
-                    .run(context ->
-                            copies.add(context.getBean(QuorateProperties.class).hashKeyFile()));
+                    .run(context -> {
+                        final Path copy =
+                                context.getBean(QuorateProperties.class).hashKeyFile();
+                        copies.add(copy);
+                        // Transports do not depend on what the temporary folder holds.
+                        Files.write(copy, new byte[0]);
+                        assertEquals(32, UserFile.SECRET.bytes(copy).length);
+                    });
         }
 
         assertFalse(Files.exists(copies.get(0)));

@@ -72,7 +72,7 @@ public enum UserFile {
         }
         final byte[] bytes;
         // Pipes and devices have no size to ask for.
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = MemoryFiles.open(file)) {
             bytes = in.readNBytes(maxBytes + 1);
         } catch (final NoSuchFileException e) {
             throw new Missing(file, e);

@@ -1,9 +1,9 @@
 package io.quorate.internal.tls;
 
 import io.quorate.internal.files.Identity;
+import io.quorate.internal.files.MemoryFiles;
 import io.quorate.internal.files.Pem;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
@@ -297,10 +297,7 @@ public final class TlsFiles implements AutoCloseable {
     private static List<FileTime> timesOf(final Path... files) throws IOException {
         final List<FileTime> times = new ArrayList<>();
         for (final Path file : files) {
-            if (!Files.exists(file)) {
-                throw new IOException(file + " does not exist");
-            }
-            times.add(Files.getLastModifiedTime(file));
+            times.add(MemoryFiles.lastChange(file));
         }
         return times;
     }
