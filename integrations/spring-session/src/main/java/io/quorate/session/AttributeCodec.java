@@ -1,82 +1,91 @@
 package io.quorate.session;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.ObjectInputFilter;
-import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
+import java.io.NotSerializableException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.ConfigurableObjectInputStream;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.util.ClassUtils;
 
-/** Java serialization, which Spring Security's classes need, confined to an allow-list. */
+/** Turns an attribute into bytes, and back. The first byte tells which serializer has written them, so sessions outlive the move to a custom one. */
 final class AttributeCodec {
+    /** Java serialization begins with 0xAC. */
+    private static final byte CUSTOM = 1;
 
-    private static final String ALLOWED = """
-            java.lang.* java.math.* java.time.* java.util.* java.net.URI
-            java.util.concurrent.Concurrent* java.util.concurrent.CopyOnWrite*
-            java.util.concurrent.atomic.* java.util.concurrent.locks.*
-            org.springframework.security.** org.springframework.web.servlet.FlashMap
-            org.springframework.util.Linked* org.springframework.util.MultiValueMapAdapter
-            """;
-    /** Claims of OpenID Connect. Not for everybody, because reading a URL can cause a DNS query. */
-    private static final String CLAIMS = "java.net.URL net.minidev.json.JSONArray net.minidev.json.JSONObject ";
-
-    private static final int MAX_DEPTH = 40;
-    /** Hash tables have more slots than entries. */
-    private static final int MAX_SLOTS_PER_BYTE = 8;
-
-    private final ObjectInputFilter allowed;
-    private final @Nullable ClassLoader loader;
+    private final JavaSerializer standard;
+    private final @Nullable CustomSerializer custom;
 
     AttributeCodec(final List<String> patterns, final @Nullable ClassLoader loader) {
-        final boolean hasOidc =
-                ClassUtils.isPresent("org.springframework.security.oauth2.core.oidc.OidcIdToken", loader);
-        final String all = String.join(" ", patterns) + " " + ALLOWED + (hasOidc ? CLAIMS : "") + "!*";
-        this.allowed = ObjectInputFilter.Config.createFilter(all.strip().replaceAll("\\s+", ";"));
-        this.loader = loader;
+        this(new JavaSerializer(new AllowedClasses(patterns, loader), null, loader), null);
+    }
+
+    private AttributeCodec(final JavaSerializer standard, final @Nullable CustomSerializer custom) {
+        this.standard = standard;
+        this.custom = custom;
+        if (custom != null) {
+            LoggerFactory.getLogger(AttributeCodec.class)
+                    .info("sessions use the application's serializer: an instance without it cannot read them");
+        }
+    }
+
+    /** With the application's own classes, scoped beans and serializer. */
+    static AttributeCodec of(final List<String> patterns, final ConfigurableListableBeanFactory beans) {
+        final ClassLoader loader = beans.getBeanClassLoader();
+        final List<String> all = new ArrayList<>(patterns);
+        all.addAll(ApplicationClasses.patternsOf(beans));
+        return new AttributeCodec(
+                new JavaSerializer(new AllowedClasses(all, loader), new InjectedProxies(beans), loader),
+                CustomSerializer.in(beans));
     }
 
     byte[] encode(final String name, final Object value) {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
-            out.writeObject(value);
-        } catch (final IOException e) {
-            throw new IllegalArgumentException("the session attribute " + name + " must be Serializable: " + e, e);
+        try {
+            if (custom == null) {
+                return standard.write(value);
+            }
+            final byte[] bytes = Objects.requireNonNull(custom.write(value), "the serializer has returned null");
+            return ByteBuffer.allocate(1 + bytes.length).put(CUSTOM).put(bytes).array();
+        } catch (final NotSerializableException e) {
+            throw refusal(name, "must be Serializable, with all fields that are not transient", e);
+        } catch (final IOException | RuntimeException | StackOverflowError e) {
+            throw refusal(name, "cannot be written", e);
         }
-        return bytes.toByteArray();
     }
 
     Object decode(final String name, final byte[] bytes) {
-        try (ObjectInputStream in = new ConfigurableObjectInputStream(new ByteArrayInputStream(bytes), loader, false)) {
-            final AtomicLong slots = new AtomicLong((long) MAX_SLOTS_PER_BYTE * bytes.length);
-            // A filter for the whole JVM stays in force.
-            in.setObjectInputFilter(ObjectInputFilter.merge(next -> check(next, slots), in.getObjectInputFilter()));
-            return Objects.requireNonNull(in.readObject());
+        try {
+            if (bytes[0] != CUSTOM) {
+                return standard.read(bytes);
+            }
+            if (custom == null) {
+                throw new IOException("it needs the bean " + CustomSerializer.JDBC_BEAN + " or "
+                        + CustomSerializer.REDIS_BEAN + " that has written it");
+            }
+            return Objects.requireNonNull(
+                    custom.read(Arrays.copyOfRange(bytes, 1, bytes.length)), "the serializer has returned null");
         } catch (final IOException | ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
-            throw new IllegalArgumentException(
-                    "the session attribute " + name + " cannot be read: "
-                            + NestedExceptionUtils.getMostSpecificCause(e),
-                    e);
+            throw refusal(name, "cannot be read", e);
         }
     }
 
-    /** Rejects by an exception, because a status has no reason. */
-    private ObjectInputFilter.Status check(final ObjectInputFilter.FilterInfo next, final AtomicLong slots) {
-        if (next.depth() > MAX_DEPTH || slots.addAndGet(-Math.max(0, next.arrayLength())) < 0) {
-            throw new IllegalArgumentException("it is nested more than " + MAX_DEPTH + " deep, or has more than "
-                    + MAX_SLOTS_PER_BYTE + " array elements per byte: store a simpler value");
+    boolean canStore(final String name, final Object value) {
+        try {
+            decode(name, encode(name, value));
+            return true;
+        } catch (final IllegalArgumentException e) {
+            return false;
         }
-        if (allowed.checkInput(next) == ObjectInputFilter.Status.REJECTED) {
-            throw new IllegalArgumentException(
-                    next.serialClass().getTypeName().replace("[]", "")
-                            + " is not allowed: if the application stores it, add it to spring.session.quorate.allowed-classes");
-        }
-        return ObjectInputFilter.Status.ALLOWED;
+    }
+
+    private static IllegalArgumentException refusal(final String name, final String problem, final Throwable cause) {
+        return new IllegalArgumentException(
+                "the session attribute " + name + " " + problem + ": "
+                        + NestedExceptionUtils.getMostSpecificCause(cause),
+                cause);
     }
 }

@@ -3,12 +3,8 @@ package io.quorate.session;
 import io.quorate.error.QuorateException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,9 +18,8 @@ final class QuorateSession implements Session {
     private static final Logger LOG = LoggerFactory.getLogger(QuorateSession.class);
 
     private final SessionKeys keys;
-    private final AttributeCodec codec;
-    private final Map<String, Object> attributes = new ConcurrentHashMap<>();
-    private final Set<String> assigned = ConcurrentHashMap.newKeySet();
+    private final Attributes attributes;
+
     /** An asynchronous request can save on two threads. A monitor would pin a virtual one. */
     private final ReentrantLock writing = new ReentrantLock();
 
@@ -40,13 +35,12 @@ final class QuorateSession implements Session {
     QuorateSession(
             final SessionKeys keys, final AttributeCodec codec, final @Nullable String id, final StoredSession known) {
         this.keys = keys;
-        this.codec = codec;
+        this.attributes = new Attributes(codec, known.attributes());
         this.isNew = id == null;
         this.id = id == null ? UuidSessionIdGenerator.getInstance().generate() : id;
         this.known = known;
         this.accessed = known.accessed();
         this.timeout = known.timeout();
-        known.attributes().forEach((name, bytes) -> attributes.put(name, codec.decode(name, bytes)));
     }
 
     void save() {
@@ -56,7 +50,10 @@ final class QuorateSession implements Session {
             if (timeout.isZero() || (isBackdated() && isExpired())) {
                 keys.delete(id);
             } else {
-                write(accessed, timeout.equals(known.timeout()) ? null : timeout, changes());
+                write(
+                        accessed,
+                        timeout.equals(known.timeout()) ? null : timeout,
+                        attributes.changesSince(known.attributes()));
             }
         } finally {
             writing.unlock();
@@ -72,8 +69,10 @@ final class QuorateSession implements Session {
         try {
             if (isNew) {
                 keys.create(id, next);
-            } else {
-                keys.change(id, next.ttl(), stored -> stored.with(access, newTimeout, changes));
+            } else if (!keys.change(id, next.ttl(), stored -> stored.with(access, newTimeout, changes)) && !isRenewal) {
+                LOG.warn(
+                        "a change is dropped (attributes: {}): its session has ended or changed its ID during the request",
+                        changes.keySet());
             }
         } catch (final QuorateException e) {
             if (!isRenewal) {
@@ -83,22 +82,6 @@ final class QuorateSession implements Session {
         }
         known = next;
         isNew = false;
-    }
-
-    private Map<String, byte[]> changes() {
-        final Map<String, byte[]> changes = new HashMap<>();
-        for (final String name : assigned) {
-            final Object value = attributes.get(name);
-            final byte[] bytes = value == null ? StoredSession.REMOVED : codec.encode(name, value);
-            if (!Arrays.equals(bytes, known.attributes().getOrDefault(name, StoredSession.REMOVED))) {
-                if (value != null) {
-                    // What cannot be read fails this request. Otherwise the next one would lose the session.
-                    codec.decode(name, bytes);
-                }
-                changes.put(name, bytes);
-            }
-        }
-        return changes;
     }
 
     /** A dead session keeps its ID, so that its response cannot replace the cookie of a concurrent login. */
@@ -129,13 +112,12 @@ final class QuorateSession implements Session {
 
     @Override
     public Set<String> getAttributeNames() {
-        return new HashSet<>(attributes.keySet());
+        return attributes.names();
     }
 
     @Override
     public void setAttribute(final String name, final @Nullable Object value) {
-        attributes.compute(name, (same, old) -> value);
-        assigned.add(name);
+        attributes.set(name, value);
     }
 
     @Override

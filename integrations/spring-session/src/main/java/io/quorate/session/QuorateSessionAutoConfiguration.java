@@ -6,7 +6,10 @@ import jakarta.servlet.DispatcherType;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -45,11 +48,14 @@ public class QuorateSessionAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     QuorateSessionRepository quorateSessionRepository(
-            final QuorateClient client, final QuorateSessionProperties properties, final Environment environment) {
+            final QuorateClient client,
+            final QuorateSessionProperties properties,
+            final Environment environment,
+            final ConfigurableListableBeanFactory beans) {
         final Duration timeout = seconds(environment, "spring.session.timeout")
                 .or(() -> seconds(environment, "server.servlet.session.timeout"))
                 .orElse(Duration.ofMinutes(30));
-        return new QuorateSessionRepository(client, properties, timeout);
+        return new QuorateSessionRepository(client, properties, timeout, beans);
     }
 
     /** Boot's classes for these properties are in different packages in versions 3 and 4. */
@@ -102,6 +108,18 @@ public class QuorateSessionAutoConfiguration {
                 cookie.setRememberMeRequestAttribute(SpringSessionRememberMeServices.REMEMBER_ME_LOGIN_ATTR);
             }
             return cookie;
+        }
+    }
+
+    /** Boot 4 has Actuator's endpoint in that module too. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnMissingClass({BOOT_3, BOOT_4})
+    @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+    static class Actuator {
+        @Bean
+        @ConditionalOnAvailableEndpoint
+        SessionsEndpoint quorateSessionsEndpoint(final QuorateSessionRepository sessions) {
+            return new SessionsEndpoint(sessions);
         }
     }
 }

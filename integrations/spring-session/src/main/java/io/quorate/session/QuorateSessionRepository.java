@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.util.ClassUtils;
@@ -17,8 +18,9 @@ import org.springframework.util.ClassUtils;
  *
  * <p><b>Threads.</b> Thread-safe. Calls block like those of the client, and so does {@link Session#changeSessionId()}.
  *
- * <p><b>Errors.</b> A failure of the cluster is a {@link io.quorate.error.QuorateException}, never an absent session. A
- * save throws an {@link IllegalArgumentException} for an attribute that could not be read again.
+ * <p><b>Errors.</b> A failure of the cluster is a {@link io.quorate.error.QuorateException}, never an absent session. An
+ * attribute that could not be read again causes an {@link IllegalArgumentException}: when it is set, or at the save if it has
+ * changed since.
  */
 public final class QuorateSessionRepository implements SessionRepository<Session> {
 
@@ -37,8 +39,36 @@ public final class QuorateSessionRepository implements SessionRepository<Session
      */
     public QuorateSessionRepository(
             final QuorateClient client, final QuorateSessionProperties properties, final Duration timeout) {
+        this(
+                client,
+                properties,
+                timeout,
+                new AttributeCodec(properties.allowedClasses(), ClassUtils.getDefaultClassLoader()));
+    }
+
+    /**
+     * Creates a repository that also allows the application's own classes, and uses its serializer if it has one.
+     *
+     * @param client must allow binary values, as one from a URL does; the caller closes it
+     * @param properties the namespace and further allowed classes
+     * @param timeout how long a new session may be idle; negative for no limit
+     * @param beans the application's beans
+     */
+    public QuorateSessionRepository(
+            final QuorateClient client,
+            final QuorateSessionProperties properties,
+            final Duration timeout,
+            final ConfigurableListableBeanFactory beans) {
+        this(client, properties, timeout, AttributeCodec.of(properties.allowedClasses(), beans));
+    }
+
+    private QuorateSessionRepository(
+            final QuorateClient client,
+            final QuorateSessionProperties properties,
+            final Duration timeout,
+            final AttributeCodec codec) {
         this.keys = new SessionKeys(client.atomic(), properties.namespace());
-        this.codec = new AttributeCodec(properties.allowedClasses(), ClassUtils.getDefaultClassLoader());
+        this.codec = codec;
         this.timeout = timeout;
     }
 

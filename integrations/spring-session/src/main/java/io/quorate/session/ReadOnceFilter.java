@@ -4,9 +4,11 @@ import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
-import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.session.Session;
@@ -29,11 +31,51 @@ final class ReadOnceFilter<S extends Session> extends SessionRepositoryFilter<S>
     protected void doFilterInternal(
             final HttpServletRequest request, final HttpServletResponse response, final FilterChain chain)
             throws ServletException, IOException {
-        filters.apply(new OneRequest()).doFilter(request, response, chain);
+        final OneRequest sessions = new OneRequest();
+        filters.apply(sessions)
+                .doFilter(
+                        request,
+                        response,
+                        (in, out) -> chain.doFilter(new Renewing((HttpServletRequest) in, sessions::renew), out));
+    }
+
+    /**
+     * Renews the session when the request first obtains it: by the end of a long request it might have expired. A request that only asks
+     * whether its ID is valid renews nothing.
+     */
+    private static final class Renewing extends HttpServletRequestWrapper {
+        private final Runnable renewal;
+        private final AtomicBoolean isObtained = new AtomicBoolean();
+
+        Renewing(final HttpServletRequest request, final Runnable renewal) {
+            super(request);
+            this.renewal = renewal;
+        }
+
+        @Override
+        public @Nullable HttpSession getSession(final boolean create) {
+            final HttpSession session = super.getSession(create);
+            if (session != null && !isObtained.getAndSet(true)) {
+                renewal.run();
+            }
+            return session;
+        }
+
+        @Override
+        public @Nullable HttpSession getSession() {
+            return getSession(true);
+        }
     }
 
     private final class OneRequest implements SessionRepository<S> {
         private volatile @Nullable S found;
+
+        void renew() {
+            final S session = found;
+            if (session != null) {
+                repository.save(session);
+            }
+        }
 
         @Override
         public @Nullable S findById(final String id) {
@@ -41,9 +83,6 @@ final class ReadOnceFilter<S extends Session> extends SessionRepositoryFilter<S>
             if (session == null || !session.getId().equals(id)) {
                 session = repository.findById(id);
                 if (session != null) {
-                    // A renewal that is due cannot wait for the end of the request: the session might expire first.
-                    session.setLastAccessedTime(Instant.now());
-                    repository.save(session);
                     found = session;
                 }
             }

@@ -40,7 +40,8 @@ final class SessionKeys {
         settled(keyOf(id), key -> keys.withTtl(session.ttl()).put(key, session.encode()));
     }
 
-    void change(final String id, final Duration ttl, final UnaryOperator<StoredSession> change) {
+    /** Returns false if the ID is dead. */
+    boolean change(final String id, final Duration ttl, final UnaryOperator<StoredSession> change) {
         Duration written = ttl;
         Optional<StoredSession> now = update(keyOf(id), keys.withTtl(ttl), change);
         // Another request may have changed the timeout or the ID.
@@ -48,6 +49,7 @@ final class SessionKeys {
             written = now.get().ttl();
             now = update(keyOf(id), keys.withTtl(written), same -> same);
         }
+        return now.filter(StoredSession::isAlive).isPresent();
     }
 
     /** Returns false if the old ID is dead already. */

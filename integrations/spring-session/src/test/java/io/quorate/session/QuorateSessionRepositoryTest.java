@@ -17,6 +17,7 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,25 @@ class QuorateSessionRepositoryTest {
         save(second, "a", 3);
         sessions.save(first);
         assertEquals(3, sessions.findById(id).<Integer>getAttribute("a"));
+    }
+
+    @Test
+    void shouldSaveAnObjectOnlyWhenTheRequestHasChangedIt() {
+        // Its capacity is part of its bytes, and shrinks when it is read.
+        final Map<String, Integer> cart = new HashMap<>(1_000);
+        cart.put("tea", 1);
+        save(first, "cart", cart);
+        final Session reader = sessions.findById(id);
+        final Session writer = sessions.findById(id);
+
+        writer.<Map<String, Integer>>getAttribute("cart").put("tea", 2);
+        sessions.save(writer);
+        save(reader, "cart", reader.getAttribute("cart"));
+        assertEquals(Map.of("tea", 2), sessions.findById(id).getAttribute("cart"));
+
+        writer.<Map<String, Integer>>getAttribute("cart").put("tea", 1);
+        sessions.save(writer);
+        assertEquals(Map.of("tea", 1), sessions.findById(id).getAttribute("cart"));
     }
 
     @Test
