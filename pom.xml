@@ -1084,6 +1084,14 @@
       </modules>
     </profile>
 
+    <!-- Apart, because it downloads a web server and much of Spring. -->
+    <profile>
+      <id>spring</id>
+      <modules>
+        <module>testing/spring-tests</module>
+      </modules>
+    </profile>
+
     <!-- A test that is named runs whatever its tags are, except for the searches that need gigabytes. -->
     <profile>
       <id>named-test</id>

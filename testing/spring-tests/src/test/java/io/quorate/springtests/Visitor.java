@@ -1,0 +1,34 @@
+package io.quorate.springtests;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+
+/** A user with a cookie. */
+final class Visitor {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private String cookie = "none=none";
+
+    /** Takes a path, perhaps after a method. Returns the page, the path of a redirect, or else the status. */
+    String ask(final int port, final String line) {
+        final String[] parts = (line.startsWith("/") ? "GET " + line : line).split(" ", 2);
+        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + parts[1]))
+                .method(parts[0], HttpRequest.BodyPublishers.noBody())
+                .header("Cookie", cookie)
+                .timeout(Duration.ofMinutes(1))
+                .build();
+        final HttpResponse<String> response =
+                HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        response.headers().allValues("Set-Cookie").forEach(set -> cookie = set.split(";", 2)[0]);
+        return response.statusCode() == 200
+                ? response.body()
+                : response.headers()
+                        .firstValue("Location")
+                        .map(url -> url.replaceFirst("http://[^/]*", ""))
+                        .orElse(Integer.toString(response.statusCode()));
+    }
+}
