@@ -96,7 +96,7 @@ public final class RedisSweep {
             long freed = 0;
             if (AtomicVote.isInUse(survey.servers())) {
                 freed = sweep(
-                        new Placement(newest.requireRing(), placement, keyPrefix(voters)),
+                        new Placement(newest.requireRing(), placement, Survey.keyPrefix(voters, options, env)),
                         voters,
                         missing.isEmpty(),
                         progress);
@@ -125,18 +125,5 @@ public final class RedisSweep {
             }
         }
         return freed;
-    }
-
-    /** With a wrong prefix, the sweep would seem to work and free nothing. */
-    private String keyPrefix(final List<Server> voters) throws IOException, InterruptedException {
-        final Facts facts = Survey.facts(voters);
-        final String prefix = Facts.keyPrefix(facts, options);
-        final String problem = facts != null && facts.keyPrefix() != null
-                ? Facts.prefixConflict(facts, options)
-                : Census.of(voters, prefix, env).objection();
-        if (problem != null) {
-            throw new IOException(problem);
-        }
-        return prefix;
     }
 }

@@ -51,14 +51,7 @@ final class StoreFiller {
         long copied = 0;
         Page page = new Page(FIRST_PAGE, ByteBuffer.allocate(0));
         do {
-            final String cursor = page.cursor;
-            page = source.ask(
-                    writer -> {
-                        MarkerCommands.arguments(Script.PULL.callOnMarker(writer), store.bytes())
-                                .text(cursor);
-                        MarkerCommands.arguments(writer, pattern);
-                    },
-                    Page::read);
+            page = Page.pull(source, store, page.cursor, pattern);
             for (final StoreFiller filler : fillers) {
                 copied += filler.copy(source, store, page.records.duplicate());
             }
@@ -68,6 +61,17 @@ final class StoreFiller {
 
     /** The reply of a script that scans. */
     record Page(String cursor, ByteBuffer records) {
+        static Page pull(final OperatorLink source, final StoreId store, final String cursor, final byte[] pattern)
+                throws IOException, InterruptedException {
+            return source.ask(
+                    writer -> {
+                        MarkerCommands.arguments(Script.PULL.callOnMarker(writer), store.bytes())
+                                .text(cursor);
+                        MarkerCommands.arguments(writer, pattern);
+                    },
+                    Page::read);
+        }
+
         static Page read(final RespReply reply) {
             checkStore(reply);
             return new Page(reply.text(0), bytes(reply, 1));

@@ -1,6 +1,7 @@
 package io.quorate.transport.redis;
 
 import io.quorate.ring.NodeDescriptor;
+import io.quorate.time.Env;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -124,5 +125,19 @@ record Survey(List<Server> servers, List<String> problems) {
                     + ": give all the right ones with quorate redis configure");
         }
         return all.isEmpty() ? null : all.get(0);
+    }
+
+    /** With a wrong prefix, a scan would seem to work and find nothing. */
+    static String keyPrefix(final List<Server> voters, final RedisTransportOptions options, final Env env)
+            throws IOException, InterruptedException {
+        final Facts facts = facts(voters);
+        final String prefix = Facts.keyPrefix(facts, options);
+        final String problem = facts != null && facts.keyPrefix() != null
+                ? Facts.prefixConflict(facts, options)
+                : Census.of(voters, prefix, env).objection();
+        if (problem != null) {
+            throw new IOException(problem);
+        }
+        return prefix;
     }
 }

@@ -48,6 +48,7 @@ final class Copy {
     private final Records records;
     private final int memberIndex;
     private final Map<TokenRange, String> damage = new LinkedHashMap<>();
+    private boolean hasOnlyFormerRanges;
 
     /**
      * Describes a copy.
@@ -90,7 +91,15 @@ final class Copy {
      */
     int rankAt(final long token) {
         final RingSnapshot ring = origin.ring();
-        return ring.rankOf(ring.slotOf(token), memberIndex);
+        final int slot = ring.slotOf(token);
+        final int rank = ring.rankOf(slot, memberIndex);
+        final int formerRanks = ring.formerReplicas(slot);
+        return hasOnlyFormerRanges && rank >= 0 && formerRanks != 0 && (formerRanks & (1 << rank)) == 0 ? -1 : rank;
+    }
+
+    /** For a member that still pulls the ranges that a change gives it. It counts only for those that it had before. */
+    void limitToFormerRanges() {
+        hasOnlyFormerRanges = true;
     }
 
     /**

@@ -51,9 +51,9 @@ final class Merge {
         DELETED
     }
 
-    /** A key with its highest version. */
+    /** A key with its highest version, and whether any copy has a value of it. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Merged(byte[] position, PeerEntry record, Fate fate) {}
+    record Merged(byte[] position, PeerEntry record, Fate fate, boolean hasAnyValue) {}
 
     /** The next record of a copy. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -90,9 +90,11 @@ final class Merge {
         }
         final byte[] position = highest.position();
         final List<Copy> holders = new ArrayList<>();
+        boolean hasAnyValue = false;
         while (!heads.isEmpty() && Arrays.equals(heads.element().position(), position)) {
             final Head head = heads.remove();
             holders.add(head.copy());
+            hasAnyValue |= !head.record().tombstone();
             highest = isHigher(head.record(), highest.record()) ? head : highest;
             advance(head.copy(), position);
         }
@@ -100,7 +102,8 @@ final class Merge {
         return new Merged(
                 position,
                 highest.record(),
-                fate != Fate.DELETED && isForgotten.test(highest.record()) ? Fate.FORGOTTEN : fate);
+                fate != Fate.DELETED && isForgotten.test(highest.record()) ? Fate.FORGOTTEN : fate,
+                hasAnyValue);
     }
 
     /** {@return how many records were left out so far because their member did not own them} */

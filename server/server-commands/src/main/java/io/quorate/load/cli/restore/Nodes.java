@@ -53,9 +53,14 @@ final class Nodes implements AutoCloseable {
         return ring;
     }
 
+    void closeCalls() {
+        opened.forEach(RestoreCalls::close);
+        opened.clear();
+    }
+
     @Override
     public void close() {
-        opened.forEach(RestoreCalls::close);
+        closeCalls();
         transport.close();
     }
 }

@@ -4,22 +4,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Prints progress, at most once a second if callers ask {@link #isDue} first. */
-final class ProgressPrinter {
+public final class ProgressPrinter {
 
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Consumer<String> out;
     private long lastPrintedNs = System.nanoTime();
 
-    ProgressPrinter(final Consumer<String> out) {
+    /** Prints to this consumer. */
+    public ProgressPrinter(final Consumer<String> out) {
         this.out = out;
     }
 
-    boolean isDue() {
+    /** {@return whether a second has passed since the last line} */
+    public boolean isDue() {
         return System.nanoTime() - lastPrintedNs >= INTERVAL_NS;
     }
 
-    void print(final String line) {
+    /** Prints a line. */
+    public void print(final String line) {
         lastPrintedNs = System.nanoTime();
         out.accept(line);
     }

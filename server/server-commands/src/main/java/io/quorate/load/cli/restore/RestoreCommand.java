@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -130,15 +131,18 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         checkOptions();
-        final Placements placements = new Placements(
-                hashKeyFiles.stream().map(file -> HashKeyFile.read(spec, file)).toList());
+        final Placements placements =
+                new Placements(Stream.concat(hashKeyFiles.stream(), Stream.ofNullable(from.hashKeyFile()))
+                        .map(file -> HashKeyFile.read(spec, file))
+                        .toList());
         try (Backups backups = new Backups();
                 Nodes oldNodes = from.servers().isEmpty() ? null : new Nodes(transportToOld(), timeout);
                 Nodes newNodes =
                         ringSource == null && target == null ? null : new Nodes(tls.toNodes(DIAL_TIMEOUT), timeout)) {
             final List<Source> sources = oldNodes == null
                     ? sourcesOf(backups, placements)
-                    : List.of(RunningCluster.read(oldNodes, from.servers(), placements, from::writeQuorum, this::say));
+                    : List.of(RunningCluster.read(
+                            oldNodes, from.servers(), RunningCluster.OPTION, placements, from::writeQuorum, this::say));
             try (Destination destination =
                     newNodes == null ? null : new Destination(newNodes, ringToRestoreInto(newNodes), placements)) {
                 return restore(sources, destination);
@@ -166,6 +170,10 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private GrpcTransport transportToOld() {
+        final GrpcTransport ofUrl = from.transportOfUrl(DIAL_TIMEOUT);
+        if (ofUrl != null) {
+            return ofUrl;
+        }
         return from.isPlaintext()
                 ? GrpcTransport.create(
                         GrpcTransportOptions.builder().dialTimeout(DIAL_TIMEOUT).build())

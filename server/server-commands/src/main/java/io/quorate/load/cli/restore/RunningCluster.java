@@ -40,16 +40,18 @@ final class RunningCluster {
     /**
      * Asks all members, and prints the state of each. Unreadable members are left out, and show up as missing coverage.
      *
+     * @param option how errors refer to the servers
      * @param writeQuorum chooses the W to assume, given the one that the cluster reports
      */
     static Source read(
             final Nodes nodes,
             final List<NodeDescriptor> servers,
+            final String option,
             final Placements placements,
             final ToIntFunction<OptionalInt> writeQuorum,
             final Consumer<String> say) {
-        final RingState state = asPlaced(nodes.ringOfAny(servers, OPTION));
-        final RingSnapshot ring = placements.of(state, "the cluster of " + OPTION);
+        final RingState state = asPlaced(nodes.ringOfAny(servers, option));
+        final RingSnapshot ring = placements.of(state, "the cluster of " + option);
         final List<Copy> copies = new ArrayList<>();
         final List<RingState> reportedRings = new ArrayList<>(List.of(state));
         final Set<Order> orders = EnumSet.noneOf(Order.class);
@@ -70,7 +72,7 @@ final class RunningCluster {
                 if (next != null) {
                     orders.add(orderOf(next, ring.config().hash()));
                 }
-                copies.add(new Copy(
+                final Copy copy = new Copy(
                         member.name(),
                         first.store().toString(),
                         new Copy.Origin(
@@ -80,19 +82,23 @@ final class RunningCluster {
                                 ring,
                                 true),
                         Copy.Age.LIVE,
-                        new Scan(member.name(), calls, ring.epoch(), next != null, cluster == null)));
+                        new Scan(member.name(), calls, ring.epoch(), next != null, cluster == null));
+                if (lacksDataOf(own, own.epoch())) {
+                    copy.limitToFormerRanges();
+                }
+                copies.add(copy);
                 say.accept(member.name() + ": running node, epoch " + ring.epoch());
             } catch (final IOException e) {
                 say.accept(member.name() + " is left out: " + e.getMessage());
             }
         }
         if (copies.isEmpty()) {
-            throw new CommandFailure(ExitCode.CANNOT_CONNECT, "no node of " + OPTION + " can be read");
+            throw new CommandFailure(ExitCode.CANNOT_CONNECT, "no node of " + option + " can be read");
         }
         if (orders.size() > 1) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "the nodes of " + OPTION + " are of releases that list keys in different orders: stop those of"
+                    "the nodes of " + option + " are of releases that list keys in different orders: stop those of"
                             + " the later one");
         }
         return new Source(
@@ -130,11 +136,15 @@ final class RunningCluster {
             throw new IOException("it serves another ring, of epoch " + own.epoch());
         }
         final Roster roster = own.roster();
-        if (roster != null
-                && (roster.standing() != Standing.VOTES
-                        || (!own.former().isEmpty() && roster.completeEpoch() < own.epoch()))) {
+        if ((roster != null && roster.standing() != Standing.VOTES) || lacksDataOf(own, own.epoch() - 1)) {
             throw new IOException("it lacks keys");
         }
+    }
+
+    /** Only during a change of members can a node vote without the data of its ring. */
+    private static boolean lacksDataOf(final RingState own, final long epoch) {
+        final Roster roster = own.roster();
+        return roster != null && !own.former().isEmpty() && roster.completeEpoch() < epoch;
     }
 
     /**
@@ -193,7 +203,7 @@ final class RunningCluster {
                             e);
                 }
                 if (read.ringEpoch() != epoch) {
-                    throw new IOException("the members of " + OPTION + " have changed meanwhile");
+                    throw new IOException("the members of the cluster have changed meanwhile");
                 }
                 page.addAll(read.records());
                 next = read.next();

@@ -1,0 +1,132 @@
+package io.quorate.transport.redis;
+
+import io.quorate.engine.Replication;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.ring.RingState;
+import io.quorate.time.Env;
+import io.quorate.transport.ReplicaReply;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the names of records that may have a value, for {@code quorate keys} and {@code quorate export}. Only a get tells whether they have.
+ *
+ * <p><b>Guarantee.</b> It reads enough members to meet every write quorum, so it names each key that had a value throughout. Redis lists keys in
+ * no order, so a name may come several times.
+ *
+ * <p><b>Threads.</b> Immutable; methods block. Clients may keep working.
+ */
+public final class RedisNames {
+    private final Replication replication;
+    private final RedisTransportOptions options;
+    private final Env env;
+
+    /**
+     * Prepares to scan.
+     *
+     * @param replication of the client that will get the keys
+     * @param options how clients connect to the servers
+     * @param env provides the time by which records are told from other programs' keys
+     */
+    public RedisNames(final Replication replication, final RedisTransportOptions options, final Env env) {
+        this.replication = replication;
+        this.options = options;
+        this.env = env;
+    }
+
+    /**
+     * Scans the members one after the other.
+     *
+     * @param seeds some members, which know the others
+     * @param visitor gets the name of each record, as in {@link AtomicNames}, and whether it may hold a value
+     * @throws IOException if too few members can be read to the end
+     * @throws InterruptedException if the thread is interrupted
+     * @throws IllegalArgumentException if the client's gets could miss a write
+     */
+    public void scan(final Collection<NodeDescriptor> seeds, final BiConsumer<byte[], Boolean> visitor)
+            throws IOException, InterruptedException {
+        try (Operator operator = new Operator(options)) {
+            final Marker newest = Survey.newest(operator, seeds);
+            final RingState ring = newest.requireRing();
+            final Survey survey = Survey.of(operator, newest.members());
+            survey.requireMembersOf(newest);
+            final List<String> problems = new ArrayList<>(survey.problems());
+            final List<Server> voters = new ArrayList<>();
+            for (final Server server : survey.servers()) {
+                final String problem = problemOf(server, survey, ring);
+                if (problem == null) {
+                    voters.add(server);
+                } else {
+                    problems.add(server.address() + ": " + problem);
+                }
+            }
+            final int replicas = Placement.replicaCount(ring);
+            final int needed = ring.nodes().size() - replicas + sourcesNeeded(replicas, Survey.facts(voters));
+            if (voters.size() < needed) {
+                throw new IOException("there is no quorum: " + needed + " members must be read ("
+                        + String.join("; ", problems) + ")");
+            }
+            final byte[] prefix = Survey.keyPrefix(voters, options, env).getBytes(StandardCharsets.US_ASCII);
+            for (final Server server : voters.subList(0, needed)) {
+                scanOne(server, prefix, visitor);
+                // It may have evicted keys meanwhile.
+                server.refresh();
+                server.refuseIf(problemOf(server, survey, ring));
+            }
+        }
+    }
+
+    private int sourcesNeeded(final int replicas, final @Nullable Facts facts) {
+        final int declared = facts == null ? Facts.UNKNOWN_QUORUM : facts.writeQuorum();
+        final int needed = Math.max(
+                Facts.sourcesNeeded(replicas, declared), Facts.sourcesNeeded(replicas, replication.writeQuorum()));
+        if (replication.readQuorum() < needed) {
+            throw new IllegalArgumentException("readQuorum=" + replication.readQuorum()
+                    + " could miss keys of this cluster: raise it to " + needed);
+        }
+        return needed;
+    }
+
+    private static @Nullable String problemOf(final Server server, final Survey survey, final RingState ring) {
+        final NoVote why = server.noVote(survey.markers());
+        if (why != null) {
+            return why.text();
+        }
+        if (server.marker().isFenced() || !server.marker().isOf(ring)) {
+            return "it is amid a change of members";
+        }
+        return AtomicVote.isInUse(survey.servers()) && server.atomicVote() != AtomicVote.VOTING
+                ? "it has no vote on atomic keys"
+                : null;
+    }
+
+    private static void scanOne(final Server server, final byte[] prefix, final BiConsumer<byte[], Boolean> visitor)
+            throws IOException, InterruptedException {
+        String cursor = StoreFiller.FIRST_PAGE;
+        do {
+            final StoreFiller.Page page = StoreFiller.Page.pull(
+                    server.link(), server.marker().requireStore(), cursor, RecordNames.ALL.pattern(prefix));
+            final ByteBuffer records = page.records();
+            while (records.hasRemaining()) {
+                final byte[] name = new byte[records.getInt()];
+                // Negative if the page had no room for the record.
+                final int length = records.getInt();
+                records.get(name);
+                if (RecordNames.ALL.includes(name)) {
+                    visitor.accept(
+                            Arrays.copyOfRange(name, prefix.length, name.length),
+                            length < 0 || Records.state(records, records.position(), length) == ReplicaReply.VALUE);
+                }
+                records.position(records.position() + Math.max(0, length));
+            }
+            cursor = page.cursor();
+        } while (!cursor.equals(StoreFiller.FIRST_PAGE));
+    }
+}

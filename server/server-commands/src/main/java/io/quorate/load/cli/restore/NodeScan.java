@@ -1,0 +1,128 @@
+package io.quorate.load.cli.restore;
+
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.node.PeerEntry;
+import io.quorate.ring.AtomicNames;
+import io.quorate.ring.KeyHash;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.transport.grpc.GrpcTransport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads each key of running nodes once, from a quorum of its replicas. It keeps one page per node in memory.
+ *
+ * <p>A position in the ring is valid on every node, in every epoch. So after a node has failed or the members have changed, the
+ * scan can go on where it was, with the nodes that vote then.
+ */
+public final class NodeScan implements AutoCloseable {
+    /** Takes the keys in the order of the ring. */
+    public interface Visitor {
+        /** Takes the latest version of a plain key that has a value. */
+        void onValue(PeerEntry record);
+
+        /** Takes an atomic key that may have a value. Only a get tells, since the highest state may not be chosen, or may have expired. */
+        void onAtomicKey(byte[] key);
+
+        /** Counts a key that has no value. */
+        void onDeadKey();
+    }
+
+    private final Nodes nodes;
+    private final Placements placements;
+    private final int writeQuorum;
+    private final List<NodeDescriptor> servers;
+    private @Nullable Source first;
+    private byte[] position = {};
+
+    /**
+     * Prepares a scan, and takes ownership of the transport.
+     *
+     * @param writeQuorum the W of the cluster's clients; a lower one that the nodes declare counts instead
+     * @param timeout for each page
+     */
+    public NodeScan(
+            final GrpcTransport transport,
+            final List<NodeDescriptor> servers,
+            final KeyHash hash,
+            final int writeQuorum,
+            final Duration timeout) {
+        this.nodes = new Nodes(transport, timeout);
+        this.placements = new Placements(List.of(hash));
+        this.writeQuorum = writeQuorum;
+        this.servers = new ArrayList<>(servers);
+    }
+
+    /**
+     * Visits the keys that are left.
+     *
+     * @throws IOException if some cannot be read now; a further call goes on with them
+     */
+    public void resume(final Visitor visitor) throws IOException {
+        final Source source = open();
+        final Merge merge = new Merge(source, position, record -> false);
+        for (Merge.Merged next = merge.next(); next != null; next = merge.next()) {
+            final byte[] name = next.record().key();
+            if (AtomicNames.isState(name) && next.hasAnyValue()) {
+                visitor.onAtomicKey(AtomicNames.keyOf(name));
+            } else if (!next.record().tombstone()) {
+                visitor.onValue(next.record());
+            } else if (!AtomicNames.isPromise(name)) {
+                visitor.onDeadKey();
+            }
+            position = next.position();
+        }
+        source.reservedKeys().values().stream()
+                .filter(record -> !record.tombstone())
+                .forEach(visitor::onValue);
+    }
+
+    private Source open() throws IOException {
+        nodes.closeCalls();
+        // The server that has told the ring may be the one that is behind.
+        Collections.rotate(servers, first == null ? 0 : -1);
+        final List<String> states = new ArrayList<>();
+        final Source found;
+        try {
+            found = RunningCluster.read(
+                    nodes,
+                    servers,
+                    "--target",
+                    placements,
+                    declared -> Math.min(declared.orElse(writeQuorum), writeQuorum),
+                    states::add);
+        } catch (final CommandFailure e) {
+            states.add(0, String.valueOf(e.getMessage()));
+            if (first == null) {
+                throw new CommandFailure(e.exitCode(), String.join("; ", states), e);
+            }
+            throw new IOException(String.join("; ", states), e);
+        }
+        if (first == null) {
+            first = found;
+        }
+        if (found.order() != first.order()
+                || !found.copies().get(0).mayShareClusterWith(first.copies().get(0))) {
+            throw new IOException("the nodes belong to another cluster than at the start");
+        }
+        found.newestRing().nodes().stream()
+                .filter(member -> !servers.contains(member))
+                .toList()
+                .forEach(servers::add);
+        final Coverage coverage = new Coverage(found);
+        if (!coverage.gaps().isEmpty()) {
+            throw new IOException(Coverage.shareOf(coverage.gaps()) + " of the ring has no quorum of "
+                    + coverage.neededCount() + " replicas (" + String.join("; ", states) + ")");
+        }
+        return new Source(found.copies(), found.order(), found.writeQuorum(), first.reservedKeys());
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}
