@@ -3,6 +3,9 @@ package io.quorate.load.cli;
 import io.quorate.error.QuorateException;
 import io.quorate.load.cli.certs.CertsCommand;
 import io.quorate.load.cli.cluster.ClusterCommand;
+import io.quorate.load.cli.data.ExportCommand;
+import io.quorate.load.cli.data.ImportCommand;
+import io.quorate.load.cli.data.KeysCommand;
 import io.quorate.load.cli.doctor.DoctorCommand;
 import io.quorate.load.cli.load.LoadCommand;
 import io.quorate.load.cli.lock.LockCommand;
@@ -31,6 +34,7 @@ import io.quorate.load.cli.search.SearchCommand;
 import io.quorate.load.cli.search.SweepCommand;
 import io.quorate.load.cli.simulate.SimulateCommand;
 import io.quorate.load.cli.target.TargetsCommand;
+import io.quorate.load.cli.up.UpCommand;
 import io.quorate.load.config.ConfigDefaults;
 import io.quorate.load.file.FileNames;
 import java.io.FileDescriptor;
@@ -57,7 +61,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footer = {
             "Examples:",
             "  quorate run",
-            "  quorate node --listen 127.0.0.1:7001 --peers 127.0.0.1:7002,127.0.0.1:7003",
+            "  quorate up",
             "  quorate put --target quorate://127.0.0.1:7001 user/42 Ada"
         },
         description = "Load-tests, runs and inspects replicated key-value clusters.",
@@ -96,6 +100,7 @@ public final class Quorate implements Runnable {
             ReportCommand.class,
             DoctorCommand.class,
             TargetsCommand.class,
+            UpCommand.class,
             NodeCommand.class,
             CertsCommand.class,
             ClusterCommand.class,
@@ -104,6 +109,9 @@ public final class Quorate implements Runnable {
             DeleteCommand.class,
             AtomicCommand.class,
             LockCommand.class,
+            KeysCommand.class,
+            ExportCommand.class,
+            ImportCommand.class,
             PurgeCommand.class,
             RingCommand.class,
             RedisCommand.class,

@@ -7,6 +7,7 @@ import io.quorate.error.QuorateException;
 import io.quorate.load.cli.option.ConnectionOptions;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.OptionNames;
+import io.quorate.load.cli.option.TargetOptions;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.url.internal.ClientUrl;
@@ -64,7 +65,7 @@ final class UrlTarget {
         }
     }
 
-    /** Returns the same arguments unless the target is such a URL. Fails with a {@link CommandFailure}. */
+    /** Returns the same arguments unless the target is such a URL, or comes from the environment. Fails with a {@link CommandFailure}. */
     static String[] expand(final CommandLine program, final String... args) {
         CommandLine named = program;
         int start = 0;
@@ -82,6 +83,12 @@ final class UrlTarget {
                 new UrlTarget(named.getCommandSpec(), List.of(args).subList(start, args.length));
         // The default may come from a configuration file.
         final String text = target.given.containsKey(TARGET) ? target.given.get(TARGET) : option.defaultValueString();
+        final String variable = System.getenv(TargetOptions.VARIABLE);
+        if (text == null && variable != null && !variable.isBlank() && target.takesVariable(option)) {
+            final List<String> completed = new ArrayList<>(List.of(args));
+            completed.add(start, TARGET + "=" + variable.strip());
+            return expand(program, completed.toArray(String[]::new));
+        }
         if (text == null || Scheme.of(text) == null || target.given.containsKey("--help")) {
             return args;
         }
@@ -95,6 +102,14 @@ final class UrlTarget {
         return Stream.of(List.of(args).subList(0, start), target.added, target.rest)
                 .flatMap(List::stream)
                 .toArray(String[]::new);
+    }
+
+    /** A load never takes it: the variable may name the cluster of a real application. */
+    private boolean takesVariable(final OptionSpec target) {
+        if (command.name().equals("restore")) {
+            return !given.containsKey("--ring") && !given.containsKey("--dry-run");
+        }
+        return target.required() && !command.name().equals("load") && !given.containsKey("--version");
     }
 
     private void replace(final ClientUrl written) {

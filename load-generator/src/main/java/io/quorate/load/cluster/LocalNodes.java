@@ -47,27 +47,51 @@ public final class LocalNodes implements AutoCloseable {
     public static LocalNodes start(
             final int count, final List<String> nodeOptions, final Path logs, final @Nullable Path data)
             throws IOException, InterruptedException {
-        IOException last = new IOException("no start was tried");
-        for (int i = 0; i < MAX_STARTS; i++) {
-            final LocalNodes started = new LocalNodes();
-            boolean ok = false;
+        final List<String> options = new ArrayList<>(nodeOptions);
+        // The load's own warm-up compiles exactly the node code that the load uses.
+        options.add("--warmup=0s");
+        // The first ping between them would come after 20 s, and make each compile its network code again.
+        options.add("--ping-early");
+        for (int tries = 1; ; tries++) {
+            final List<Integer> known = data == null ? List.of() : portsIn(data);
+            if (!known.isEmpty() && known.size() != count) {
+                throw new IOException(data + " holds the data of " + known.size() + " nodes, not of " + count
+                        + ": name another folder");
+            }
             try {
-                started.startAll(count, nodeOptions, Files.createDirectories(logs), data);
-                ok = true;
-                return started;
+                return startOn(known.isEmpty() ? FreePorts.find(HOST, count) : known, options, logs, data);
             } catch (final IOException e) {
                 // Another program may have taken a port in the moment between finding it and listening on it.
-                last = e;
-            } finally {
-                if (!ok) {
-                    // Kill the nodes: they have taken no writes yet, and one that is still starting would take seconds
-                    // to stop.
-                    started.nodes.forEach(NodeProcess::kill);
-                    started.close();
+                if (tries == MAX_STARTS) {
+                    throw e;
                 }
             }
         }
-        throw last;
+    }
+
+    /** Like {@link #start}, on these ports and with only these options. */
+    public static LocalNodes startOn(
+            final List<Integer> ports, final List<String> nodeOptions, final Path logs, final @Nullable Path data)
+            throws IOException, InterruptedException {
+        final LocalNodes started = new LocalNodes();
+        boolean ok = false;
+        try {
+            started.startAll(ports, nodeOptions, Files.createDirectories(logs), data);
+            ok = true;
+            return started;
+        } finally {
+            if (!ok) {
+                // Kill the nodes: they have taken no writes yet, and one that is still starting would take seconds to
+                // stop.
+                started.nodes.forEach(NodeProcess::kill);
+                started.close();
+            }
+        }
+    }
+
+    /** {@return the folder of the node on a port} */
+    public static Path folderOf(final Path data, final int port) {
+        return data.resolve(NODE_FOLDER + port);
     }
 
     /** {@return the nodes' addresses, in the order of their start} */
@@ -99,29 +123,20 @@ public final class LocalNodes implements AutoCloseable {
         stopAll();
     }
 
-    private void startAll(final int count, final List<String> nodeOptions, final Path logs, final @Nullable Path data)
+    private void startAll(
+            final List<Integer> ports, final List<String> nodeOptions, final Path logs, final @Nullable Path data)
             throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(hook);
-        final List<Integer> known = data == null ? List.of() : portsIn(data);
-        if (!known.isEmpty() && known.size() != count) {
-            throw new IOException(
-                    data + " holds the data of " + known.size() + " nodes, not of " + count + ": name another folder");
-        }
-        final List<Integer> ports = known.isEmpty() ? FreePorts.find(HOST, count) : known;
         final List<String> addresses =
                 ports.stream().map(port -> HOST + ":" + port).toList();
         final String peers = String.join(",", addresses);
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < ports.size(); i++) {
             final List<String> command = JavaCommand.ofThisProgram();
             command.addAll(List.of("node", "--listen", addresses.get(i), "--peers", peers, "--stop-with-input"));
-            // The load's own warm-up compiles exactly the node code that the load uses.
-            command.add("--warmup=0s");
-            // The first ping between them would come after 20 s, and make each compile its network code again.
-            command.add("--ping-early");
             command.addAll(nodeOptions);
             if (data != null) {
                 command.add("--data");
-                command.add(data.resolve(NODE_FOLDER + ports.get(i)).toString());
+                command.add(folderOf(data, ports.get(i)).toString());
             }
             add(NodeProcess.start(addresses.get(i), command, logs.resolve("node-" + (i + 1) + ".log")));
         }
@@ -134,7 +149,7 @@ public final class LocalNodes implements AutoCloseable {
     }
 
     /** The ports of nodes that have kept their data: a node's name, which has its port, decides which keys it holds. */
-    private static List<Integer> portsIn(final Path data) throws IOException {
+    public static List<Integer> portsIn(final Path data) throws IOException {
         if (!Files.isDirectory(data)) {
             return List.of();
         }

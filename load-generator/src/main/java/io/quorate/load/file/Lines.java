@@ -25,7 +25,7 @@ public final class Lines implements Closeable {
 
     private static final int PARTS_OF_HEAP = 3;
 
-    private final Path file;
+    private final String file;
     private final Reader in;
     private final Limits limits;
     private final char[] buffer = new char[BUFFER_CHARS];
@@ -41,7 +41,7 @@ public final class Lines implements Closeable {
     private record Limits(int longestLine, int lineCost, long maxCost, String tooLarge) {}
 
     private Lines(final Path file, final Limits limits) throws IOException {
-        this.file = file;
+        this.file = file.toString();
         this.limits = limits;
         if (Files.isDirectory(file)) {
             throw new IOException(file + " is a folder");
@@ -57,6 +57,13 @@ public final class Lines implements Closeable {
             bytes.close();
             throw e;
         }
+    }
+
+    /** Reads a text of any length, whose lines are not kept. Errors call it {@code name}. */
+    public Lines(final String name, final Reader text, final int longestLine) {
+        this.file = name;
+        this.in = text;
+        this.limits = new Limits(longestLine, 0, Long.MAX_VALUE, "is too large");
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorate.load.cli.operation;
 
 import io.quorate.AtomicValue;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyText;
 import picocli.CommandLine.Command;
@@ -34,12 +35,12 @@ final class AtomicGetCommand extends KeyCommand {
         try (QuorateClient connected = connect()) {
             final AtomicValue found =
                     AtomicOperations.explained(() -> connected.atomic().get(key));
-            final byte[] value = found.bytes();
+            final Item value = Item.of(key, found);
             if (value == null) {
                 warn("atomic key " + KeyText.of(key) + " is absent");
                 return ExitCode.FAILED;
             }
-            if (withVersion) {
+            if (withVersion && !output.isJson()) {
                 spec.commandLine().getOut().println(found.version());
             }
             output.print(value, client.reach());

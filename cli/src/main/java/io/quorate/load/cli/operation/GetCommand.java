@@ -2,6 +2,7 @@ package io.quorate.load.cli.operation;
 
 import io.quorate.GetResult;
 import io.quorate.QuorateClient;
+import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.validation.KeyText;
 import picocli.CommandLine.Command;
@@ -33,7 +34,7 @@ public final class GetCommand extends KeyCommand {
             if (isFromTheFuture(result.version())) {
                 warnOfFuture(result.version());
             }
-            final byte[] value = result.value();
+            final Item value = Item.of(bytes, result);
             if (value == null) {
                 warn("key " + KeyText.of(bytes) + " is absent");
                 return ExitCode.FAILED;

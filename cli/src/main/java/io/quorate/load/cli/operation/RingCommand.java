@@ -78,6 +78,9 @@ public final class RingCommand implements Callable<Integer> {
                     "Wait up to this long for all members to be up and have a vote; exit with 1 if that does not happen.")
     private @Nullable Duration waitHealthy;
 
+    @Option(names = "--json", description = "Print the same as one line of JSON.")
+    private boolean isJson;
+
     @Parameters(paramLabel = "KEY", arity = "0..1", description = "Key to locate.")
     private @Nullable String key;
 
@@ -106,23 +109,10 @@ public final class RingCommand implements Callable<Integer> {
                 return LOOK_AGAIN;
             }
             final PrintWriter out = spec.commandLine().getOut();
-            final RingHealth health = client.ringHealth();
-            out.println("epoch    " + (health.epoch() == 0 ? "none (servers as named)" : health.epoch()));
-            if (!health.healthy()) {
-                out.println("problem  " + OptionNames.in(String.valueOf(health.problem())));
-            }
-            out.println("members  " + health.members());
-            final List<NodeStatus> nodes = NodeStatuses.sorted(client.nodes());
-            for (final NodeStatus node : nodes) {
-                out.println("  " + node.name() + "  " + NodeStatuses.text(node));
-            }
-            if (bytes != null) {
-                placement(out, client.explain(bytes));
-            }
-            // Last, so that the other lines stay where scripts expect them.
-            if (reach.transportKind() != TransportKind.REDIS) {
-                SpaceLines.print(out, nodes);
-                commits(out, nodes);
+            if (isJson) {
+                out.println(RingJson.of(client, commitsOf(client.nodes()), bytes));
+            } else {
+                print(out, client, bytes);
             }
             out.flush();
             if (mustBeHealthy && !healthy) {
@@ -140,16 +130,40 @@ public final class RingCommand implements Callable<Integer> {
         }
     }
 
-    private void commits(final PrintWriter out, final List<NodeStatus> nodes) throws InterruptedException {
+    private void print(final PrintWriter out, final QuorateClient client, final byte @Nullable [] bytes)
+            throws InterruptedException {
+        final RingHealth health = client.ringHealth();
+        out.println("epoch    " + (health.epoch() == 0 ? "none (servers as named)" : health.epoch()));
+        if (!health.healthy()) {
+            out.println("problem  " + OptionNames.in(String.valueOf(health.problem())));
+        }
+        out.println("members  " + health.members());
+        final List<NodeStatus> nodes = NodeStatuses.sorted(client.nodes());
+        for (final NodeStatus node : nodes) {
+            out.println("  " + node.name() + "  " + NodeStatuses.text(node));
+        }
+        if (bytes != null) {
+            placement(out, client.explain(bytes));
+        }
+        // Last, so that the other lines stay where scripts expect them.
+        if (reach.transportKind() != TransportKind.REDIS) {
+            SpaceLines.print(out, nodes);
+            final Map<String, String> commits = commitsOf(nodes);
+            nodes.forEach(node ->
+                    out.println("commit   " + node.name() + "  " + BuildCommit.abbreviated(commits.get(node.name()))));
+        }
+    }
+
+    private Map<String, String> commitsOf(final List<NodeStatus> nodes) throws InterruptedException {
+        if (reach.transportKind() == TransportKind.REDIS) {
+            return Map.of();
+        }
         final List<NodeDescriptor> asked = nodes.stream()
                 .filter(node -> node.connected() && !node.olderServer())
                 .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
                 .toList();
         try (GrpcTransport transport = reach.grpcTransport()) {
-            final Map<String, String> commits = NodeCommits.ask(transport, asked, reach.dialTimeout());
-            for (final NodeStatus node : nodes) {
-                out.println("commit   " + node.name() + "  " + BuildCommit.abbreviated(commits.get(node.name())));
-            }
+            return NodeCommits.ask(transport, asked, reach.dialTimeout());
         }
     }
 

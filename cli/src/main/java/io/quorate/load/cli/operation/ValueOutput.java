@@ -1,5 +1,7 @@
 package io.quorate.load.cli.operation;
 
+import io.quorate.load.cli.data.Item;
+import io.quorate.load.cli.data.ItemJson;
 import io.quorate.load.cli.option.ConnectionOptions;
 import java.io.PrintStream;
 import picocli.CommandLine.Option;
@@ -10,7 +12,19 @@ final class ValueOutput {
     @Option(names = "--raw", description = "Print only the bytes of the value, without a newline; implied by --binary.")
     private boolean raw;
 
-    void print(final byte[] value, final ConnectionOptions reach) {
+    @Option(names = "--json", description = "Print key, value, version and times as one line of JSON.")
+    private boolean isJson;
+
+    boolean isJson() {
+        return isJson;
+    }
+
+    void print(final Item item, final ConnectionOptions reach) {
+        if (isJson) {
+            System.out.println(ItemJson.forGet(item));
+            return;
+        }
+        final byte[] value = item.value();
         // As bytes: a value need not be text.
         final PrintStream out = System.out;
         out.write(value, 0, value.length);

@@ -5,6 +5,8 @@ import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.ring.KeyHash;
+import io.quorate.transport.AtomicStates;
+import io.quorate.version.Version;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It is an atomic key beside the lease's. Its value is, big-endian: {@link #FORMAT}, and for each waiter its ID and
  * its deadline. It expires with the last deadline.
  */
-final class LeaseQueue {
+public final class LeaseQueue {
     /**
      * One waiter.
      *
@@ -44,7 +46,7 @@ final class LeaseQueue {
     private LeaseQueue() {}
 
     /** It starts like the name, so the same rights apply. A long name ends in a hash instead, to stay within the limits. */
-    static byte[] keyOf(final byte[] name) {
+    public static byte[] keyOf(final byte[] name) {
         if (name.length <= LONGEST_WHOLE_NAME) {
             final byte[] key = Arrays.copyOf(name, name.length + SUFFIX.length);
             System.arraycopy(SUFFIX, 0, key, name.length, SUFFIX.length);
@@ -55,6 +57,25 @@ final class LeaseQueue {
                 .putLong(KeyHash.XXH3_64.hash(name, 0, name.length))
                 .put(SUFFIX)
                 .array();
+    }
+
+    /** Whether an atomic key is the queue of a lease. */
+    public static boolean isQueue(final byte[] key, final byte[] value) {
+        return key.length > SUFFIX.length
+                && Arrays.equals(key, key.length - SUFFIX.length, key.length, SUFFIX, 0, SUFFIX.length)
+                && placesIn(value) != null;
+    }
+
+    /** How many waiters of a queue have not given up yet. */
+    public static long waiterCount(final byte[] value, final long nowMs) {
+        final List<Place> places = placesIn(value);
+        return places == null
+                ? 0
+                : places.stream().filter(place -> place.untilMs() > nowMs).count();
+    }
+
+    private static @Nullable List<Place> placesIn(final byte[] value) {
+        return decode(new Entry(value, Version.NONE, AtomicStates.NEVER));
     }
 
     /** Returns null if the key holds something else, which is then never changed. */

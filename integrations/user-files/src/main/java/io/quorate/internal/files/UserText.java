@@ -6,10 +6,12 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Decodes text as editors save it: UTF-8 with or without a byte order mark, or UTF-16 with one, which Windows PowerShell writes.
@@ -30,7 +32,7 @@ public final class UserText {
      * @param in the bytes
      */
     public static BufferedReader reader(final InputStream in) throws IOException {
-        return reader(in, CodingErrorAction.REPLACE);
+        return reader(in, decoder -> decoder.onMalformedInput(CodingErrorAction.REPLACE));
     }
 
     /**
@@ -39,14 +41,24 @@ public final class UserText {
      * @param in the bytes
      */
     public static BufferedReader strictReader(final InputStream in) throws IOException {
-        return reader(in, CodingErrorAction.REPORT);
+        return reader(in, decoder -> decoder);
     }
 
-    private static BufferedReader reader(final InputStream in, final CodingErrorAction onError) throws IOException {
+    /**
+     * {@return the same, but bytes that are no text become a lone surrogate. No text has one, so the caller can name their line}
+     *
+     * @param in the bytes
+     */
+    public static BufferedReader markingReader(final InputStream in) throws IOException {
+        return reader(in, decoder -> decoder.onMalformedInput(CodingErrorAction.REPLACE)
+                .replaceWith(String.valueOf(Character.MIN_LOW_SURROGATE)));
+    }
+
+    private static BufferedReader reader(final InputStream in, final UnaryOperator<CharsetDecoder> onError)
+            throws IOException {
         final PushbackInputStream bytes = new PushbackInputStream(in, LONGEST_MARK);
         final Charset charset = skipMark(bytes);
-        return new BufferedReader(
-                new InputStreamReader(bytes, charset.newDecoder().onMalformedInput(onError)));
+        return new BufferedReader(new InputStreamReader(bytes, onError.apply(charset.newDecoder())));
     }
 
     private static Charset skipMark(final PushbackInputStream in) throws IOException {

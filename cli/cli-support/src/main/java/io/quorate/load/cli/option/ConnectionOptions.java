@@ -152,6 +152,11 @@ public final class ConnectionOptions {
         }
     }
 
+    /** Allows arbitrary bytes, as {@code --binary} does. */
+    public void allowBinary() {
+        binary = true;
+    }
+
     /** {@return whether keys and values may contain arbitrary bytes} */
     public boolean isBinary() {
         return binary;
@@ -252,6 +257,11 @@ public final class ConnectionOptions {
                     .transport();
         }
         return toNodes(transport, maxInFlightPerNode, longestDial, files);
+    }
+
+    /** {@return the Redis servers, for an operator's commands} */
+    public RedisServers redisServers() {
+        return RedisServers.of(redis, tls.files(), 1, dialTimeout);
     }
 
     /** The direct transport, whatever {@code --transport} says. */

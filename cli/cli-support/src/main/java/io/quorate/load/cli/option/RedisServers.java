@@ -1,5 +1,6 @@
 package io.quorate.load.cli.option;
 
+import io.quorate.engine.Replication;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.redis.RedisServer;
@@ -10,6 +11,7 @@ import io.quorate.time.SystemEnv;
 import io.quorate.transport.Transport;
 import io.quorate.transport.grpc.GrpcTls;
 import io.quorate.transport.redis.RedisDurability;
+import io.quorate.transport.redis.RedisNames;
 import io.quorate.transport.redis.RedisRebuild;
 import io.quorate.transport.redis.RedisRing;
 import io.quorate.transport.redis.RedisSettings;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -162,6 +165,19 @@ public final class RedisServers {
             (isAllUpgraded ? sweep.withAllUpgraded() : sweep).run(servers, progress);
         } catch (final IOException e) {
             throw failure(e);
+        } catch (final IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Names the records of enough members for a quorum, each with whether it may hold a value. */
+    public void scan(
+            final List<NodeDescriptor> servers,
+            final Replication replication,
+            final BiConsumer<byte[], Boolean> visitor)
+            throws IOException, InterruptedException {
+        try (Env env = new SystemEnv("redis-scan")) {
+            new RedisNames(replication, options, env).scan(servers, visitor);
         } catch (final IllegalArgumentException e) {
             throw unusable(e);
         }

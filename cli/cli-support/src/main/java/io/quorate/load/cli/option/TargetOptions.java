@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class TargetOptions {
 
-    private static final int IN_FLIGHT_PER_NODE = 16;
+    /** The variable that stands in for a required {@code --target}. */
+    public static final String VARIABLE = "QUORATE_TARGET";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -30,8 +31,19 @@ public final class TargetOptions {
             required = true,
             description =
                     "Servers to connect to, separated by commas. One running Quorate node is enough; older servers must all be listed."
-                            + " Or a client's URL, such as quorate://a:7001?timeout=500ms.")
+                            + " Or a client's URL, such as quorate://a:7001?timeout=500ms (default: the variable "
+                            + VARIABLE + ").")
     private String target;
+
+    private int inFlightPerNode = 16;
+
+    /** Connects for so many operations at once, on keys and values of any bytes. */
+    public QuorateClient connectForMany(final ClientOptions options, final int operations) {
+        // The slowest replica's requests outlast their operations.
+        inFlightPerNode = 16 * operations;
+        options.reach().allowBinary();
+        return connect(options);
+    }
 
     /** Connects for operations, by the direct transport if the nodes have it and no option says otherwise; fails with {@link CommandFailure} or a usage error. */
     public QuorateClient connect(final ClientOptions options) {
@@ -63,7 +75,7 @@ public final class TargetOptions {
             final Supplier<QuorateClientBuilder> options, final ConnectionOptions reach) {
         final QuorateClient client;
         try {
-            client = connect(options, reach, () -> reach.directTransport(IN_FLIGHT_PER_NODE));
+            client = connect(options, reach, () -> reach.directTransport(inFlightPerNode));
         } catch (final ConnectionFailedException e) {
             // Also after a timeout: a server or proxy of HTTP/2 may wait in silence for the rest of its preface.
             LoggerFactory.getLogger(TargetOptions.class)
@@ -83,7 +95,7 @@ public final class TargetOptions {
     }
 
     private QuorateClient connect(final Supplier<QuorateClientBuilder> options, final ConnectionOptions reach) {
-        return connect(options, reach, () -> reach.transport(IN_FLIGHT_PER_NODE, reach.dialTimeout()));
+        return connect(options, reach, () -> reach.transport(inFlightPerNode, reach.dialTimeout()));
     }
 
     private QuorateClient connect(

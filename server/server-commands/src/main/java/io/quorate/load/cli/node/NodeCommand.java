@@ -287,6 +287,14 @@ public final class NodeCommand implements Callable<Integer> {
                         ? ", data in memory: keeps nothing when it stops"
                         : ", data in " + data.folder())
                 + (node.metricsAddress() == null ? "" : ", metrics at http://" + node.metricsAddress() + "/metrics"));
+        if (peers == null && source == null && config.placement().replicationFactor() > 1) {
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "quorate: this node is alone, but keys need "
+                                    + config.placement().replicationFactor()
+                                    + " replicas, so clients will find no quorum: add --replication-factor 1, or name the others with --peers; 'quorate up' starts three");
+        }
         if (out.checkError()) {
             throw new CommandFailure(ExitCode.FAILED, "the node stopped, because it could not print its address");
         }

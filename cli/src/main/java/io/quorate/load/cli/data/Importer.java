@@ -1,0 +1,112 @@
+package io.quorate.load.cli.data;
+
+import io.quorate.AsyncAtomicKeys;
+import io.quorate.QuorateClient;
+import io.quorate.load.cli.option.Numbers;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Writes keys as any client would, many at a time, and counts what became of them. */
+final class Importer {
+    static final int IN_FLIGHT = 512;
+    private static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
+
+    private enum Effect {
+        WRITTEN,
+        EQUAL,
+        DIFFERENT,
+        EXPIRED
+    }
+
+    private final QuorateClient client;
+    private final boolean overwrites;
+    private final Pipeline writes = new Pipeline(IN_FLIGHT);
+    private final Set<ByteBuffer> keysInFlight = new HashSet<>();
+    private final Map<Effect, Long> counts = new EnumMap<>(Effect.class);
+    private long bytesInFlight;
+    private long doneLine;
+
+    Importer(final QuorateClient client, final boolean overwrites) {
+        this.client = client;
+        this.overwrites = overwrites;
+    }
+
+    void add(final Item item, final long line) {
+        final ByteBuffer key = ByteBuffer.wrap(item.key());
+        // Two lines with one key apply in their order.
+        while (bytesInFlight > MAX_BYTES_IN_FLIGHT || !keysInFlight.add(key)) {
+            writes.finishOldest();
+        }
+        bytesInFlight += item.value().length;
+        writes.start(() -> item.kind() == Item.Kind.ATOMIC ? writeAtomic(item) : writePlain(item), effect -> {
+            keysInFlight.remove(key);
+            bytesInFlight -= item.value().length;
+            counts.merge(effect, 1L, Long::sum);
+            doneLine = line;
+        });
+    }
+
+    void finish() {
+        writes.finishAll();
+    }
+
+    private CompletableFuture<Effect> writePlain(final Item item) {
+        return overwrites
+                ? put(item)
+                : client.async()
+                        .get(item.key())
+                        .thenCompose(found -> found.found()
+                                ? CompletableFuture.completedFuture(compare(item, found.value()))
+                                : put(item));
+    }
+
+    private CompletableFuture<Effect> put(final Item item) {
+        return client.async()
+                .put(item.key(), item.value())
+                .thenApply(put -> put.superseded() ? Effect.DIFFERENT : Effect.WRITTEN);
+    }
+
+    private CompletableFuture<Effect> writeAtomic(final Item item) {
+        final Instant expires = item.expires();
+        if (expires != null && expires.isBefore(Instant.now())) {
+            return CompletableFuture.completedFuture(Effect.EXPIRED);
+        }
+        final AsyncAtomicKeys keys = expires == null
+                ? client.atomic().async()
+                : client.atomic().async().withExpiry(expires);
+        return (overwrites ? keys.put(item.key(), item.value()) : keys.putIfAbsent(item.key(), item.value()))
+                .thenApply(result -> result.applied()
+                        ? Effect.WRITTEN
+                        : compare(item, result.value().bytes()));
+    }
+
+    private static Effect compare(final Item item, final byte @Nullable [] stored) {
+        return Arrays.equals(item.value(), stored) ? Effect.EQUAL : Effect.DIFFERENT;
+    }
+
+    /** The number of the last line that {@link #result} counts. */
+    long doneLine() {
+        return doneLine;
+    }
+
+    String result() {
+        return "wrote " + Numbers.counted(counts.getOrDefault(Effect.WRITTEN, 0L), "key")
+                + part(Effect.EQUAL, "had that value already")
+                + part(
+                        Effect.DIFFERENT,
+                        overwrites ? "kept a newer version" : "kept another value, which --overwrite would replace")
+                + part(Effect.EXPIRED, "had expired");
+    }
+
+    private String part(final Effect effect, final String words) {
+        final Long count = counts.get(effect);
+        return count == null ? "" : "; " + Numbers.counted(count, "key") + " " + words;
+    }
+}

@@ -1,0 +1,93 @@
+package io.quorate.load.cli.data;
+
+import com.google.gson.JsonObject;
+import io.quorate.QuorateClient;
+import io.quorate.engine.internal.atomic.LeaseQueue;
+import io.quorate.load.cli.option.Numbers;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Lists keys. */
+@Command(
+        name = "keys",
+        description = "Lists the keys that have a value, one per line and in no order.",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate keys --target quorate://127.0.0.1:7001 user/",
+            "  quorate keys --target quorate://127.0.0.1:7001 --atomic --long",
+            "  quorate keys --target quorate://127.0.0.1:7001 --atomic --summary",
+            "",
+            ListingCommand.NOTE
+        })
+public final class KeysCommand extends ListingCommand {
+    @Option(
+            names = "--atomic",
+            description = "List the atomic keys, such as sessions, locks and counters, instead of the plain ones.")
+    private boolean isAtomic;
+
+    @Option(
+            names = "--long",
+            description =
+                    "Add the size of the value, the time of writing, the expiry, and a lease's holder and waiters.")
+    private boolean isLong;
+
+    @Option(
+            names = "--summary",
+            description = "Instead of the list, print keys and bytes by prefix, and the largest keys.")
+    private boolean isSummary;
+
+    @Option(
+            names = "--json",
+            description = "Print a JSON object for each key, with all that --long has, or one for the summary.")
+    private boolean isJson;
+
+    private long count;
+
+    @Override
+    String print(final QuorateClient client, final Output out) throws InterruptedException {
+        final Summary summary = new Summary(prefix().length);
+        final Pipeline queues = new Pipeline(Listing.GETS_IN_FLIGHT);
+        list(client, Set.of(isAtomic ? Item.Kind.ATOMIC : Item.Kind.PLAIN), item -> {
+            count++;
+            if (isSummary) {
+                summary.add(item);
+            } else if (item.isLease() && (isLong || isJson)) {
+                queues.start(
+                        () -> client.atomic().async().get(LeaseQueue.keyOf(item.key())),
+                        queue -> out.line(leaseLine(item, queue.bytes())));
+            } else if (isJson) {
+                out.line(ItemJson.forListing(item));
+            } else {
+                out.line(isLong ? longLine(item) : SafeText.escaped(item.key()));
+            }
+        });
+        queues.finishAll();
+        if (isSummary) {
+            out.line(isJson ? summary.json() : summary.text());
+        }
+        return isAtomic
+                ? Numbers.counted(count, "atomic key")
+                : Numbers.counted(count, "plain key") + "; --atomic lists sessions, locks and counters";
+    }
+
+    private static String longLine(final Item item) {
+        return SafeText.escaped(item.key()) + "\t" + item.value().length + "\t" + item.written() + "\t"
+                + Objects.toString(item.expires(), "never");
+    }
+
+    private String leaseLine(final Item lease, final byte @Nullable [] queue) {
+        final String holder = SafeText.escaped(lease.value());
+        final long waiters = queue == null ? 0 : LeaseQueue.waiterCount(queue, System.currentTimeMillis());
+        if (!isJson) {
+            return longLine(lease) + "\t" + holder + "\t" + Numbers.counted(waiters, "waiter");
+        }
+        final JsonObject line = ItemJson.forListing(lease);
+        line.addProperty("holder", holder);
+        line.addProperty("waiters", waiters);
+        return line.toString();
+    }
+}

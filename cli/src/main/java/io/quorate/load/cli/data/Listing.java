@@ -1,0 +1,178 @@
+package io.quorate.load.cli.data;
+
+import io.quorate.QuorateClient;
+import io.quorate.engine.Replication;
+import io.quorate.error.QuorateException;
+import io.quorate.load.cli.option.ClientOptions;
+import io.quorate.load.cli.option.RedisServers;
+import io.quorate.load.cli.option.TransportKind;
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.restore.NodeScan;
+import io.quorate.node.PeerEntry;
+import io.quorate.ring.AtomicNames;
+import io.quorate.ring.NodeDescriptor;
+import io.quorate.version.Version;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the live keys with a prefix, each once, on nodes or on Redis replicas. It ends normally only if it has found all. */
+final class Listing implements NodeScan.Visitor {
+    /** Each may bring a value of 1 MiB from each replica. */
+    static final int GETS_IN_FLIGHT = 32;
+
+    private static final Duration SHORTEST_PAGE_TIMEOUT = Duration.ofSeconds(5);
+
+    private interface Pass {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final QuorateClient client;
+    private final byte[] prefix;
+    private final Set<Item.Kind> kinds;
+    private final Pace pace;
+    private final Consumer<Item> sink;
+    private final Pipeline gets = new Pipeline(GETS_IN_FLIGHT);
+    private boolean hasProgressed = true;
+
+    Listing(
+            final QuorateClient client,
+            final byte[] prefix,
+            final Set<Item.Kind> kinds,
+            final Pace pace,
+            final Consumer<Item> sink) {
+        this.client = client;
+        this.prefix = prefix;
+        this.kinds = kinds;
+        this.pace = pace;
+        this.sink = sink;
+    }
+
+    void run(final ClientOptions options) throws InterruptedException {
+        final Replication replication = client.replication();
+        try {
+            if (options.reach().transportKind() == TransportKind.REDIS) {
+                final RedisServers servers = options.reach().redisServers();
+                final Set<String> seen = new HashSet<>();
+                repeat(() ->
+                        servers.scan(members(), replication, (name, mayHaveValue) -> onName(name, mayHaveValue, seen)));
+            } else {
+                final Duration timeout = Collections.max(List.of(options.timeout(), SHORTEST_PAGE_TIMEOUT));
+                try (NodeScan scan = new NodeScan(
+                        options.reach().grpcTransport(),
+                        members(),
+                        replication.ring().hash(),
+                        replication.writeQuorum(),
+                        timeout)) {
+                    repeat(() -> scan.resume(this));
+                }
+            }
+            gets.finishAll();
+        } catch (final IOException | QuorateException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the output is not complete: " + e.getMessage() + "; mend that, then run the same command again",
+                    e);
+        }
+    }
+
+    private List<NodeDescriptor> members() {
+        return client.nodes().stream()
+                .sorted(Comparator.comparing(node -> !node.connected()))
+                .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
+                .toList();
+    }
+
+    private void repeat(final Pass pass) throws IOException, InterruptedException {
+        long endNs = 0;
+        while (true) {
+            try {
+                pass.run();
+                return;
+            } catch (final IOException e) {
+                if (hasProgressed) {
+                    pace.say("retrying: " + e.getMessage());
+                    endNs = System.nanoTime() + Pipeline.RETRY_NS;
+                    hasProgressed = false;
+                } else if (System.nanoTime() - endNs > 0) {
+                    throw e;
+                }
+            }
+            TimeUnit.NANOSECONDS.sleep(Pipeline.PAUSE_NS);
+        }
+    }
+
+    private void onName(final byte[] name, final boolean mayHaveValue, final Set<String> seen) {
+        if (AtomicNames.isPromise(name)) {
+            return;
+        }
+        pace.step();
+        final Item.Kind kind = AtomicNames.isState(name) ? Item.Kind.ATOMIC : Item.Kind.PLAIN;
+        final byte[] key = kind == Item.Kind.ATOMIC ? AtomicNames.keyOf(name) : name;
+        if (mayHaveValue && isWanted(kind, key) && seen.add(new String(name, StandardCharsets.ISO_8859_1))) {
+            hasProgressed = true;
+            get(kind, key);
+        }
+    }
+
+    @Override
+    public void onValue(final PeerEntry record) {
+        advance();
+        if (isWanted(Item.Kind.PLAIN, record.key())) {
+            sink.accept(new Item(
+                    Item.Kind.PLAIN,
+                    record.key(),
+                    record.value(),
+                    new Version(record.timestamp(), record.writerId()),
+                    null));
+        }
+    }
+
+    @Override
+    public void onAtomicKey(final byte[] key) {
+        advance();
+        if (isWanted(Item.Kind.ATOMIC, key)) {
+            get(Item.Kind.ATOMIC, key);
+        }
+    }
+
+    @Override
+    public void onDeadKey() {
+        advance();
+    }
+
+    private void advance() {
+        hasProgressed = true;
+        pace.step();
+    }
+
+    private boolean isWanted(final Item.Kind kind, final byte[] key) {
+        return kinds.contains(kind)
+                && key.length >= prefix.length
+                && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+    }
+
+    private void get(final Item.Kind kind, final byte[] key) {
+        if (kind == Item.Kind.ATOMIC) {
+            gets.start(() -> client.atomic().async().get(key), found -> onFound(Item.of(key, found)));
+        } else {
+            gets.start(() -> client.async().get(key), found -> onFound(Item.of(key, found)));
+        }
+    }
+
+    private void onFound(final @Nullable Item item) {
+        if (item != null && !item.isQueue()) {
+            sink.accept(item);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorate.load.cli.data;
+
+import io.quorate.error.InDoubtException;
+import io.quorate.error.QuorateException;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Keeps operations in flight, and hands their results over in order, on the caller's thread. They must be safe to repeat. */
+final class Pipeline {
+    /** For so long, a command bears with a cluster that makes no progress, as during a restart or a change of members. */
+    static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
+
+    static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private record Call<T>(Supplier<CompletableFuture<T>> operation, CompletableFuture<T> first, Consumer<T> onResult) {
+        void finish() {
+            CompletableFuture<T> attempt = first;
+            final long endNs = System.nanoTime() + RETRY_NS;
+            while (true) {
+                try {
+                    // The client ends each operation by its timeout.
+                    onResult.accept(attempt.join());
+                    return;
+                } catch (final CompletionException e) {
+                    if (!(e.getCause() instanceof QuorateException error)) {
+                        throw e;
+                    }
+                    if (!(error.retryable() || error instanceof InDoubtException) || System.nanoTime() - endNs > 0) {
+                        throw error;
+                    }
+                }
+                LockSupport.parkNanos(PAUSE_NS);
+                attempt = operation.get();
+            }
+        }
+    }
+
+    private final int capacity;
+    private final Queue<Call<?>> calls = new ArrayDeque<>();
+
+    Pipeline(final int capacity) {
+        this.capacity = capacity;
+    }
+
+    <T> void start(final Supplier<CompletableFuture<T>> operation, final Consumer<T> onResult) {
+        if (calls.size() == capacity) {
+            finishOldest();
+        }
+        calls.add(new Call<>(operation, operation.get(), onResult));
+    }
+
+    void finishOldest() {
+        calls.remove().finish();
+    }
+
+    void finishAll() {
+        while (!calls.isEmpty()) {
+            finishOldest();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.quorate.load.cli.operation;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.quorate.QuorateClient;
+import io.quorate.engine.Explanation;
+import io.quorate.engine.NodeStatus;
+import io.quorate.engine.RingHealth;
+import io.quorate.load.cli.data.ItemJson;
+import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.ring.NodeSpace;
+import java.util.HexFormat;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What {@code quorate ring --json} prints. What is unknown is null. */
+final class RingJson {
+    private RingJson() {}
+
+    static JsonObject of(final QuorateClient client, final Map<String, String> commits, final byte @Nullable [] key) {
+        final RingHealth health = client.ringHealth();
+        final JsonObject ring = new JsonObject();
+        ring.addProperty("epoch", health.epoch());
+        ring.addProperty("healthy", NodeStatuses.areHealthy(client));
+        ring.addProperty("problem", health.problem());
+        ring.addProperty("warning", health.warning());
+        final JsonArray members = new JsonArray();
+        NodeStatuses.sorted(client.nodes()).forEach(node -> members.add(memberOf(node, commits.get(node.name()))));
+        ring.add("members", members);
+        if (key != null) {
+            final Explanation placed = client.explain(key);
+            final JsonArray replicas = new JsonArray();
+            placed.replicas().forEach(node -> replicas.add(node.name()));
+            ItemJson.addBytes(ring, "key", key);
+            ring.addProperty("hash", HexFormat.of().toHexDigits(placed.hash()));
+            ring.addProperty("token", HexFormat.of().toHexDigits(placed.token()));
+            ring.add("replicas", replicas);
+        }
+        return ring;
+    }
+
+    private static JsonObject memberOf(final NodeStatus node, final @Nullable String commit) {
+        final JsonObject member = new JsonObject();
+        member.addProperty("name", node.name());
+        member.addProperty("address", node.address());
+        member.addProperty("up", node.connected());
+        member.addProperty("votes", node.connected() && node.lastProblem() == null && node.noVote() == null);
+        member.addProperty("problem", node.lastProblem() == null ? node.noVote() : node.lastProblem());
+        member.addProperty("commit", commit);
+        final NodeSpace space = node.space();
+        member.add("space", space == null ? null : spaceOf(space));
+        return member;
+    }
+
+    private static JsonObject spaceOf(final NodeSpace space) {
+        final JsonObject json = new JsonObject();
+        json.addProperty("usedBytes", known(space.usedBytes()));
+        json.addProperty("allowedBytes", known(space.allowedBytes()));
+        json.addProperty("liveRecords", known(space.liveCount()));
+        json.addProperty("deadRecords", known(space.deadCount()));
+        json.addProperty("full", space.isFull());
+        json.addProperty("purgeBlockedBy", space.purgeObstacle());
+        return json;
+    }
+
+    private static @Nullable Long known(final long figure) {
+        return figure == NodeSpace.UNKNOWN ? null : figure;
+    }
+}
