@@ -4,6 +4,9 @@ import io.quorate.QuorateClientBuilder;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +54,21 @@ public final class NodeProcesses implements AutoCloseable {
         } finally {
             if (!ok) {
                 nodes.close();
+            }
+        }
+    }
+
+    /** The first of three, for {@code quorate up}. */
+    public static int freePortsInARow() throws IOException {
+        while (true) {
+            final int first = FreePorts.find("127.0.0.1", 1).get(0);
+            try {
+                for (int i = 1; i < COUNT; i++) {
+                    new ServerSocket(first + i, 1, InetAddress.getLoopbackAddress()).close();
+                }
+                return first;
+            } catch (final BindException e) {
+                System.out.println("a port after " + first + " is taken");
             }
         }
     }

@@ -3,6 +3,7 @@ package io.quorate.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,6 +23,7 @@ import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.error.QuorateException;
 import io.quorate.internal.net.FreePorts;
+import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.proto.kvstore.GetRequest;
 import io.quorate.proto.kvstore.KVStoreGrpc;
@@ -153,6 +155,7 @@ class AccessMatrixIT {
             guarded.awaitErr("info: spiffe://acme/operator from \\S+: quorate.v1.Replica/Scan");
 
             changeNothingAsReader();
+            listAndImport();
             withdrawRights();
             assertEquals(
                     "access token UNAUTHENTICATED UNAUTHENTICATED UNAUTHENTICATED UNAUTHENTICATED",
@@ -283,8 +286,8 @@ class AccessMatrixIT {
 
     /** These begin with a conditional prepare, which needs no right to write if it changes nothing. */
     private void changeNothingAsReader() {
-        try (QuorateClient writer = connect("writer");
-                QuorateClient reader = connect("reader");
+        try (QuorateClient writer = QuorateClient.connect(urlOf("writer"));
+                QuorateClient reader = QuorateClient.connect(urlOf("reader"));
                 Lease held = writer.atomic().acquire("held", DAY, Duration.ZERO).orElseThrow()) {
             assertTrue(reader.atomic().acquire("held", DAY, Duration.ZERO).isEmpty());
             assertFalse(reader.atomic().delete("absent").applied());
@@ -296,10 +299,31 @@ class AccessMatrixIT {
         }
     }
 
-    private QuorateClient connect(final String client) {
+    private void listAndImport() throws IOException {
+        final String file = Files.writeString(temp.resolve("keys"), "{\"key\":\"a\",\"value\":\"b\"}")
+                .toString();
+        assertNotEquals(
+                0, Cli.run("import", "--target=" + urlOf("reader"), file).exitCode());
+        assertEquals(
+                "wrote 1 key",
+                Cli.run("import", "--target=" + urlOf("writer"), file).out().strip());
+        final Cli.Result refused = Cli.run("keys", "--target=" + urlOf("writer"));
+        assertTrue(
+                refused.exitCode() != 0
+                        && refused.out().isEmpty()
+                        && refused.err().contains("needs the role admin"),
+                refused::toString);
+        assertEquals("a\n", Cli.run("keys", "--target=" + urlOf("operator")).out());
+        assertEquals(
+                0,
+                Cli.run("cluster", "restore", "--dry-run", "--from=" + urlOf("operator"))
+                        .exitCode());
+    }
+
+    private String urlOf(final String client) {
         final GrpcTls files = clientFiles.get(client);
-        return QuorateClient.connect("quorate://" + addresses.get("alone") + "?timeout=30s&dial-timeout=30s&tls-ca="
-                + files.ca() + "&tls-cert=" + files.certificate() + "&tls-key=" + files.key());
+        return "quorate://" + addresses.get("alone") + "?timeout=30s&dial-timeout=30s&tls-ca=" + files.ca()
+                + "&tls-cert=" + files.certificate() + "&tls-key=" + files.key();
     }
 
     private DirectProbe probe(final String node, final String client) throws IOException {

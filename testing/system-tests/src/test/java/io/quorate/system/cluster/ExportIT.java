@@ -1,0 +1,328 @@
+package io.quorate.system.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.QuorateClient;
+import io.quorate.load.cli.Cli;
+import io.quorate.load.cli.Program;
+import io.quorate.load.cli.option.NodeStatuses;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.redis.TestRedis;
+import io.quorate.system.NodeProcesses;
+import io.quorate.system.NumberedKeys;
+import io.quorate.system.RingProcesses;
+import io.quorate.testkit.internal.Poll;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keys move between all kinds of clusters, and are listed while those fail and change. */
+@Tag("slow")
+@Timeout(900)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
+class ExportIT {
+    private static final long SEED = Long.getLong("quorate.seed", System.nanoTime());
+    private static final int MANY = Integer.getInteger("quorate.export.keys", 20_000);
+    private static final String PATIENT = "?timeout=20s&attempt-timeout=5s&dial-timeout=30s";
+
+    /** With values of this size, the keys of a listing take several pages. */
+    private static final String FILLER = "x".repeat(2_000);
+
+    private static final int LISTED = 4_000;
+
+    private final Random random = new Random(SEED);
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private final List<TestRedis> redis = new ArrayList<>();
+
+    @TempDir
+    private Path temp;
+
+    @BeforeAll
+    static void printSeed() {
+        System.out.println("quorate.seed=" + SEED);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (final AutoCloseable one : open) {
+            one.close();
+        }
+    }
+
+    private <T extends AutoCloseable> T opened(final T one) {
+        open.add(0, one);
+        return one;
+    }
+
+    private String startNodes(final String name, final String... options) throws Exception {
+        final NodeProcesses nodes = opened(NodeProcesses.start(Files.createDirectory(temp.resolve(name)), options));
+        nodes.awaitVotes();
+        return "quorate://" + nodes.target() + PATIENT;
+    }
+
+    private String startRedis() {
+        for (int i = 0; i < 3; i++) {
+            redis.add(opened(TestRedis.start("--appendonly", "yes", "--appendfsync", "always")));
+        }
+        final String servers = redis.stream().map(TestRedis::address).collect(Collectors.joining(","));
+        succeeded(Cli.run("redis", "init", "--target=" + servers));
+        return "quorate+redis://" + servers + PATIENT;
+    }
+
+    private static Cli.Result succeeded(final Cli.Result result) {
+        assertEquals(ExitCode.OK, result.exitCode(), result.err());
+        return result;
+    }
+
+    private byte[] randomBytes(final int length) {
+        final int[] points = random.ints(length, 0, 0x100)
+                .map(point -> length % 3 == 0 ? point | 0x60 : point)
+                .toArray();
+        return new String(points, 0, length)
+                .getBytes(random.nextBoolean() ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
+    }
+
+    @Test
+    void shouldFindEqualKeysWhenTheyMoveThroughMemoryRedisAndDisk() throws Exception {
+        String from = startNodes("memory");
+        final QuorateClient source = opened(QuorateClient.connect(from));
+        final List<byte[]> keys = Stream.generate(() -> randomBytes(1 + random.nextInt(100)))
+                .limit(400)
+                .toList();
+        for (final byte[] key : keys) {
+            source.put(key, randomBytes(random.nextInt(50)));
+            source.atomic().put(key, randomBytes(random.nextInt(50)));
+            switch (random.nextInt(5)) {
+                case 0 -> source.delete(key);
+                case 1 -> source.atomic().delete(key);
+                case 2 -> source.atomic().withTtl(Duration.ofMillis(1)).put(key, key);
+                default ->
+                    source.atomic()
+                            .withTtl(Duration.ofHours(1 + random.nextInt(999)))
+                            .put(key, key);
+            }
+        }
+        source.put(keys.get(0), new byte[1 << 20]);
+        source.atomic().put(keys.get(0), new byte[1 << 20]);
+        opened(source.atomic()
+                .acquire("leader", Duration.ofHours(1), Duration.ZERO)
+                .orElseThrow());
+        final Cli.Result first = succeeded(Cli.run("export", "--target=" + from));
+        assertTrue(first.err().contains("left out 1 lease"), first.err());
+
+        for (final String to : List.of(
+                startRedis(),
+                startNodes("disk", "--data=" + temp.resolve("data" + NodeProcesses.NUMBER)),
+                startNodes("last"))) {
+            final String export =
+                    succeeded(Cli.run("export", "--target=" + from)).out();
+            assertTrue(
+                    first.out()
+                            .lines()
+                            .sorted()
+                            .toList()
+                            .equals(export.lines().sorted().toList()),
+                    from);
+            final String file =
+                    Files.writeString(temp.resolve("export"), export).toString();
+            succeeded(Cli.run("import", "--target=" + to, file));
+            assertTrue(
+                    succeeded(Cli.run("import", "--target=" + to, file)).out().startsWith("wrote 0 keys"));
+
+            final QuorateClient copy = opened(QuorateClient.connect(to));
+            for (final byte[] key : keys) {
+                assertArrayEquals(source.get(key).value(), copy.get(key).value());
+                assertArrayEquals(
+                        source.atomic().get(key).bytes(), copy.atomic().get(key).bytes());
+                assertEquals(
+                        source.atomic().get(key).expiresAt(),
+                        copy.atomic().get(key).expiresAt());
+            }
+            assertNull(copy.atomic().get("leader").text());
+            from = to;
+        }
+    }
+
+    private static void write(final QuorateClient client, final int first, final int count) {
+        NumberedKeys.forEach(
+                count,
+                i -> i % 10 == 0
+                        ? client.atomic().async().put("k" + (first + i), "v")
+                        : client.async().put("k" + (first + i), FILLER));
+    }
+
+    /** Leaves the keys from 0 to {@link #LISTED}. A replica that is down meanwhile lacks some, and has deleted ones. */
+    private static void change(final QuorateClient client) {
+        write(client, 0, 500);
+        NumberedKeys.forEach(
+                500,
+                i -> i % 10 == 0
+                        ? client.atomic().async().delete("k" + (LISTED + i))
+                        : client.async().delete("k" + (LISTED + i)));
+    }
+
+    /** The fault comes with the first line of progress. */
+    private static Cli.Result export(final String url, final Executable fault) {
+        final AtomicBoolean hasCome = new AtomicBoolean();
+        final Cli.Result result = Cli.run(
+                line -> {
+                    if (line.startsWith("read ") && !hasCome.getAndSet(true)) {
+                        assertDoesNotThrow(fault);
+                    }
+                },
+                "export",
+                "--target=" + url,
+                "--timeout=5s",
+                "--rate=1500",
+                "k");
+        assertTrue(hasCome.get(), result.err());
+        return result;
+    }
+
+    /** Returns standard error. */
+    private String assertListsAll(final QuorateClient client, final String url, final Executable fault) {
+        final AtomicBoolean isOver = new AtomicBoolean();
+        final CompletableFuture<Void> writes = CompletableFuture.runAsync(
+                () -> {
+                    while (!isOver.get()) {
+                        final int number = random.nextInt(50) * 10 + 1_000;
+                        client.put("k" + (number + 1), FILLER);
+                        client.atomic().put("k" + number, "w");
+                        client.put("other" + random.nextInt(100), "v");
+                        client.delete("other" + random.nextInt(100));
+                    }
+                },
+                task -> new Thread(task).start());
+        final Cli.Result result;
+        try {
+            result = succeeded(export(url, fault));
+        } finally {
+            isOver.set(true);
+        }
+        writes.join();
+        assertIterableEquals(
+                IntStream.range(0, LISTED).boxed().toList(),
+                Pattern.compile("\"key\":\"k(\\d+)")
+                        .matcher(result.out())
+                        .results()
+                        .map(key -> Integer.valueOf(key.group(1)))
+                        .sorted()
+                        .toList());
+        return result.err();
+    }
+
+    private static void assertIncomplete(final Cli.Result result) {
+        assertEquals(ExitCode.FAILED, result.exitCode(), result.err());
+        assertTrue(result.err().contains("not complete") && !result.out().contains("\"end\""), result.err());
+    }
+
+    @Test
+    void shouldListEachKeyOnceWhenNodesAreStaleKilledAndChanged() throws Exception {
+        final RingProcesses ring = opened(new RingProcesses(temp, Map.of()));
+        ring.init(3, "--repair-every=0s");
+        final String url = "quorate://" + ring.name(0) + PATIENT;
+        final QuorateClient client = opened(QuorateClient.connect(url));
+        write(client, 500, LISTED);
+        ring.node(2).kill();
+        change(client);
+        ring.start(2, "--repair-every=0s");
+        ring.awaitVote(2);
+        Poll.until("the client uses all", () -> NodeStatuses.areHealthy(client));
+
+        assertTrue(assertListsAll(client, url, () -> ring.node(1).kill()).contains("retrying"));
+
+        ring.start(1);
+        ring.awaitVote(1);
+        ring.start(3);
+        assertTrue(assertListsAll(client, url, () -> ring.succeed("add", ring.name(3)))
+                .contains("have changed"));
+        // They pull so slowly that the removal stays under way.
+        for (int number = 0; number < 3; number++) {
+            ring.node(number).kill();
+            ring.start(number, "--pull-rate=1k");
+            ring.awaitVote(number);
+        }
+        final long epoch = client.ringHealth().epoch();
+        final Program removal = ring.begin("remove", ring.name(3));
+        Poll.until(
+                "the removal has begun", () -> client.ringHealth().epoch() > epoch && NodeStatuses.areHealthy(client));
+        assertListsAll(client, url, () -> {});
+        assertTrue(Program.isAlive(removal.pid()));
+
+        assertIncomplete(export(url, () -> {
+            ring.node(1).kill();
+            ring.node(2).kill();
+        }));
+    }
+
+    @Test
+    void shouldListEachKeyOnceWhenRedisServersAreStaleAndKilled() throws Exception {
+        final String url = startRedis();
+        final QuorateClient client = opened(QuorateClient.connect(url));
+        // In the order in which they are scanned.
+        redis.sort(Comparator.comparing(TestRedis::address));
+        write(client, 500, LISTED);
+        redis.get(1).kill();
+        change(client);
+        redis.get(1).restart();
+        Poll.until("the client uses all", () -> NodeStatuses.areHealthy(client));
+
+        assertListsAll(client, url, () -> redis.get(0).kill());
+        assertIncomplete(export(url, () -> redis.get(2).kill()));
+    }
+
+    /** {@code testing/long-suite export} does this with a million. */
+    @Test
+    void shouldNeedASmallHeapAndDisturbNoLoadWhenManyKeysGoInAndOut() throws Exception {
+        final String url = startNodes("nodes").replace(PATIENT, "?dial-timeout=30s");
+        final Path file = temp.resolve("keys.jsonl");
+        final List<String> lines = IntStream.range(0, MANY)
+                .mapToObj(i -> String.format(Locale.ROOT, "{\"key\":\"many/%09d\",\"value\":\"%0100d\"}", i, i))
+                .toList();
+        Files.write(file, lines);
+        final Map<String, String> environment = Map.of("JAVA_TOOL_OPTIONS", "-Xmx128m", "QUORATE_TARGET", url);
+
+        final QuorateClient client = opened(QuorateClient.connect(url + (MANY < 1_000_000 ? "&timeout=30s" : "")));
+        NumberedKeys.put(client, 1_000);
+        final String exported;
+        try (SteadyLoad load = new SteadyLoad(client, 1_000)) {
+            succeeded(opened(Program.start(temp, environment, "import", file.toString()))
+                    .end(600));
+            System.out.println("beside the import: " + load.sinceLast());
+            exported = succeeded(opened(Program.start(temp, environment, "export", "many/"))
+                            .end(600))
+                    .out();
+            System.out.println("beside the export: " + load.sinceLast());
+        }
+        assertIterableEquals(
+                lines,
+                exported.lines().filter(line -> line.contains("many/")).sorted().toList());
+    }
+}
