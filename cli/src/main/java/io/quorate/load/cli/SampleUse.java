@@ -6,13 +6,16 @@ import io.quorate.load.cli.program.Logging;
 import io.quorate.server.NodeServer;
 import io.quorate.server.NodeStartException;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
-/** Loads the classes that usual commands need, for {@link SharedClasses}: a cluster on loopback, and loads on it. */
+/** Loads the classes that usual commands need, for {@link SharedClasses}: a cluster on loopback, with loads and single operations. */
 final class SampleUse {
 
     private static final String HOST = "127.0.0.1";
@@ -45,6 +48,12 @@ final class SampleUse {
             if (exitCode != ExitCode.OK && exitCode != ExitCode.RATE_NOT_HELD) {
                 System.exit(exitCode);
             }
+        }
+        for (final String line : List.of("put a b", "get a", "atomic put a b", "atomic get a --json", "keys")) {
+            final String[] command =
+                    (line + " --target=quorate://" + members.get(0) + "?timeout=30s&dial-timeout=30s").split(" ", -1);
+            Quorate.run(
+                    new StandardOutput(OutputStream.nullOutputStream()), new PrintWriter(Writer.nullWriter()), command);
         }
         nodes.forEach(NodeServer::close);
         System.exit(ExitCode.OK);

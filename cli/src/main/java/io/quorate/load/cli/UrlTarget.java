@@ -84,7 +84,10 @@ final class UrlTarget {
         // The default may come from a configuration file.
         final String text = target.given.containsKey(TARGET) ? target.given.get(TARGET) : option.defaultValueString();
         final String variable = System.getenv(TargetOptions.VARIABLE);
-        if (text == null && variable != null && !variable.isBlank() && target.takesVariable(option)) {
+        if (!target.given.containsKey(TARGET)
+                && variable != null
+                && !variable.isBlank()
+                && target.takesVariable(option)) {
             final List<String> completed = new ArrayList<>(List.of(args));
             completed.add(start, TARGET + "=" + variable.strip());
             return expand(program, completed.toArray(String[]::new));

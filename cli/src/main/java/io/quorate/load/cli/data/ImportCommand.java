@@ -59,7 +59,7 @@ public final class ImportCommand implements Callable<Integer> {
         final String name = isPipe ? "standard input" : file.toString();
         try (InputStream in = isPipe ? System.in : Files.newInputStream(file);
                 QuorateClient client = target.connectForMany(options, Importer.IN_FLIGHT)) {
-            final Importer importer = new Importer(client, overwrites);
+            final Importer importer = new Importer(client, options.timeout(), overwrites);
             try {
                 copy(new ImportFile(name, in, options.reach().policy()), importer);
             } catch (final QuorateException e) {

@@ -1,22 +1,33 @@
 package io.quorate.load.cli.data;
 
 import io.quorate.AsyncAtomicKeys;
+import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.option.Numbers;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Writes keys as any client would, many at a time, and counts what became of them. */
 final class Importer {
     static final int IN_FLIGHT = 512;
     private static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
+
+    /** A write in doubt ends the import, so it gets the time that a retry would have had. */
+    private static final Duration SHORTEST_TIMEOUT = Duration.ofNanos(Pipeline.RETRY_NS);
+
+    private static final int FIRST_REPLY_BYTES = 256 << 10;
+    private static final int DECAY = 64;
 
     private enum Effect {
         WRITTEN,
@@ -26,6 +37,7 @@ final class Importer {
     }
 
     private final QuorateClient client;
+    private final CallOptions options;
     private final boolean overwrites;
     private final Pipeline writes = new Pipeline(IN_FLIGHT);
     private final Set<ByteBuffer> keysInFlight = new HashSet<>();
@@ -33,8 +45,14 @@ final class Importer {
     private long bytesInFlight;
     private long doneLine;
 
-    Importer(final QuorateClient client, final boolean overwrites) {
+    /** Replies bring the stored values, which may be far larger than the file's. This follows the largest of late. */
+    private final AtomicInteger replyBytes = new AtomicInteger(FIRST_REPLY_BYTES);
+
+    Importer(final QuorateClient client, final Duration timeout, final boolean overwrites) {
         this.client = client;
+        this.options = CallOptions.DEFAULT
+                .withWantPrevious(false)
+                .withTimeout(Collections.max(List.of(timeout, SHORTEST_TIMEOUT)));
         this.overwrites = overwrites;
     }
 
@@ -44,10 +62,11 @@ final class Importer {
         while (bytesInFlight > MAX_BYTES_IN_FLIGHT || !keysInFlight.add(key)) {
             writes.finishOldest();
         }
-        bytesInFlight += item.value().length;
+        final int bytes = Math.max(item.value().length, replyBytes.updateAndGet(last -> last - last / DECAY));
+        bytesInFlight += bytes;
         writes.start(() -> item.kind() == Item.Kind.ATOMIC ? writeAtomic(item) : writePlain(item), effect -> {
             keysInFlight.remove(key);
-            bytesInFlight -= item.value().length;
+            bytesInFlight -= bytes;
             counts.merge(effect, 1L, Long::sum);
             doneLine = line;
         });
@@ -69,7 +88,7 @@ final class Importer {
 
     private CompletableFuture<Effect> put(final Item item) {
         return client.async()
-                .put(item.key(), item.value())
+                .put(item.key(), item.value(), options)
                 .thenApply(put -> put.superseded() ? Effect.DIFFERENT : Effect.WRITTEN);
     }
 
@@ -78,16 +97,16 @@ final class Importer {
         if (expires != null && expires.isBefore(Instant.now())) {
             return CompletableFuture.completedFuture(Effect.EXPIRED);
         }
-        final AsyncAtomicKeys keys = expires == null
-                ? client.atomic().async()
-                : client.atomic().async().withExpiry(expires);
+        final AsyncAtomicKeys lasting = client.atomic().async().with(options);
+        final AsyncAtomicKeys keys = expires == null ? lasting : lasting.withExpiry(expires);
         return (overwrites ? keys.put(item.key(), item.value()) : keys.putIfAbsent(item.key(), item.value()))
                 .thenApply(result -> result.applied()
                         ? Effect.WRITTEN
                         : compare(item, result.value().bytes()));
     }
 
-    private static Effect compare(final Item item, final byte @Nullable [] stored) {
+    private Effect compare(final Item item, final byte @Nullable [] stored) {
+        replyBytes.accumulateAndGet(stored == null ? 0 : stored.length, Math::max);
         return Arrays.equals(item.value(), stored) ? Effect.EQUAL : Effect.DIFFERENT;
     }
 

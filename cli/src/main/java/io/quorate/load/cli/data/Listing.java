@@ -45,6 +45,11 @@ final class Listing implements NodeScan.Visitor {
     private final Pipeline gets = new Pipeline(GETS_IN_FLIGHT);
     private boolean hasProgressed = true;
 
+    /** A scan of Redis starts over after a failure. It makes progress once it gets further than before. */
+    private long namesInPass;
+
+    private long mostNames;
+
     Listing(
             final QuorateClient client,
             final byte[] prefix,
@@ -97,6 +102,7 @@ final class Listing implements NodeScan.Visitor {
         long endNs = 0;
         while (true) {
             try {
+                namesInPass = 0;
                 pass.run();
                 return;
             } catch (final IOException e) {
@@ -117,6 +123,8 @@ final class Listing implements NodeScan.Visitor {
             return;
         }
         pace.step();
+        hasProgressed |= ++namesInPass > mostNames;
+        mostNames = Math.max(mostNames, namesInPass);
         final Item.Kind kind = AtomicNames.isState(name) ? Item.Kind.ATOMIC : Item.Kind.PLAIN;
         final byte[] key = kind == Item.Kind.ATOMIC ? AtomicNames.keyOf(name) : name;
         if (mayHaveValue && isWanted(kind, key) && seen.add(new String(name, StandardCharsets.ISO_8859_1))) {

@@ -1,6 +1,6 @@
 package io.quorate.load.cli.data;
 
-import io.quorate.error.InDoubtException;
+import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -11,7 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Keeps operations in flight, and hands their results over in order, on the caller's thread. They must be safe to repeat. */
+/** Keeps operations in flight, and hands their results over in order, on the caller's thread. It repeats only what has
+ * surely had no effect: a second write could undo what an application has done since. */
 final class Pipeline {
     /** For so long, a command bears with a cluster that makes no progress, as during a restart or a change of members. */
     static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
@@ -22,7 +23,7 @@ final class Pipeline {
         void finish() {
             CompletableFuture<T> attempt = first;
             final long endNs = System.nanoTime() + RETRY_NS;
-            while (true) {
+            for (long pauseNs = 0; ; pauseNs = PAUSE_NS) {
                 try {
                     // The client ends each operation by its timeout.
                     onResult.accept(attempt.join());
@@ -31,11 +32,12 @@ final class Pipeline {
                     if (!(e.getCause() instanceof QuorateException error)) {
                         throw e;
                     }
-                    if (!(error.retryable() || error instanceof InDoubtException) || System.nanoTime() - endNs > 0) {
+                    if (!error.retryable() || error.outcome() != Outcome.NOT_APPLIED || System.nanoTime() - endNs > 0) {
                         throw error;
                     }
                 }
-                LockSupport.parkNanos(PAUSE_NS);
+                // No pause at first: an outage fails all calls in flight, and may be over.
+                LockSupport.parkNanos(pauseNs);
                 attempt = operation.get();
             }
         }

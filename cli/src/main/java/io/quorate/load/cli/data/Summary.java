@@ -74,7 +74,11 @@ final class Summary {
             others = new Row(others.name(), others.keys() - row.keys(), others.bytes() - row.bytes());
         }
         if (others.keys() > 0) {
-            lines.add(lineOf(others, "(others)"));
+            lines.add(lineOf(
+                    others,
+                    byPrefix.size() < MAX_PREFIXES
+                            ? "(others)"
+                            : "(others, also all prefixes after the first " + MAX_PREFIXES + ")"));
         }
         lines.addAll(List.of(lineOf(total, "(total)"), "", "%31s  largest keys".formatted("bytes")));
         largest.forEach(

@@ -93,7 +93,7 @@ public final class NodeScan implements AutoCloseable {
                     servers,
                     "--target",
                     placements,
-                    declared -> Math.min(declared.orElse(writeQuorum), writeQuorum),
+                    rings -> RunningCluster.writeQuorumsOf(rings).reduce(writeQuorum, Math::min),
                     states::add);
         } catch (final CommandFailure e) {
             states.add(0, String.valueOf(e.getMessage()));

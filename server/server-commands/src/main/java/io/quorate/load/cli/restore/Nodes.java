@@ -24,6 +24,10 @@ final class Nodes implements AutoCloseable {
         this.timeout = timeout;
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     RestoreCalls callsTo(final NodeDescriptor node) {
         final RestoreCalls calls = new RestoreCalls(transport, node, timeout);
         opened.add(calls);

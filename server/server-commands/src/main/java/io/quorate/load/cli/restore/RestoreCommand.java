@@ -142,7 +142,12 @@ public final class RestoreCommand implements Callable<Integer> {
             final List<Source> sources = oldNodes == null
                     ? sourcesOf(backups, placements)
                     : List.of(RunningCluster.read(
-                            oldNodes, from.servers(), RunningCluster.OPTION, placements, from::writeQuorum, this::say));
+                            oldNodes,
+                            from.servers(),
+                            RunningCluster.OPTION,
+                            placements,
+                            states -> from.writeQuorum(RunningCluster.lowWriteQuorumOf(states)),
+                            this::say));
             try (Destination destination =
                     newNodes == null ? null : new Destination(newNodes, ringToRestoreInto(newNodes), placements)) {
                 return restore(sources, destination);

@@ -14,8 +14,10 @@ import io.quorate.ring.RingSnapshot;
 import io.quorate.ring.RingState;
 import io.quorate.ring.Roster;
 import io.quorate.ring.Standing;
+import io.quorate.ring.StoreRecord;
 import io.quorate.transport.grpc.RestoreCalls;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,8 +26,12 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the nodes of a running cluster, of any release, as copies. */
@@ -34,6 +40,7 @@ final class RunningCluster {
     static final String OPTION = "--from";
 
     private static final byte[] FIRST = new byte[0];
+    private static final long VOTE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private RunningCluster() {}
 
@@ -41,14 +48,14 @@ final class RunningCluster {
      * Asks all members, and prints the state of each. Unreadable members are left out, and show up as missing coverage.
      *
      * @param option how errors refer to the servers
-     * @param writeQuorum chooses the W to assume, given the one that the cluster reports
+     * @param writeQuorum chooses the W to assume, given what the nodes report
      */
     static Source read(
             final Nodes nodes,
             final List<NodeDescriptor> servers,
             final String option,
             final Placements placements,
-            final ToIntFunction<OptionalInt> writeQuorum,
+            final ToIntFunction<List<RingState>> writeQuorum,
             final Consumer<String> say) {
         final RingState state = asPlaced(nodes.ringOfAny(servers, option));
         final RingSnapshot ring = placements.of(state, "the cluster of " + option);
@@ -82,7 +89,7 @@ final class RunningCluster {
                                 ring,
                                 true),
                         Copy.Age.LIVE,
-                        new Scan(member.name(), calls, ring.epoch(), next != null, cluster == null));
+                        new Scan(member.name(), calls, nodes.timeout(), ring.epoch(), next != null, cluster == null));
                 if (lacksDataOf(own, own.epoch())) {
                     copy.limitToFormerRanges();
                 }
@@ -92,6 +99,7 @@ final class RunningCluster {
                 say.accept(member.name() + " is left out: " + e.getMessage());
             }
         }
+        copies.removeIf(copy -> isReplaced(copy.name(), reportedRings));
         if (copies.isEmpty()) {
             throw new CommandFailure(ExitCode.CANNOT_CONNECT, "no node of " + option + " can be read");
         }
@@ -102,9 +110,7 @@ final class RunningCluster {
                             + " the later one");
         }
         return new Source(
-                copies,
-                orders.contains(Order.KEYS) ? Order.KEYS : Order.RING,
-                writeQuorum.applyAsInt(lowWriteQuorumOf(reportedRings)));
+                copies, orders.contains(Order.KEYS) ? Order.KEYS : Order.RING, writeQuorum.applyAsInt(reportedRings));
     }
 
     /**
@@ -112,13 +118,18 @@ final class RunningCluster {
      * and not be used by any client.
      */
     static OptionalInt lowWriteQuorumOf(final List<RingState> states) {
+        return writeQuorumsOf(states)
+                .filter(quorum -> quorum < SourceOptions.DEFAULT_WRITE_QUORUM)
+                .min();
+    }
+
+    static IntStream writeQuorumsOf(final List<RingState> states) {
         return states.stream()
                 .mapToInt(state -> {
                     final ClusterFacts cluster = state.cluster();
                     return cluster == null ? 0 : cluster.safeWriteQuorum();
                 })
-                .filter(quorum -> quorum > 0 && quorum < SourceOptions.DEFAULT_WRITE_QUORUM)
-                .min();
+                .filter(quorum -> quorum > 0);
     }
 
     /** The first release reports zones, but neither places keys by them nor has them in its fingerprint. */
@@ -139,6 +150,22 @@ final class RunningCluster {
         if ((roster != null && roster.standing() != Standing.VOTES) || lacksDataOf(own, own.epoch() - 1)) {
             throw new IOException("it lacks keys");
         }
+    }
+
+    /** Whether another node knows of a later store or start of this member. Clients do not count such a process either. */
+    private static boolean isReplaced(final String member, final List<RingState> reported) {
+        return reported.stream()
+                .filter(ring -> member.equals(ring.selfName()))
+                .flatMap(ring -> storesOf(member, ring))
+                .anyMatch(own -> reported.stream()
+                        .flatMap(ring -> storesOf(member, ring))
+                        .anyMatch(known -> known.isLaterThan(own)));
+    }
+
+    private static Stream<StoreRecord> storesOf(final String member, final RingState ring) {
+        return Stream.ofNullable(ring.roster())
+                .flatMap(roster -> roster.stores().stream())
+                .filter(store -> store.member().equals(member));
     }
 
     /** Only during a change of members can a node vote without the data of its ring. */
@@ -163,6 +190,7 @@ final class RunningCluster {
     private static final class Scan implements Records {
         private final String member;
         private final RestoreCalls calls;
+        private final Duration timeout;
         private final long epoch;
         /** False if the node has too few keys to reveal its order. */
         private final boolean canSeek;
@@ -174,11 +202,13 @@ final class RunningCluster {
         Scan(
                 final String member,
                 final RestoreCalls calls,
+                final Duration timeout,
                 final long epoch,
                 final boolean canSeek,
                 final boolean predatesAtomicKeys) {
             this.member = member;
             this.calls = calls;
+            this.timeout = timeout;
             this.epoch = epoch;
             this.canSeek = canSeek;
             this.predatesAtomicKeys = predatesAtomicKeys;
@@ -195,7 +225,7 @@ final class RunningCluster {
             for (byte[] start = next; page.isEmpty() && start != null; start = next) {
                 final RestoreCalls.Page read;
                 try {
-                    read = calls.scan(start, 0);
+                    read = readWithVote(start);
                 } catch (final IOException e) {
                     throw new IOException(
                             member + " cannot be read (if it stays so, stop it: the others may be enough): "
@@ -209,6 +239,20 @@ final class RunningCluster {
                 next = read.next();
             }
             return page.poll();
+        }
+
+        /** A node also answers scans without its vote, as after a restart on an older folder. */
+        private RestoreCalls.Page readWithVote(final byte[] start) throws IOException {
+            final long endNs = System.nanoTime() + timeout.toNanos();
+            do {
+                final RestoreCalls.Page read = calls.scan(start, 0);
+                final Roster roster = calls.ring().roster();
+                if (roster == null || roster.standing() == Standing.VOTES) {
+                    return read;
+                }
+                LockSupport.parkNanos(VOTE_POLL_NS);
+            } while (System.nanoTime() - endNs < 0);
+            throw new IOException("it has lost its vote");
         }
 
         @Override
