@@ -15,6 +15,7 @@ final class CompactionGuard {
     private final DiskSpace space;
     private long seenFileBytes = -1;
     private long largestCompactionBytes;
+    private boolean isPaused;
     private volatile long largestFileBytes;
     private volatile long upperBytes;
     private volatile boolean isHolding;
@@ -41,7 +42,7 @@ final class CompactionGuard {
             // The sizes decide which level is the base. They may also make a compaction due, so that must wait.
             final boolean isResized = !sizes.equals(database.sizes());
             if (isResized) {
-                database.limit(sizes, !sizes.isAmple());
+                database.limit(sizes, isPaused || !sizes.isAmple());
             }
             if (!sizes.isAmple() && (isResized || reading.fileBytes() != seenFileBytes)) {
                 final Levels levels = new Levels(database);
@@ -51,11 +52,17 @@ final class CompactionGuard {
                 upperBytes = levels.upperBytes();
             }
             isHolding = !sizes.isAmple() && largestCompactionBytes > roomBytes(reading);
-            database.limit(sizes, isHolding);
+            database.limit(sizes, isPaused || isHolding);
         } catch (final RocksDBException e) {
             LOG.debug("compactions cannot be adjusted to the free space; the next call tries again", e);
         }
         return reading;
+    }
+
+    /** While paused, RocksDB starts no compaction by itself, even one that would fit. */
+    synchronized void setPaused(final boolean paused) {
+        isPaused = paused;
+        adjust();
     }
 
     boolean isHolding() {

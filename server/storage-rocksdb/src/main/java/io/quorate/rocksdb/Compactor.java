@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDBException;
@@ -23,6 +24,8 @@ import org.slf4j.LoggerFactory;
 final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long LOOK_MS = 250;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int MAX_POLLS = 3_000;
 
     /** Space returns with each slice. But each also flushes, and compacts level 0, so they must not be small. */
     private static final long SLICE_BYTES = 1L << 30;
@@ -172,12 +175,30 @@ final class Compactor {
             }
             // The compaction would flush too, but then the divider would not see that file.
             database.flush();
-            if (!divideFiles()) {
-                return;
+            try {
+                if (space.roomBytes(Reserve.NONE) <= 0) {
+                    pauseOtherCompactions();
+                }
+                if (!divideFiles()) {
+                    return;
+                }
+                database.db().compactRange(null, start, end, options);
+            } finally {
+                guard.setPaused(false);
             }
-            database.db().compactRange(null, start, end, options);
         }
         oldFiles.clear();
+    }
+
+    /**
+     * A full disk has space for one compaction at a time. Another one could also move tombstones to a level that the rewrite skips, and
+     * nothing would free their values afterwards.
+     */
+    private void pauseOtherCompactions() throws RocksDBException {
+        guard.setPaused(true);
+        for (int i = 0; i < MAX_POLLS && mayCompact.getAsBoolean() && new Levels(database).isCompacting(); i++) {
+            LockSupport.parkNanos(POLL_NS);
+        }
     }
 
     private boolean hasOldFile(final byte[] start, final byte[] end) {
