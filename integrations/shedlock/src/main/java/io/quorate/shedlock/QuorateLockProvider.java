@@ -1,7 +1,6 @@
 package io.quorate.shedlock;
 
 import io.quorate.QuorateClient;
-import io.quorate.engine.internal.atomic.HostName;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
+import net.javacrumbs.shedlock.support.Utils;
 
 /**
  * Keeps each lock in the atomic key {@code shedlock/NAME}, whose value tells the holder's host and since when. The cluster's
@@ -29,6 +29,8 @@ import net.javacrumbs.shedlock.support.LockException;
  * <p><b>Threads.</b> Thread-safe. Calls block like those of the client.
  */
 public final class QuorateLockProvider implements ExtensibleLockProvider {
+    /** Looked up at the start, since a slow DNS must not delay a lock. */
+    private static final String HOST = Utils.getHostname();
 
     private static final int MAX_UNFINISHED = 1_000;
 
@@ -88,8 +90,7 @@ public final class QuorateLockProvider implements ExtensibleLockProvider {
             try {
                 return take(
                         lock,
-                        id + " on " + HostName.LOCAL + " since "
-                                + ClockProvider.now().truncatedTo(ChronoUnit.SECONDS));
+                        id + " on " + HOST + " since " + ClockProvider.now().truncatedTo(ChronoUnit.SECONDS));
             } catch (final ValidationException e) {
                 if (unfinished.containsKey(name)) {
                     throw e;
