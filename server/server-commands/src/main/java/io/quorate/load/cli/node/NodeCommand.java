@@ -287,6 +287,9 @@ public final class NodeCommand implements Callable<Integer> {
                         ? ", data in memory: keeps nothing when it stops"
                         : ", data in " + data.folder())
                 + (node.metricsAddress() == null ? "" : ", metrics at http://" + node.metricsAddress() + "/metrics"));
+        if (out.checkError()) {
+            throw new CommandFailure(ExitCode.FAILED, "the node stopped, because it could not print its address");
+        }
         if (peers == null && source == null && config.placement().replicationFactor() > 1) {
             spec.commandLine()
                     .getErr()
@@ -294,9 +297,6 @@ public final class NodeCommand implements Callable<Integer> {
                             "quorate: this node is alone, but keys need "
                                     + config.placement().replicationFactor()
                                     + " replicas, so clients will find no quorum: add --replication-factor 1, or name the others with --peers; 'quorate up' starts three");
-        }
-        if (out.checkError()) {
-            throw new CommandFailure(ExitCode.FAILED, "the node stopped, because it could not print its address");
         }
     }
 }
