@@ -3,6 +3,7 @@ package io.quorate.redis;
 import io.quorate.internal.net.PeerText;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,5 +105,26 @@ public final class RedisInfo {
                     + field("master_port");
         }
         return is("loading", "1") ? "it is still loading its data: try again later" : null;
+    }
+
+    /** {@return how many keys all its databases hold} */
+    public long keyCount() {
+        return fields.entrySet().stream()
+                .filter(field -> field.getKey().matches("db[0-9]+"))
+                .mapToLong(field -> numberOf(field.getValue().replaceFirst("keys=([0-9]*).*", "$1")))
+                .sum();
+    }
+
+    /** {@return the bytes that are left below {@code maxmemory}; empty if there is no limit, or the server does not tell} */
+    public OptionalLong freeBytes() {
+        final long limit = numberOf(field("maxmemory"));
+        return limit == 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(
+                        0, limit - numberOf(field("used_memory")) + numberOf(field("mem_not_counted_for_evict"))));
+    }
+
+    private static long numberOf(final @Nullable String text) {
+        return text != null && text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.target;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,11 @@ public interface Target extends AutoCloseable {
     /** {@return which keys its servers may delete to free memory; none by default} */
     default Eviction eviction() {
         return Eviction.NONE;
+    }
+
+    /** {@return the servers that tell their limit, so that a load that cannot fit is refused; none by default} */
+    default List<ServerSpace> space() {
+        return List.of();
     }
 
     /**
@@ -111,6 +117,15 @@ public interface Target extends AutoCloseable {
          * @param key all of it is the key
          */
         void delete(byte[] key);
+
+        /**
+         * Begins to remove a counter, for {@code quorate clean}. By default it is a {@link #delete}, which suits a target with one key space.
+         *
+         * @param key the counter's key
+         */
+        default void deleteCounter(final byte[] key) {
+            delete(key);
+        }
 
         /**
          * Begins a put of a value that expires. A later put replaces the time to live, or removes it. Called only if

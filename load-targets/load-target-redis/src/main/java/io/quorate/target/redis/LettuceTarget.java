@@ -16,6 +16,7 @@ import io.quorate.redis.RedisServer;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Eviction;
 import io.quorate.target.Promise;
+import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
@@ -50,6 +51,7 @@ final class LettuceTarget implements Target {
     private final List<Map<String, String>> facts = new ArrayList<>();
     private final List<Promise> promises = new ArrayList<>();
     private final Set<Eviction> evictions = EnumSet.of(Eviction.NONE);
+    private final List<ServerSpace> space = new ArrayList<>();
 
     /** By server, then by connection. */
     private final List<List<StatefulRedisConnection<byte[], byte[]>>> opened = new ArrayList<>();
@@ -85,6 +87,7 @@ final class LettuceTarget implements Target {
                 facts.add(known.facts());
                 promises.add(known.promise());
                 evictions.add(known.eviction());
+                space.addAll(known.space());
             }
             final List<StatefulRedisConnection<byte[], byte[]>> own = new ArrayList<>();
             opened.add(own);
@@ -139,6 +142,11 @@ final class LettuceTarget implements Target {
     @Override
     public Eviction eviction() {
         return Collections.max(evictions);
+    }
+
+    @Override
+    public List<ServerSpace> space() {
+        return List.copyOf(space);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.quorate.redis.RedisThreads;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Eviction;
 import io.quorate.target.Promise;
+import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
@@ -162,6 +163,17 @@ final class RedisTarget implements Target {
     @Override
     public Eviction eviction() {
         return info == null ? Eviction.ANY : eviction(info, isVouchedFor);
+    }
+
+    @Override
+    public List<ServerSpace> space() {
+        return info == null ? List.of() : space(server, info, 1);
+    }
+
+    static List<ServerSpace> space(final RedisServer server, final RedisInfo told, final double share) {
+        return told.freeBytes().stream()
+                .mapToObj(free -> new ServerSpace(server.address(), free, told.keyCount(), share))
+                .toList();
     }
 
     @Override

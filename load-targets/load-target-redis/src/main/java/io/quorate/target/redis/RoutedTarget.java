@@ -8,9 +8,11 @@ import io.quorate.target.Eviction;
 import io.quorate.target.NodeListener;
 import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
+import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -37,6 +39,7 @@ final class RoutedTarget implements Target, NodeReporter {
     private final AtomicInteger calls = new AtomicInteger();
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final Set<Eviction> evictions = EnumSet.of(Eviction.NONE);
+    private final List<ServerSpace> space = new ArrayList<>();
     private Promise promise;
     private volatile NodeListener listener = NodeListener.NONE;
 
@@ -71,7 +74,9 @@ final class RoutedTarget implements Target, NodeReporter {
         }
         routes.start(shards);
         for (final Topology.Shard shard : shards) {
-            learn(shard.primary(), routes.member(shard.primary()).awaitFirst());
+            final RedisInfo info = routes.member(shard.primary()).awaitFirst();
+            learn(shard.primary(), info);
+            space.addAll(RedisTarget.space(shard.primary(), info, 1.0 / shards.size()));
         }
         if (replicaReads) {
             for (final RedisServer replica : replicas) {
@@ -108,6 +113,11 @@ final class RoutedTarget implements Target, NodeReporter {
     @Override
     public Eviction eviction() {
         return Collections.max(evictions);
+    }
+
+    @Override
+    public List<ServerSpace> space() {
+        return List.copyOf(space);
     }
 
     @Override
