@@ -25,6 +25,7 @@ import io.quorate.load.cli.program.Messages;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.program.Version;
 import io.quorate.load.cli.redis.RedisCommand;
+import io.quorate.load.cli.report.CleanCommand;
 import io.quorate.load.cli.report.CompareCommand;
 import io.quorate.load.cli.report.MergeCommand;
 import io.quorate.load.cli.report.ReportCommand;
@@ -95,6 +96,7 @@ public final class Quorate implements Runnable {
             SearchCommand.class,
             SweepCommand.class,
             VerifyCommand.class,
+            CleanCommand.class,
             CompareCommand.class,
             MergeCommand.class,
             ReportCommand.class,

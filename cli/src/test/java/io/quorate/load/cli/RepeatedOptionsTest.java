@@ -49,6 +49,7 @@ class RepeatedOptionsTest {
             "progress",
             "at",
             "overwrite",
+            "allow-overflow",
             "metrics-listen",
             "start-at",
             "meet",
@@ -66,6 +67,7 @@ class RepeatedOptionsTest {
             "trace",
             "speed",
             "ttl",
+            "key-prefix",
             "slo",
             "plugin-path",
             "data",
@@ -130,6 +132,7 @@ class RepeatedOptionsTest {
         values.put("overload", List.of("shed", "abort"));
         values.put("shard", List.of("2/3"));
         values.put("keys", List.of("1", "2.5k"));
+        values.put("key-prefix", List.of("team-a/", "{a}:#", "010"));
         values.put("key-size", List.of("20"));
         values.put("value-size", List.of("3", "uniform:100-200", "lognormal:256,1024", "list:64*80,1024*15"));
         values.put("compressible", List.of("0.25", "1"));

@@ -356,7 +356,7 @@ class UsageTest {
             value = {
                 "rin|there is no command rin: did you mean ring or run?",
                 "comp|there is no command comp: did you mean compare?",
-                "bogus|there is no command bogus: use atomic, certs, cluster, compare, delete, doctor, get, help, load,",
+                "bogus|there is no command bogus: use atomic, certs, clean, cluster, compare, delete, doctor, export,",
                 "run now|quorate run takes no argument now",
                 "search --clsed=1|there is no option --clsed of quorate search",
                 "get --target=a:1 --my=key|there is no option --my of quorate get: write -- before a key or value",

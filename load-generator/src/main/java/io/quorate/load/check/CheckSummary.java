@@ -19,6 +19,8 @@ import java.util.Map;
  * @param overtaken reads that returned a newer version by another writer than what this run had written; not judged
  * @param newestForeign timestamp of the newest such version that a read has returned, 0 if none has
  * @param excused reads that found no value where a TTL or a delete in doubt allows that, so that a loss would look the same
+ * @param otherLoadReads reads of keys that another load has changed meanwhile; not judged
+ * @param otherRun the run number of that load, if there are such reads
  */
 public record CheckSummary(
         CheckMode mode,
@@ -32,7 +34,9 @@ public record CheckSummary(
         long hiddenWrites,
         long overtaken,
         long newestForeign,
-        long excused) {
+        long excused,
+        long otherLoadReads,
+        int otherRun) {
 
     /** {@return the number of violations of all kinds} */
     public long violationCount() {

@@ -102,7 +102,7 @@ final class Findings {
 
     CheckSummary summary() {
         final CheckSettings settings = register.settings();
-        final long judged = reads.sum() - register.tooShort() - register.foreign();
+        final long judged = reads.sum() - register.tooShort() - register.foreign() - register.otherLoadReads();
         return new CheckSummary(
                 settings.mode(),
                 settings.promised(),
@@ -115,6 +115,8 @@ final class Findings {
                 register.hiddenWrites(),
                 register.overtaken(),
                 register.versions().newestForeign(),
-                register.excused());
+                register.excused(),
+                register.otherLoadReads(),
+                register.otherRun());
     }
 }

@@ -36,6 +36,11 @@ public record Gap(String what, String why, long count) {
     public static List<Gap> of(final CheckSummary found) {
         final List<Gap> gaps = new ArrayList<>(List.of(
                 new Gap("empty reads", "expiry, eviction or a failed delete may explain them", found.excused()),
+                new Gap(
+                        "reads",
+                        "another load, with the run number " + found.otherRun()
+                                + ", uses these keys: give each its own --key-prefix",
+                        found.otherLoadReads()),
                 new Gap("values", "too short to identify their writer", found.tooShort()),
                 new Gap("values", "from before the load", found.foreign()),
                 new Gap("values", "newer versions by other writers", found.overtaken()),

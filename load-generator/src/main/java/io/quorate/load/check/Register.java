@@ -2,6 +2,7 @@ package io.quorate.load.check;
 
 import io.quorate.load.workload.ValueStamp;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe, lock-free. <b>Units.</b> {@link Instants}. <b>Allocation.</b> None after creation, but see {@link Deletes}.
  */
 final class Register {
+
+    private static final BooleanSupplier NEVER = () -> false;
 
     /** Stands for the newest write of a key that was written only before the load. */
     private static final long PRELOADED = NewestWrites.pack(1, NewestWrites.ACKNOWLEDGED);
@@ -29,6 +32,10 @@ final class Register {
     private final LongAdder hidden = new LongAdder();
     private final LongAdder overtaken = new LongAdder();
     private final LongAdder excused = new LongAdder();
+    private final LongAdder otherLoadReads = new LongAdder();
+    private volatile @Nullable EarlierWrites earlier;
+    private volatile int otherRun;
+    private volatile BooleanSupplier isTargetSteady = NEVER;
     private volatile @Nullable Expiries expiries;
     private volatile long longestLifeMs;
     private volatile int preloadedRun;
@@ -231,7 +238,47 @@ final class Register {
     /** Judges a read that has found a value; null if there is nothing wrong. */
     @Nullable
     ViolationKind judgeValue(final Reading reading, final int key, final long against) {
-        return unlessOvertaken(judgeContent(reading, key, against), reading, key, against);
+        final ViolationKind kind = unlessOvertaken(judgeContent(reading, key, against), reading, key, against);
+        if (kind == null) {
+            return null;
+        }
+        if (!isOfAnotherLoad(reading)) {
+            suspectTarget();
+            return kind;
+        }
+        otherRun = reading.stamp().run();
+        otherLoadReads.increment();
+        return null;
+    }
+
+    /** Where a target has versions, those tell for certain. */
+    private boolean isOfAnotherLoad(final Reading reading) {
+        final EarlierWrites known = earlier;
+        return known != null
+                && isTargetSteady.getAsBoolean()
+                && settings.promised()
+                && reading.timestamp() == 0
+                && reading.isStamped()
+                && isOfAnotherRun(reading)
+                && !known.mayInclude(reading.stamp());
+    }
+
+    void followsAfter(final @Nullable EarlierWrites writes, final BooleanSupplier isSteady) {
+        earlier = writes;
+        isTargetSteady = isSteady;
+    }
+
+    /** A target that goes back to a snapshot also shows values that the sample did not have. From here on, no other load takes the blame. */
+    void suspectTarget() {
+        isTargetSteady = NEVER;
+    }
+
+    long otherLoadReads() {
+        return otherLoadReads.sum();
+    }
+
+    int otherRun() {
+        return otherRun;
     }
 
     private @Nullable ViolationKind judgeContent(final Reading reading, final int key, final long against) {
@@ -265,6 +312,11 @@ final class Register {
             return null;
         }
         final ViolationKind kind = judgeOrder(reading, deletes.latestAcknowledgement(key), against);
+        if (kind != null && otherLoadReads.sum() > 0 && isTargetSteady.getAsBoolean()) {
+            // That load may have deleted the key, or given it a TTL.
+            otherLoadReads.increment();
+            return null;
+        }
         return unlessOvertaken(
                 kind == null || kind == ViolationKind.INVERSION ? kind : ViolationKind.LOST, reading, key, against);
     }

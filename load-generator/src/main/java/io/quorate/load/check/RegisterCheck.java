@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks each read of a load against the writes of that load, in constant time. Every key is a register.
@@ -153,7 +155,11 @@ public final class RegisterCheck implements OperationCheck {
 
     @Override
     public void onEnd(final PlannedOperation operation, final long token, final Outcome outcome, final long nowNs) {
-        if (!outcome.isSuccess() || operation.index() < 0) {
+        if (!outcome.isSuccess()) {
+            register.suspectTarget();
+            return;
+        }
+        if (operation.index() < 0) {
             return;
         }
         final Reading reading = readings.get();
@@ -237,5 +243,10 @@ public final class RegisterCheck implements OperationCheck {
      */
     public void save(final Path file, final byte[] lastKey) throws IOException {
         RegisterFile.write(file, register, findings.loadBegan(), lastKey);
+    }
+
+    /** Lets it tell another load's writes from a loss, while the target shows no sign of a failover. Otherwise, each value of another run is a violation. */
+    public void followsAfter(final @Nullable EarlierWrites writes, final BooleanSupplier isSteady) {
+        register.followsAfter(writes, isSteady);
     }
 }

@@ -27,6 +27,7 @@ public final class Comparability {
     private static final Set<String> FREE = Set.of(
             "target",
             "plugin-path",
+            "key-prefix",
             "out",
             "name",
             "progress",

@@ -26,4 +26,10 @@ public record ComparedMetric(
         double tolerance,
         boolean decides,
         Judgement judgement,
-        @Nullable String need) {}
+        @Nullable String need) {
+
+    ComparedMetric inconclusive(final String why) {
+        return new ComparedMetric(
+                type, metric, before, after, change, least, most, tolerance, decides, Judgement.INCONCLUSIVE, why);
+    }
+}

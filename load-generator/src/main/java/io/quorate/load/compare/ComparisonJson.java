@@ -20,6 +20,7 @@ public final class ComparisonJson {
      * @param base folders of the base side
      * @param candidate folders of the candidate's side
      * @param ignored what was held against the comparison, and overridden
+     * @param remarks what the runs have found, and what they did not check
      * @param exitCode what the program will say
      * @return one object; members without a value are left out
      */
@@ -28,6 +29,7 @@ public final class ComparisonJson {
             final List<Path> base,
             final List<Path> candidate,
             final List<String> ignored,
+            final List<String> remarks,
             final int exitCode) {
         final Map<String, Object> members = new LinkedHashMap<>();
         members.put("schema", SCHEMA);
@@ -38,6 +40,7 @@ public final class ComparisonJson {
         members.put("base", runs(base, comparison.base()));
         members.put("candidate", runs(candidate, comparison.candidate()));
         members.put("mismatches", ignored);
+        members.put("remarks", remarks);
         members.put(
                 "metrics",
                 comparison.metrics().stream().map(ComparisonJson::metric).toList());

@@ -179,7 +179,13 @@ public final class ConfigDefaults implements IDefaultValueProvider {
                 return null;
             }
         }
-        return option.equals(known.get(name)) ? config(file).values().get(name) : null;
+        if (!option.equals(known.get(name))) {
+            return null;
+        }
+        final String recorded = config(file).recorded(name);
+        return recorded != null && RecordedOptions.namesSecret(name, recorded)
+                ? null
+                : config(file).values().get(name);
     }
 
     private ConfigFile config(final String file) {
@@ -194,6 +200,7 @@ public final class ConfigDefaults implements IDefaultValueProvider {
             if (problem != null) {
                 throw new ParameterException(command, ConfigNames.CONFIG + "=" + file + ": " + problem);
             }
+            RecordedOptions.unusedSecrets(read::recorded, this::isTyped).forEach(command.getErr()::println);
             config = read;
         }
         return read;

@@ -134,11 +134,11 @@ public final class ConfigFile {
                     tree.line(),
                     "a file may not run commands: remove \"" + key + "\", and pass --at on the command line");
         }
-        if (option.equals(ConfigNames.OVERWRITE)) {
+        if (ConfigNames.DESTRUCTIVE.contains(option)) {
             throw source.bad(
                     tree.line(),
-                    "a file may not allow a load to destroy data: remove \"" + key
-                            + "\", and pass --overwrite on the command line");
+                    "a file may not allow a load to destroy data: remove \"" + key + "\", and pass --" + option
+                            + " on the command line");
         }
         if (isRecorded && RecordedOptions.IGNORED.contains(option)) {
             return;

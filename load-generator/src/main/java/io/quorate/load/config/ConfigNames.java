@@ -14,8 +14,8 @@ final class ConfigNames {
     /** It runs a shell command, so opening somebody's file or run folder must never set it. */
     static final String AT = "at";
 
-    /** It allows a load to destroy data, on whatever target the file is used with later. */
-    static final String OVERWRITE = "overwrite";
+    /** They allow a load to destroy data, on whatever target the file is used with later. */
+    static final Set<String> DESTRUCTIVE = Set.of("overwrite", "allow-overflow");
 
     private static final String PREFIX = "--";
 
@@ -36,7 +36,7 @@ final class ConfigNames {
                     && !option.usageHelp()
                     && !option.versionHelp()
                     && !name.equals(AT)
-                    && !name.equals(OVERWRITE)
+                    && !DESTRUCTIVE.contains(name)
                     && !NEVER.contains(name)) {
                 all.put(name, option);
             }

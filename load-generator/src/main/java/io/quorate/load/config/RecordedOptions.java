@@ -3,6 +3,7 @@ package io.quorate.load.config;
 import io.quorate.internal.files.Secrets;
 import io.quorate.load.file.Excerpt;
 import io.quorate.url.internal.Scheme;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,7 @@ public final class RecordedOptions {
     static final Set<String> IGNORED = Set.of("plugin-path", "out", "meet", "metrics-listen");
 
     private static final String TARGET = "target";
+    private static final List<String> WITH_SECRETS = List.of(TARGET, "client-url", "token-file", "redis-password-file");
     private static final int LONGEST_SHOWN = 300;
     private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
 
@@ -39,17 +41,38 @@ public final class RecordedOptions {
         if (target == null || isTyped.test(TARGET)) {
             return null;
         }
-        for (final String name : List.of(TARGET, "client-url", "token-file", "redis-password-file")) {
+        for (final String name : WITH_SECRETS) {
             final String value = recorded.apply(name);
-            if (value != null
-                    && (name.endsWith("-file")
-                            || SECRET_IN_URL.matcher(decoded(value)).find())) {
+            if (value != null && namesSecret(name, value)) {
                 return "a run folder may not send a secret of this machine, and this one has " + shown(TARGET, target)
                         + (name.equals(TARGET) ? "" : " and " + shown(name, value))
-                        + ": if you trust these servers with it, name them by --target";
+                        + ": if you trust these servers with it, name them by --target"
+                        + (name.equals(TARGET) ? "" : ", and pass --" + name + " too");
             }
         }
         return null;
+    }
+
+    /** {@return whether an option names a secret that would be sent} A run folder's value of it is never used. */
+    public static boolean namesSecret(final String name, final String value) {
+        return WITH_SECRETS.contains(name)
+                && (name.endsWith("-file")
+                        || SECRET_IN_URL.matcher(decoded(value)).find());
+    }
+
+    /** {@return a warning for each secret of the folder that the command line does not replace} */
+    public static List<String> unusedSecrets(
+            final Function<String, @Nullable String> recorded, final Predicate<String> isTyped) {
+        final List<String> warnings = new ArrayList<>();
+        for (final String name : WITH_SECRETS) {
+            final String value = recorded.apply(name);
+            if (value != null && namesSecret(name, value) && !isTyped.test(name)) {
+                warnings.add("quorate: the run had " + shown(name, value)
+                        + ", but only a secret on the command line is sent: pass --" + name
+                        + " if the servers need one");
+            }
+        }
+        return warnings;
     }
 
     /** As {@link #secretProblem}, for a command that may also start nodes. */

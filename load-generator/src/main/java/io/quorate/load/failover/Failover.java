@@ -2,6 +2,8 @@ package io.quorate.load.failover;
 
 import io.quorate.load.check.LostWrites;
 import io.quorate.load.record.Outage;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,9 +58,15 @@ public record Failover(
      */
     public record NotCounted(String reason) implements Loss {}
 
-    /** {@return whether a command did not do what the user wanted} */
-    public boolean hasFailedCommand() {
-        return commands.stream().anyMatch(command -> command.problem() != null);
+    /** {@return its part of the run's result} */
+    public LoadVerdict verdict() {
+        return LoadVerdict.CLEAN
+                .with(
+                        Trouble.LOST_WRITES,
+                        loss instanceof Counted counted ? counted.writes().count() : 0)
+                .with(Trouble.OUTAGES, outages.size())
+                .with(Trouble.OUTAGES, failedInWarming > 0)
+                .with(Trouble.FAILED_COMMANDS, commands.stream().anyMatch(command -> command.problem() != null));
     }
 
     /** {@return the lines of the summary} */

@@ -2,15 +2,22 @@ package io.quorate.load.html;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.quorate.load.record.Histograms;
 import io.quorate.load.recorded.Interval;
 import io.quorate.load.recorded.Members;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.verdict.SavedVerdict;
+import io.quorate.load.verdict.Trouble;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data of the report, as JSON. All times come from the histograms in {@code hist.hlog}, at full resolution;
@@ -49,6 +56,22 @@ final class ReportData {
             }
         }
         data.add("loop", loop(json));
+        final JsonArray findings = new JsonArray();
+        // The page has its own, more detailed words for these, which also work for a run that was killed.
+        SavedVerdict.of(json)
+                .without(
+                        Trouble.LOST_WRITES,
+                        Trouble.VIOLATIONS,
+                        Trouble.OUTAGES,
+                        Trouble.FAILURES,
+                        Trouble.TOLERATED_FAILURES,
+                        Trouble.MISSED_OBJECTIVES,
+                        Trouble.INTERRUPTED,
+                        Trouble.INVALID_TIMES)
+                .findings()
+                .forEach(findings::add);
+        data.add("findings", findings);
+        data.addProperty("lostNodes", lostNodes(json));
         data.add("notChecked", Members.array(json, "notChecked"));
         data.addProperty("timesHoldUpTo", Members.number(json, "timesHoldUpTo"));
         data.addProperty(
@@ -69,6 +92,20 @@ final class ReportData {
         data.add("client", MemberText.pairs(Members.object(json, "client")));
         data.add("files", files.json(Members.object(json, "files")));
         return data;
+    }
+
+    /** How many nodes were down at some time, for any shard; null if the target does not tell. */
+    private static @Nullable Long lostNodes(final JsonObject run) {
+        final List<JsonObject> nodes = Stream.concat(Stream.of(run), Members.objects(run, "shards").stream())
+                .flatMap(part -> Members.objects(Members.object(part, "replicas"), "nodes").stream())
+                .toList();
+        return nodes.isEmpty()
+                ? null
+                : nodes.stream()
+                        .filter(node -> Members.number(node, "outageCount", 0) > 0)
+                        .map(node -> Members.text(node, "name"))
+                        .distinct()
+                        .count();
     }
 
     /** Returns the environment from {@code env.json}, which has more details. */
@@ -93,13 +130,18 @@ final class ReportData {
     private static void operations(final RecordedRun run, final JsonObject data) {
         final PercentileCurve curves = new PercentileCurve();
         final JsonArray operations = new JsonArray();
+        final Histogram all = Histograms.empty();
+        long shortestOpenNs = Long.MAX_VALUE;
         for (final String type : types(run)) {
             final OperationTimes times = OperationTimes.of(run, type);
             operations.add(operation(run, times));
+            all.add(times.response());
+            shortestOpenNs = Math.min(shortestOpenNs, times.shortestOpenNs());
             curves.add(type, "response", times.response());
             curves.add(type, "service", times.service());
         }
         data.add("operations", operations);
+        data.add("response", TimesJson.of(all, shortestOpenNs));
         data.add("curves", curves.json());
     }
 

@@ -32,12 +32,13 @@ final class ReportPage {
 
     private ReportPage() {}
 
-    static String of(final JsonObject data) throws IOException {
+    /** {@code body} is the script that draws this kind of page, with the parts of {@code page.js}. */
+    static String of(final JsonObject data, final String body) throws IOException {
         final String libraryStyle = resource(UPLOT + "dist/uPlot.min.css");
         final String style = resource("report.css");
         final String library =
                 "/*\n" + resource(UPLOT + "LICENSE") + "*/\n" + resource(UPLOT + "dist/uPlot.iife.min.js");
-        final String script = resource("report.js");
+        final String script = "(() => {\n" + resource("page.js") + resource(body) + "})();\n";
         final Map<String, String> parts = new LinkedHashMap<>();
         parts.put(
                 "policy",

@@ -4,6 +4,9 @@ import io.quorate.load.recorded.Members;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +24,7 @@ final class Beginnings {
         Instant first = Instant.MAX;
         Instant last = Instant.MIN;
         for (final Shard shard : shards) {
-            // Cannot fail: the start time was validated when the shard's timeline was read.
-            final Instant began = Instant.parse(Members.text(shard.json(), "startedAt"));
+            final Instant began = startOf(shard);
             first = began.isBefore(first) ? began : first;
             last = began.isAfter(last) ? began : last;
         }
@@ -34,5 +36,28 @@ final class Beginnings {
                         "the shards started %.1f s apart, so part of the load was missing at the beginning and the end:"
                                 + " start them with quorate run --start-at, with synchronised clocks",
                         apart.toMillis() / (double) TimeUnit.SECONDS.toMillis(1));
+    }
+
+    /** For how long at least one shard has measured. All have the same warm-up. */
+    static long coveredNs(final Collection<Shard> shards) {
+        long coveredNs = 0;
+        Instant reached = Instant.MIN;
+        for (final Shard shard : shards.stream()
+                .sorted(Comparator.comparing(Beginnings::startOf))
+                .toList()) {
+            final Instant end =
+                    startOf(shard).plusNanos(MergedCheck.count(Members.object(shard.json(), "load"), "measuredNs"));
+            if (end.isAfter(reached)) {
+                coveredNs += Duration.between(Collections.max(List.of(reached, startOf(shard))), end)
+                        .toNanos();
+                reached = end;
+            }
+        }
+        return coveredNs;
+    }
+
+    /** Cannot fail: the time was validated when the shard's timeline was read. */
+    private static Instant startOf(final Shard shard) {
+        return Instant.parse(Members.text(shard.json(), "startedAt"));
     }
 }

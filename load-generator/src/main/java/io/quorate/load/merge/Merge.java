@@ -222,11 +222,11 @@ public final class Merge {
         }
         final long measuredNs = MergedJson.measuredNs(shards);
         folder.writeSummary(summaries, measuredNs);
-        if (verdict.isWhole()) {
+        if (verdict.isWhole() || objectives.isEmpty()) {
             judged = MergedObjectives.judge(
                     objectives, MergedOperations.observed(shards, times.totals(), measuredNs / NS_PER_S));
+            verdict = verdict.judged(summaries, judged);
         }
-        verdict = verdict.judged(MergedObjectives.isMissed(objectives, judged, summaries));
         // Last, as it makes the folder a run, and tells the digests of the others.
         folder.writeJson(
                 MergedJson.of(runs.get(0), shards, summaries, times.totals(), verdict, judged, folder.digests()));
@@ -255,9 +255,10 @@ public final class Merge {
                 status()));
         reasons().forEach(reason -> lines.add("  " + reason));
         lines.addAll(Warmth.lines(MergedJson.signsOfWarmingUp(shards)));
-        lines.addAll(MergedFailover.lines(shards));
+        lines.addAll(MergedFailover.lines(shards, !verdict.result().notChecked().isEmpty()));
         lines.addAll(MergedCheck.lines(shards));
         lines.addAll(ObjectiveText.lines(judged));
+        lines.addAll(verdict.result().lines());
         lines.add("run folder: " + folder + ", exit code " + exitCode());
         return lines;
     }
@@ -292,6 +293,6 @@ public final class Merge {
      * whole load; complete after {@link #write}}
      */
     public int exitCode() {
-        return verdict.exitCode();
+        return verdict.result().exitCode();
     }
 }

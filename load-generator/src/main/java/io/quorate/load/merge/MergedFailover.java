@@ -15,7 +15,7 @@ final class MergedFailover {
     private MergedFailover() {}
 
     /** The line about lost writes, if any shard has counted them. */
-    static List<String> lines(final Collection<Shard> shards) {
+    static List<String> lines(final Collection<Shard> shards, final boolean hasGaps) {
         final JsonObject lost = Members.object(of(shards), Failover.LOST_WRITES);
         return lost.isEmpty()
                 ? List.of()
@@ -24,7 +24,7 @@ final class MergedFailover {
                                 MergedCheck.count(lost, "missing"),
                                 MergedCheck.count(lost, "old"),
                                 MergedCheck.count(lost, "counters")),
-                        !MergedCheck.gaps(shards).isEmpty()));
+                        hasGaps));
     }
 
     /** Empty if no shard tells of any. */

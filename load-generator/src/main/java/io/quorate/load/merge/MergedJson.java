@@ -70,7 +70,16 @@ final class MergedJson {
             final List<ObjectiveResult> objectives,
             final Map<String, Object> files) {
         final Map<String, Object> run = head(model.json(), shards, verdict.state());
-        run.put("verdict", RunJson.verdict(new Verdict(verdict.status(), verdict.reasons()), verdict.exitCode()));
+        run.put(
+                "verdict",
+                RunJson.verdict(
+                        new Verdict(verdict.status(), verdict.reasons()),
+                        verdict.result().exitCode()));
+        if (verdict.isWhole()
+                && verdict.status() == Verdict.Status.SUSPECT
+                && verdict.result().timesHoldUpTo() > 0) {
+            run.put("timesHoldUpTo", verdict.result().timesHoldUpTo());
+        }
         run.put("load", load(shards));
         run.put("operations", RunJson.operations(operations, measuredNs(shards)));
         final Map<String, Object> tags = new LinkedHashMap<>();
@@ -93,7 +102,9 @@ final class MergedJson {
         if (!check.isEmpty()) {
             run.put(CheckText.MEMBER, check);
         }
-        run.put(Gap.MEMBER, MergedCheck.gaps(shards).stream().map(Gap::members).toList());
+        run.put(
+                Gap.MEMBER,
+                verdict.result().notChecked().stream().map(Gap::members).toList());
         final JsonObject counters = counters(shards);
         if (!counters.isEmpty()) {
             run.put(CounterText.MEMBER, counters);
@@ -133,9 +144,9 @@ final class MergedJson {
         return signs;
     }
 
-    /** How long load was measured: that of the shard that did so longest. */
+    /** How long load was measured: that of the longest shard, or if they began apart, while any did. So rates add up only where they overlap. */
     static long measuredNs(final Collection<Shard> shards) {
-        return greatest(shards, MEASURED).getAsLong();
+        return Beginnings.apart(shards) == null ? greatest(shards, MEASURED).getAsLong() : Beginnings.coveredNs(shards);
     }
 
     private static Map<String, Object> head(
@@ -174,12 +185,13 @@ final class MergedJson {
             latenesses.add(Members.object(load, "lateness"));
         }
         sums.remove(RUN_NUMBER);
-        for (final String member : List.of(MEASURED, ASKED, CAP_FULL)) {
+        for (final String member : List.of(ASKED, CAP_FULL)) {
             if (sums.has(member)) {
                 sums.add(member, greatest(shards, member));
             }
         }
         if (sums.has(OFFERED)) {
+            sums.addProperty(MEASURED, measuredNs(shards));
             sums.addProperty(
                     "offeredPerSecond",
                     RunSummary.perSecond((long) Members.number(sums, OFFERED, 0), measuredNs(shards)));

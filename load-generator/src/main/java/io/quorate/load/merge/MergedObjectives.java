@@ -4,7 +4,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.quorate.load.recorded.Members;
-import io.quorate.load.report.OperationSummary;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
@@ -45,16 +44,6 @@ final class MergedObjectives {
             texts.add(single);
         }
         return texts;
-    }
-
-    /** Returns whether the run failed: an objective was missed or, without objectives, an operation did not succeed. */
-    static boolean isMissed(
-            final List<Objective> objectives,
-            final List<ObjectiveResult> judged,
-            final List<OperationSummary> operations) {
-        return objectives.isEmpty()
-                ? operations.stream().anyMatch(each -> each.failed() + each.unfinished() + each.unsent() > 0)
-                : !judged.stream().allMatch(ObjectiveResult::passed);
     }
 
     static List<ObjectiveResult> judge(final List<Objective> objectives, final Observed observed) {

@@ -1,8 +1,14 @@
 package io.quorate.load.merge;
 
 import com.google.gson.JsonObject;
+import io.quorate.load.check.Gap;
 import io.quorate.load.recorded.Members;
+import io.quorate.load.report.OperationSummary;
 import io.quorate.load.report.Verdict;
+import io.quorate.load.slo.ObjectiveResult;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.SavedVerdict;
+import io.quorate.load.verdict.Trouble;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,20 +17,18 @@ import java.util.List;
  * The worst of the shards' verdicts.
  *
  * @param reasons why, with the shard that says it
- * @param exitCode the gravest of the shards', but that the objectives are judged of all of them together
+ * @param result what all of them have found
  * @param state {@code finished}, {@code interrupted} if a shard was, {@code partial} if one is missing or was cut off
  * @param isWhole whether everything that the run did is here and was done at one time, so that objectives can be judged of it
  */
-record MergedVerdict(Verdict.Status status, List<String> reasons, int exitCode, String state, boolean isWhole) {
-
-    private static final int FAILED = 1;
-
-    /** From the least to the gravest. */
-    private static final List<Integer> EXIT_CODES = List.of(0, 6, 1, 2, 3, 5, 130, 4);
+record MergedVerdict(Verdict.Status status, List<String> reasons, LoadVerdict result, String state, boolean isWhole) {
 
     static MergedVerdict of(final Collection<Shard> shards, final List<String> missing, final boolean hasObjectives) {
         Verdict.Status worst = Verdict.Status.NONE;
-        int exitCode = 0;
+        LoadVerdict result = LoadVerdict.CLEAN.withGaps(
+                missing.isEmpty()
+                        ? List.of()
+                        : List.of(new Gap("keys of missing shards", "their runs were not merged")));
         String state = missing.isEmpty() ? "finished" : "partial";
         final List<String> reasons = new ArrayList<>();
         for (final String label : missing) {
@@ -59,35 +63,25 @@ record MergedVerdict(Verdict.Status status, List<String> reasons, int exitCode, 
             for (final String problem : shard.problems()) {
                 reasons.add(problem + ", so the counts here are incomplete");
                 worst = worse(worst, Verdict.Status.SUSPECT);
-                exitCode = graver(exitCode, FAILED);
             }
-            exitCode = graver(exitCode, ownExitCode(shard, verdict, isWhole));
+            result = result.plus(SavedVerdict.of(shard.json()));
         }
         return new MergedVerdict(
                 state.equals("partial") ? worse(worst, Verdict.Status.SUSPECT) : worst,
                 List.copyOf(reasons),
-                exitCode,
+                result,
                 state,
                 isWhole);
     }
-
-    /** Returns a shard's exit code. For a whole load, it ignores missed objectives, which are judged separately. */
-    private static int ownExitCode(final Shard shard, final JsonObject verdict, final boolean isWhole) {
-        final int code = (int) Members.number(verdict, "exitCode", 0);
-        final boolean isMissed = isWhole
-                && code == FAILED
-                && shard.json().has(MergedJson.OBJECTIVES)
-                && !Members.isTrue(Members.object(shard.json(), "load"), "aborted");
-        return isMissed ? 0 : code;
-    }
-
-    /** Returns this verdict with the result of the objectives. */
-    MergedVerdict judged(final boolean isMissed) {
-        return new MergedVerdict(status, reasons, isMissed ? graver(exitCode, FAILED) : exitCode, state, isWhole);
-    }
-
-    private static int graver(final int one, final int other) {
-        return EXIT_CODES.indexOf(one) > EXIT_CODES.indexOf(other) ? one : other;
+    /** With the operations of all shards judged together. The histograms also have those of a shard that was cut off. */
+    MergedVerdict judged(final List<OperationSummary> operations, final List<ObjectiveResult> objectives) {
+        final long unsuccessful = operations.stream()
+                .mapToLong(each -> each.failed() + each.unfinished() + each.unsent())
+                .sum();
+        final LoadVerdict whole = result.without(
+                        Trouble.MISSED_OBJECTIVES, Trouble.FAILURES, Trouble.TOLERATED_FAILURES)
+                .withOperations(unsuccessful, ObjectiveResult.met(objectives));
+        return new MergedVerdict(status, reasons, whole, state, isWhole);
     }
 
     /** A shard without a verdict, or with one of a later version, is not to be trusted blindly. */

@@ -5,10 +5,12 @@ import io.quorate.target.Eviction;
 import io.quorate.target.NodeListener;
 import io.quorate.target.NodeReporter;
 import io.quorate.target.Promise;
+import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import io.quorate.target.TargetException;
 import io.quorate.target.TargetProvider;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -72,6 +74,11 @@ final class PluginTarget implements Target, NodeReporter {
     @Override
     public Eviction eviction() {
         return target.eviction();
+    }
+
+    @Override
+    public List<ServerSpace> space() {
+        return target.space();
     }
 
     @Override

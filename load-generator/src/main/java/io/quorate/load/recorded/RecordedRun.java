@@ -76,7 +76,12 @@ public final class RecordedRun {
 
     /** Reads {@code run.json} alone, and checks only that it is JSON. It is empty unless it is an object. */
     public static JsonObject readJson(final Path folder) throws IOException {
-        final Path file = folder.resolve(JSON);
+        return readJson(folder, JSON);
+    }
+
+    /** The same for another file of the folder. */
+    public static JsonObject readJson(final Path folder, final String name) throws IOException {
+        final Path file = folder.resolve(name);
         try {
             return JsonFile.read(file) instanceof JsonObject json ? json : new JsonObject();
         } catch (final JsonParseException e) {

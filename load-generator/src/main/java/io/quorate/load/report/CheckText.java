@@ -158,6 +158,7 @@ public final class CheckText {
         members.put("overruns", summary.overruns());
         members.put("hiddenWrites", summary.hiddenWrites());
         members.put("overtaken", summary.overtaken());
+        members.put("otherLoadReads", summary.otherLoadReads());
         return members;
     }
 }

@@ -17,7 +17,7 @@ import org.HdrHistogram.Histogram;
 /**
  * Formats the behaviour of the replicas as text.
  *
- * <p><b>Units.</b> Milliseconds; outages in seconds from the start of the measured load. A percentile with fewer than ten replies beyond it is
+ * <p><b>Units.</b> Milliseconds; outages in seconds from the start of the warm-up, like all times of a summary. A percentile with fewer than ten replies beyond it is
  * marked {@code ~}, as chance decides it.
  */
 public final class ReplicaTable {
@@ -36,12 +36,12 @@ public final class ReplicaTable {
      *
      * @return no lines if there are no nodes
      */
-    public static List<String> lines(final ReplicaSummary summary) {
+    public static List<String> lines(final ReplicaSummary summary, final long warmupNs) {
         final List<String> lines = new ArrayList<>();
         if (summary.nodes().isEmpty()) {
             return lines;
         }
-        nodes(summary, lines);
+        nodes(summary, warmupNs, lines);
         summary.quorum().forEach((type, times) -> lines.add(operation(type, times, summary.straggler())));
         lines.add(traffic(summary.traffic()));
         return lines;
@@ -52,9 +52,10 @@ public final class ReplicaTable {
      *
      * @param redirects how often one named another
      */
-    public static List<String> linesWithoutQuorums(final ReplicaSummary summary, final long redirects) {
+    public static List<String> linesWithoutQuorums(
+            final ReplicaSummary summary, final long warmupNs, final long redirects) {
         final List<String> lines = new ArrayList<>();
-        nodes(summary, lines);
+        nodes(summary, warmupNs, lines);
         if (redirects > 0) {
             lines.add(count(redirects, "redirects, which count in the times of their operations"));
         }
@@ -62,9 +63,9 @@ public final class ReplicaTable {
     }
 
     /** One line, unless that is too long: then one for each node. */
-    private static void nodes(final ReplicaSummary summary, final List<String> lines) {
+    private static void nodes(final ReplicaSummary summary, final long warmupNs, final List<String> lines) {
         final List<String> nodes =
-                summary.nodes().stream().map(ReplicaTable::node).toList();
+                summary.nodes().stream().map(node -> node(node, warmupNs)).toList();
         final String slowest = summary.quorum().isEmpty()
                 ? ""
                 : "slowest in quorum: " + shares(summary, summary::shareSlowestInQuorum);
@@ -82,12 +83,12 @@ public final class ReplicaTable {
         }
     }
 
-    private static String node(final ReplicaSummary.Node node) {
+    private static String node(final ReplicaSummary.Node node, final long warmupNs) {
         final StringBuilder text =
                 new StringBuilder(64).append(node.name()).append(" p99 ").append(percentile(node.allService(), HIGH));
         final List<String> remarks = new ArrayList<>();
         if (node.outageCount() > 0) {
-            remarks.add(down(node));
+            remarks.add(down(node, warmupNs));
         }
         if (node.failures() > 0) {
             remarks.add(String.format(Locale.ROOT, "%,d failed", node.failures()));
@@ -99,11 +100,11 @@ public final class ReplicaTable {
     }
 
     /** For example {@code down 30.0-40.2s, since 55.1s}. */
-    private static String down(final ReplicaSummary.Node node) {
+    private static String down(final ReplicaSummary.Node node, final long warmupNs) {
         final List<ReplicaOutage> outages = node.outages();
         final String shown = outages.stream()
                 .limit(MAX_OUTAGES)
-                .map(ReplicaTable::outage)
+                .map(outage -> outage(outage, warmupNs))
                 .collect(Collectors.joining(", ", "down ", ""));
         return node.outageCount() <= MAX_OUTAGES
                 ? shown
@@ -115,10 +116,13 @@ public final class ReplicaTable {
                         seconds(node.downNs()) + "s");
     }
 
-    private static String outage(final ReplicaOutage outage) {
-        return outage.over()
-                ? seconds(outage.fromNs()) + "-" + seconds(outage.toNs()) + "s"
-                : "since " + seconds(outage.fromNs()) + "s";
+    private static String outage(final ReplicaOutage outage, final long warmupNs) {
+        final String from = seconds(warmupNs + outage.fromNs());
+        final String to = seconds(warmupNs + outage.toNs()) + "s";
+        if (outage.fromNs() == 0 && warmupNs > 0) {
+            return outage.over() ? "until " + to : "since before " + from + "s";
+        }
+        return outage.over() ? from + "-" + to : "since " + from + "s";
     }
 
     private static String seconds(final long ns) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
@@ -35,6 +36,9 @@ public final class RunFolder implements AutoCloseable {
 
     /** Name of the file that describes the run. */
     public static final String JSON = "run.json";
+
+    /** Stands in for that file from the first write until the load begins, so that its keys can be removed. */
+    public static final String PRELOAD = "preload.json";
 
     static final String LOG = "hist.hlog";
     static final String HGRM = "hgrm";
@@ -223,6 +227,9 @@ public final class RunFolder implements AutoCloseable {
         try {
             Files.writeString(next, json);
             Files.move(next, path.resolve(name), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            if (RESULTS.contains(name)) {
+                Files.deleteIfExists(path.resolve(PRELOAD));
+            }
         } finally {
             Files.deleteIfExists(next);
         }
@@ -266,5 +273,10 @@ public final class RunFolder implements AutoCloseable {
                 throw new IOException("cannot write " + file);
             }
         }
+    }
+
+    /** Writes {@link #PRELOAD}. */
+    public void notePreload(final RunFacts facts) throws IOException {
+        writeJson(PRELOAD, RunJson.running(facts, Instant.now()));
     }
 }

@@ -6,6 +6,9 @@ import io.quorate.load.health.HealthJudge;
 import io.quorate.load.health.HealthSummary;
 import io.quorate.load.record.Histograms;
 import io.quorate.load.record.RunRecorder;
+import io.quorate.load.slo.ObjectiveResult;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.OperationType;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,5 +105,16 @@ public record RunSummary(
                         result.lateness(),
                         health,
                         operations.stream().map(OperationSummary::response).toList());
+    }
+
+    /** {@return what the counts and times of the load show, before any check} */
+    public LoadVerdict judgedBy(final List<ObjectiveResult> objectives) {
+        final boolean isSound = verdict.status() == Verdict.Status.VALID || verdict.status() == Verdict.Status.NONE;
+        return LoadVerdict.CLEAN
+                .withOperations(failed() + unfinished() + unsent(), ObjectiveResult.met(objectives))
+                .with(Trouble.INVALID_TIMES, verdict.status() == Verdict.Status.INVALID)
+                .with(Trouble.INTERRUPTED, result.interrupted())
+                .with(Trouble.ABORTED, result.aborted())
+                .holdingUpTo(isSound ? LoadVerdict.ALL_TIMES : timesHoldUpTo().orElse(0));
     }
 }

@@ -1,7 +1,11 @@
 package io.quorate.load.search;
 
+import io.quorate.load.check.Gap;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
+import io.quorate.load.slo.ResponseTimes;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdict whether it met all of them
  * @param early whether it was stopped, and why
  * @param invalid why it is {@link Verdict#INVALID}, else null
+ * @param timesHoldUpTo as in {@link LoadVerdict}
  */
 public record Probe(
         Kind kind,
@@ -21,7 +26,8 @@ public record Probe(
         List<ObjectiveResult> results,
         Verdict verdict,
         Early early,
-        @Nullable String invalid) {
+        @Nullable String invalid,
+        int timesHoldUpTo) {
 
     /** The purpose of a load. */
     public enum Kind {
@@ -56,5 +62,21 @@ public record Probe(
     /** Copies the list. */
     public Probe {
         results = List.copyOf(results);
+    }
+
+    /** {@return what it has found} */
+    public LoadVerdict result() {
+        return LoadVerdict.CLEAN
+                .withOperations(ResponseTimes.unanswered(observed, null), ObjectiveResult.met(results))
+                .with(Trouble.OVERLOAD, early == Early.QUEUE)
+                .with(Trouble.INVALID_TIMES, verdict == Verdict.INVALID)
+                .holdingUpTo(timesHoldUpTo);
+    }
+
+    static LoadVerdict resultOf(final List<Probe> probes) {
+        return probes.stream()
+                .map(Probe::result)
+                .reduce(LoadVerdict.CLEAN, LoadVerdict::plus)
+                .withGaps(List.of(new Gap("reads and writes", "only quorate run checks values")));
     }
 }

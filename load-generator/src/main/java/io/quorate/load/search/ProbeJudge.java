@@ -4,6 +4,8 @@ import io.quorate.load.compare.StudentT;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
+import io.quorate.load.slo.ResponseTimes;
+import io.quorate.load.verdict.LoadVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -130,20 +132,19 @@ final class ProbeJudge implements EarlyStop {
     /** Returns the result of a finished load, judged by other objectives than those that could stop it. */
     Probe conclude(
             final Probe.Kind kind, final double rate, final ProbeResult result, final List<Objective> heldAgainst) {
-        final List<ObjectiveResult> results = new ArrayList<>();
-        boolean passed = true;
-        for (final Objective objective : heldAgainst) {
-            final ObjectiveResult judged = objective.judge(result.observed());
-            results.add(judged);
-            passed &= judged.passed();
-        }
-        if (early != Probe.Early.NO) {
-            passed = passedEarly;
-        }
-        // What passes in spite of the generator's lateness passes; what fails may have failed because of it.
-        final String invalid = result.invalid() == null && !passed ? result.doubt() : result.invalid();
+        final List<ObjectiveResult> results = heldAgainst.stream()
+                .map(objective -> objective.judge(result.observed()))
+                .toList();
+        final LoadVerdict found = LoadVerdict.CLEAN.withOperations(
+                ResponseTimes.unanswered(result.observed(), null), ObjectiveResult.met(results));
+        final boolean passed = early == Probe.Early.NO ? found.passes() : passedEarly;
+        // What passes in spite of the generator's lateness passes. Late starts may cause long times and queues, but no
+        // errors.
+        final boolean mayBeLate = early == Probe.Early.QUEUE
+                || results.stream().anyMatch(one -> one.objective().kind() != Objective.Kind.ERRORS);
+        final String invalid = result.invalid() == null && !passed && mayBeLate ? result.doubt() : result.invalid();
         final Probe.Verdict verdict =
                 invalid != null ? Probe.Verdict.INVALID : passed ? Probe.Verdict.PASS : Probe.Verdict.FAIL;
-        return new Probe(kind, rate, result.observed(), results, verdict, early, invalid);
+        return new Probe(kind, rate, result.observed(), results, verdict, early, invalid, result.timesHoldUpTo());
     }
 }

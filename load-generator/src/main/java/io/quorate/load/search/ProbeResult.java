@@ -1,6 +1,7 @@
 package io.quorate.load.search;
 
 import io.quorate.load.slo.Observed;
+import io.quorate.load.verdict.LoadVerdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param invalid why it says more about the generator than about the target; null if the generator did its part
  * @param doubt why long response times may be the generator's doing, although it made that load; null if they cannot be
  * @param interrupted whether someone stopped it who does not want another one
+ * @param timesHoldUpTo as in {@link LoadVerdict}
  */
 public record ProbeResult(
         Observed observed,
         @Nullable String invalid,
         @Nullable String doubt,
-        boolean interrupted) {
+        boolean interrupted,
+        int timesHoldUpTo) {
 
     /**
      * Creates the result of a load without doubts about the generator.
@@ -25,6 +28,6 @@ public record ProbeResult(
      * @param interrupted whether someone stopped it who does not want another one
      */
     public ProbeResult(final Observed observed, final @Nullable String invalid, final boolean interrupted) {
-        this(observed, invalid, null, interrupted);
+        this(observed, invalid, null, interrupted, LoadVerdict.ALL_TIMES);
     }
 }

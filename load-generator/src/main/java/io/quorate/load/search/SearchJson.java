@@ -1,10 +1,12 @@
 package io.quorate.load.search;
 
+import io.quorate.load.check.Gap;
 import io.quorate.load.report.JsonText;
 import io.quorate.load.report.ObjectiveText;
 import io.quorate.load.report.RunFacts;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.slo.ResponseTimes;
+import io.quorate.load.verdict.LoadVerdict;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +43,7 @@ public final class SearchJson {
      * @param facts what is known of it
      * @param outcome what came of it: {@link #members(SearchResult)} or {@link #members(SweepResult)}
      * @param probes its loads, in order
-     * @param exitCode what the program ends with
+     * @param verdict what they have found
      */
     public static String finished(
             final String command,
@@ -50,14 +52,16 @@ public final class SearchJson {
             final Instant endedAt,
             final Map<String, ? extends @Nullable Object> outcome,
             final List<Probe> probes,
-            final int exitCode) {
+            final LoadVerdict verdict) {
         final String state = INTERRUPTED.equals(outcome.get(END)) ? INTERRUPTED : "finished";
         final Map<String, @Nullable Object> members =
                 new LinkedHashMap<>(facts.members(schema(command), state, startedAt));
         members.put("endedAt", endedAt.toString());
         members.putAll(outcome);
         members.put("loads", probes.stream().map(SearchJson::members).toList());
-        members.put("exitCode", exitCode);
+        members.put("findings", verdict.findings());
+        members.put(Gap.MEMBER, verdict.notChecked().stream().map(Gap::members).toList());
+        members.put("exitCode", verdict.exitCode());
         return JsonText.of(members);
     }
 
@@ -108,6 +112,7 @@ public final class SearchJson {
         members.put("verdict", ProbeCsv.lower(probe.verdict()));
         members.put("early", ProbeCsv.lower(probe.early()));
         members.put("reason", probe.invalid());
+        members.put("timesHoldUpTo", probe.timesHoldUpTo());
         members.put("objectives", ObjectiveText.members(probe.results()));
         return members;
     }

@@ -2,6 +2,8 @@ package io.quorate.load.search;
 
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,12 +52,28 @@ public record SearchResult(
         public boolean isFound() {
             return found;
         }
+
+        /** {@return what is wrong with a search that ends so} */
+        public LoadVerdict verdict() {
+            return LoadVerdict.CLEAN
+                    .with(Trouble.INVALID_TIMES, this == LIMITED_BY_GENERATOR)
+                    .with(Trouble.MISSED_OBJECTIVES, this == NEVER_MET)
+                    .with(Trouble.OVERLOAD, this == NOT_RECOVERED)
+                    .with(Trouble.INTERRUPTED, this == INTERRUPTED);
+        }
     }
 
     /** Copies the lists. */
     public SearchResult {
         confirming = List.copyOf(confirming);
         probes = List.copyOf(probes);
+    }
+
+    /** {@return what it has found} A search overloads its target on purpose, so its end decides, and not a single load. */
+    public LoadVerdict verdict() {
+        return Probe.resultOf(confirming.isEmpty() ? probes : confirming)
+                .without(Trouble.MISSED_OBJECTIVES, Trouble.OVERLOAD, Trouble.INVALID_TIMES)
+                .plus(end.verdict());
     }
 
     /** {@return the combined result of the confirming loads, by objective, which decides; empty if there were none} */

@@ -40,8 +40,7 @@ public final class SearchText {
     }
 
     private static String name(final Objective objective) {
-        final String text = objective.text();
-        return text.substring(0, text.indexOf(objective.isProportion() ? '<' : '>'));
+        return objective.text().split("[<>=]", 2)[0];
     }
 
     static String verdict(final Probe probe) {

@@ -1,5 +1,7 @@
 package io.quorate.load.search;
 
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +19,10 @@ public record SweepResult(List<Probe> probes, @Nullable String reason, boolean i
         probes = List.copyOf(probes);
     }
 
-    /** {@return whether the generator could not keep up with a load} */
-    public boolean isAnyInvalid() {
-        return probes.stream().anyMatch(probe -> probe.verdict() == Probe.Verdict.INVALID);
-    }
-
-    /** {@return whether a load missed its objectives} */
-    public boolean isAnyFailed() {
-        return probes.stream().anyMatch(probe -> probe.verdict() == Probe.Verdict.FAIL);
+    /** {@return what its loads have found} */
+    public LoadVerdict verdict() {
+        return Probe.resultOf(probes)
+                .with(Trouble.INTERRUPTED, interrupted)
+                .with(Trouble.OVERLOAD, !interrupted && reason != null);
     }
 }

@@ -68,6 +68,6 @@ public final class SweepText {
                 missed.add(result.objective().text());
             }
         }
-        return "FAIL " + String.join(", ", missed);
+        return "FAIL " + (missed.isEmpty() ? "errors" : String.join(", ", missed));
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code p99.9<50ms}: a percentile of the response times, any from above 0 to below 100
  *   <li>{@code max<1s}: all of them
- *   <li>{@code errors<0.1%}: less than this share failed, did not end or was not sent
+ *   <li>{@code errors<0.1%}: less than this share failed, did not end or was not sent; {@code errors=0}: none did
  *   <li>{@code throughput>950}: more than so many operations per second succeeded while the load lasted
  *   <li>{@code get:p99<5ms}: each of them about one kind of operation; else it is about all together
  * </ul>
@@ -95,7 +95,7 @@ public record Objective(
                 new ObjectiveResult(
                         this,
                         String.format(Locale.ROOT, "%.3f%%", PERCENT * share),
-                        share < allowedShare,
+                        misses == 0 || share < allowedShare,
                         misses,
                         total);
             case THROUGHPUT -> {

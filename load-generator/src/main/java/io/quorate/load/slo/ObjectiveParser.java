@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ObjectiveParser {
 
     private static final Pattern FORM = Pattern.compile("(?:([^:<>]*):)?([^:<>]*)([<>])([^:<>]*)");
+    private static final Pattern NO_ERRORS = Pattern.compile("(?:([^:<>]*):)?errors<?=0%?");
     private static final Pattern PERCENTILE = Pattern.compile("p([0-9]{1,3}(?:\\.[0-9]{1,6})?)");
     private static final Pattern SHARE = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,9})?)%");
     private static final Pattern RATE = Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,9})?)([kM]?)");
@@ -41,6 +42,11 @@ final class ObjectiveParser {
     }
 
     private Objective objective() {
+        final Matcher none = NO_ERRORS.matcher(part);
+        if (none.matches()) {
+            final OperationType type = type(none.group(1));
+            return new Objective(type, Objective.Kind.ERRORS, 0, 0, 0, prefix(type) + "errors=0");
+        }
         final Matcher form = FORM.matcher(part);
         if (!form.matches()) {
             throw malformed("it must compare a value with a limit, using < or >");
@@ -114,7 +120,7 @@ final class ObjectiveParser {
         }
         final BigDecimal percent = new BigDecimal(share.group(1));
         if (percent.signum() <= 0 || percent.compareTo(HUNDRED) > 0) {
-            throw malformed(limit + " must be above 0% and at most 100%");
+            throw malformed(limit + " must be above 0% and at most 100%; errors=0 allows none");
         }
         return new Objective(
                 type,

@@ -1,5 +1,7 @@
 package io.quorate.load.slo;
 
+import java.util.List;
+
 /**
  * Whether a load met an objective.
  *
@@ -16,5 +18,10 @@ public record ObjectiveResult(Objective objective, String measured, boolean pass
             return "not judged";
         }
         return passed ? "met" : "MISSED";
+    }
+
+    /** {@return for each of them, whether it was met} */
+    public static List<Boolean> met(final List<ObjectiveResult> results) {
+        return results.stream().map(ObjectiveResult::passed).toList();
     }
 }

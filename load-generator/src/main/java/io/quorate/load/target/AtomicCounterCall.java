@@ -25,6 +25,10 @@ final class AtomicCounterCall {
         endWith(keys.get(key), value -> completion.onCounter(value.number(), false));
     }
 
+    void delete(final byte[] key) {
+        endWith(keys.delete(key), result -> {});
+    }
+
     /** Compares values, since the load knows no versions. The round is that of {@code replace}. */
     void compareAndSet(final byte[] key, final long expected) {
         final byte[] before = expected == 0 ? null : digits(expected);

@@ -12,12 +12,15 @@ import io.quorate.load.record.ReplicaRecorder;
 import io.quorate.load.record.ReplicaSummary;
 import io.quorate.metrics.ClientListener;
 import io.quorate.metrics.Counter;
+import io.quorate.ring.NodeSpace;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Outcome;
 import io.quorate.target.Promise;
+import io.quorate.target.ServerSpace;
 import io.quorate.target.Target;
 import io.quorate.target.TargetEvents;
 import io.quorate.target.TargetException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -115,6 +118,23 @@ public final class QuorateTarget implements Target, ReplicaView {
     @Override
     public Promise promise() {
         return promise;
+    }
+
+    @Override
+    public List<ServerSpace> space() {
+        final double share = Math.min(1, (double) client().replication().ring().replicationFactor() / nodes().size());
+        final List<ServerSpace> limited = new ArrayList<>();
+        for (final NodeStatus node : nodes()) {
+            final NodeSpace space = node.space();
+            if (space != null && space.usedBytes() != NodeSpace.UNKNOWN && space.allowedBytes() != NodeSpace.UNKNOWN) {
+                limited.add(new ServerSpace(
+                        node.name(),
+                        Math.max(0, space.allowedBytes() - space.usedBytes()),
+                        space.liveCount() == NodeSpace.UNKNOWN ? 1 : space.liveCount(),
+                        share));
+            }
+        }
+        return limited;
     }
 
     @Override
@@ -228,6 +248,11 @@ public final class QuorateTarget implements Target, ReplicaView {
         @Override
         public void multiGet(final byte[][] keys, final int count) {
             multiGet.begin(keys, count);
+        }
+
+        @Override
+        public void deleteCounter(final byte[] key) {
+            counter.delete(key);
         }
 
         @Override

@@ -14,8 +14,9 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 final class MonitorParser implements LineParser {
 
-    private static final Pattern START = Pattern.compile("\\+?[0-9]+\\.[0-9]+ \\[[0-9]+ .*", Pattern.DOTALL);
-    private static final int LONGEST_START = 64;
+    private static final Pattern START =
+            Pattern.compile("\\+?(\\[[^\\]]*]\\s*)?\\+?[0-9]+\\.[0-9]+ \\[[0-9]+ .*", Pattern.DOTALL);
+    private static final int LONGEST_START = 256;
     private static final int FIRST_ARGUMENTS = 8;
     private static final int MAX_ARGUMENTS = 100_000;
     private static final int DECIMAL = 10;
@@ -92,9 +93,10 @@ final class MonitorParser implements LineParser {
         bytes = line.bytes();
         int from = line.start();
         int to = line.end();
-        // The protocol itself puts a plus in front.
-        while (from < to && (isBlank(from) || bytes[from] == '+')) {
-            from++;
+        from = skipBlanks(from, to);
+        // A proxy tags each line with its source, as in [ gateway2 ].
+        if (from < to && bytes[from] == '[' && find(']', from, to) < to - 1) {
+            from = skipBlanks(find(']', from, to) + 1, to);
         }
         while (to > from && isBlank(to - 1)) {
             to--;
@@ -139,6 +141,15 @@ final class MonitorParser implements LineParser {
                         + Entry.DATABASE + database + ":");
             }
         }
+    }
+
+    /** The protocol itself puts a plus in front. */
+    private int skipBlanks(final int from, final int to) {
+        int at = from;
+        while (at < to && (isBlank(at) || bytes[at] == '+')) {
+            at++;
+        }
+        return at;
     }
 
     private boolean isBlank(final int at) {

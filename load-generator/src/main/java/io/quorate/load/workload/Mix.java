@@ -195,4 +195,9 @@ public final class Mix {
     public String toString() {
         return text;
     }
+
+    /** {@return whether it puts or deletes} */
+    public boolean changesPlainKeys() {
+        return includes(OperationType.PUT) || includes(OperationType.RMW) || includes(OperationType.DELETE);
+    }
 }

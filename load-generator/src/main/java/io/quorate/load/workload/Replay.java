@@ -23,6 +23,9 @@ public record Replay(Trace trace, double speed, ValueSizes otherSizes, boolean i
     /** The speed of a replay whose operations are due, in order, when a schedule says so. */
     public static final double BY_SCHEDULE = 0;
 
+    /** Keeps the keys of a replay apart from those of the application that was recorded. */
+    public static final String PREFIX = "quorate-replay:";
+
     private static final long SHORTEST_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** {@return whether operations are due at their recorded times} */

@@ -25,6 +25,11 @@ public final class ValueOrigin {
         return stamp.read(source, offset, length, Long.MAX_VALUE);
     }
 
+    /** {@return the stamp of the last value that {@link #isStamped}} */
+    public ValueStamp stamp() {
+        return stamp;
+    }
+
     /**
      * {@return the value if it is too short for a stamp, and has only characters that loads write; otherwise null}
      *

@@ -26,10 +26,10 @@ public final class Workload {
     /** The longest key that {@link Builder#keySize} takes. */
     public static final int MAX_KEY_SIZE = 65_535;
 
-    private static final byte[] KEY_PREFIX = "load-".getBytes(StandardCharsets.US_ASCII);
+    private static final String KEY_PREFIX = "load-";
 
     /** As long as the other prefix. Most targets have one key space for counters and values. */
-    private static final byte[] COUNTER_PREFIX = "count".getBytes(StandardCharsets.US_ASCII);
+    private static final String COUNTER_PREFIX = "count";
 
     private static final int MAX_KEY_DIGITS = 10;
     private static final int DECIMAL = 10;
@@ -50,6 +50,8 @@ public final class Workload {
     private final ValueSizes valueSizes;
     private final ValueText valueText;
     private final int keySize;
+    private final byte[] plainPrefix;
+    private final byte[] counterPrefix;
     private final int mgetKeys;
     private final long ttlMs;
     private final @Nullable Replay replay;
@@ -78,7 +80,9 @@ public final class Workload {
         this.valueSizes =
                 builder.valueSizes == null ? ValueSizes.fixed(Builder.DEFAULT_VALUE_BYTES) : builder.valueSizes;
         this.valueText = new ValueText(builder.seed, builder.compressible);
-        this.keySize = builder.keySize;
+        this.keySize = builder.keyPrefix.length() + builder.keySize;
+        this.plainPrefix = (builder.keyPrefix + KEY_PREFIX).getBytes(StandardCharsets.US_ASCII);
+        this.counterPrefix = (builder.keyPrefix + COUNTER_PREFIX).getBytes(StandardCharsets.US_ASCII);
         this.mgetKeys = mix.maxKeysAtOnce();
         this.ttlMs = builder.ttlMs;
         this.replay = builder.replay;
@@ -98,6 +102,8 @@ public final class Workload {
         this.valueSizes = other.valueSizes;
         this.valueText = other.valueText;
         this.keySize = other.keySize;
+        this.plainPrefix = other.plainPrefix;
+        this.counterPrefix = other.counterPrefix;
         this.mgetKeys = other.mgetKeys;
         this.ttlMs = other.ttlMs;
         this.replay = other.replay;
@@ -225,9 +231,9 @@ public final class Workload {
 
     /** Fills in the bytes of key and value, after {@link #outline}. */
     public void fill(final PlannedOperation into) {
-        writeKey(into.type().isOnCounter() ? COUNTER_PREFIX : KEY_PREFIX, into.keyIndex(), into.key());
+        writeKey(into.type().isOnCounter() ? counterPrefix : plainPrefix, into.keyIndex(), into.key());
         for (int i = 0; i < into.parts(); i++) {
-            writeKey(KEY_PREFIX, into.part(i).keyIndex(), into.part(i).key());
+            writeKey(plainPrefix, into.part(i).keyIndex(), into.part(i).key());
         }
         fillValue(into);
     }
@@ -250,7 +256,7 @@ public final class Workload {
      */
     public byte[] counterKey(final int key) {
         final byte[] bytes = new byte[keySize];
-        writeKey(COUNTER_PREFIX, key, bytes);
+        writeKey(counterPrefix, key, bytes);
         return bytes;
     }
 
@@ -262,7 +268,7 @@ public final class Workload {
      */
     public byte[] plainKey(final int key) {
         final byte[] bytes = new byte[keySize];
-        writeKey(KEY_PREFIX, key, bytes);
+        writeKey(plainPrefix, key, bytes);
         return bytes;
     }
 
@@ -404,9 +410,10 @@ public final class Workload {
         private int keyCount = DEFAULT_KEYS;
         private @Nullable ValueSizes valueSizes;
         private double compressible;
+        private String keyPrefix = "";
         private long ttlMs;
         private @Nullable Replay replay;
-        private int keySize = KEY_PREFIX.length + MAX_KEY_DIGITS;
+        private int keySize = KEY_PREFIX.length() + MAX_KEY_DIGITS;
 
         private Builder() {}
 
@@ -508,6 +515,12 @@ public final class Workload {
             return this;
         }
 
+        /** Puts ASCII text before each generated key, in addition to {@link #keySize} (default none). */
+        public Builder keyPrefix(final String newKeyPrefix) {
+            keyPrefix = newKeyPrefix;
+            return this;
+        }
+
         /**
          * Lets the values expire that the load writes. Those of a preload never do.
          *
@@ -556,7 +569,7 @@ public final class Workload {
             final int digits = mix.hasInserts()
                     ? MAX_KEY_DIGITS
                     : Integer.toString(keyCount - 1).length();
-            final int least = KEY_PREFIX.length + digits;
+            final int least = KEY_PREFIX.length() + digits;
             if (replay == null && (keySize < least || keySize > MAX_KEY_SIZE)) {
                 throw new IllegalArgumentException("key-size=" + keySize + " must be " + least + " to " + MAX_KEY_SIZE
                         + ": \"load-\" and " + digits + " digits are the least for keys=" + keyCount

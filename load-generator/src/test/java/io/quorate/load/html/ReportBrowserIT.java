@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,6 +214,52 @@ class ReportBrowserIT {
                 opened("picture.html", page.replace("</body>", "<img src=\"https://quorate.invalid/a.png\"></body>"));
         assertTrue(picture.body("problems").contains("img-src"), picture.body("problems"));
         assertNotEquals(List.of(), picture.console());
+    }
+
+    @Test
+    void shouldLeadWithRateLatencyAndTroubleWhenARunIsShown() throws Exception {
+        RunFolders.fullRun(temp.resolve("run"));
+
+        assertEquals(
+                List.of("achieved per second", "p50", "p99", "errors", "lost nodes"),
+                Pattern.compile("<dt>([^<]*)</dt>")
+                        .matcher(opened(temp.resolve("run")).dom())
+                        .results()
+                        .limit(5)
+                        .map(tile -> tile.group(1))
+                        .toList());
+    }
+
+    @Test
+    void shouldDrawLatencyAgainstRateWhenSweepsAreShownAloneOrTogether() throws Exception {
+        final Path fast = sweep("fast", 1);
+        final Chromium.Opened alone = opened(fast);
+        assertSound(alone, 1);
+        assertTrue(alone.dom().contains("highest passing rate 4,000/s<"));
+        assertTrue(alone.dom().contains("objective p99&lt;5ms"));
+
+        final Path page = temp.resolve("both.html");
+        HtmlReport.write(List.of(fast, sweep("<img src=x>", 2)), page);
+        final Chromium.Opened both = chromium.open(page);
+        assertSound(both, 1);
+        assertTrue(both.dom().contains("&lt;img src=x&gt;: highest passing rate 2,000/s<"));
+        final BufferedImage image =
+                ImageIO.read(chromium.screenshot(page, false).toFile());
+        assertTrue(Math.min(pixels(image, LIGHT_BLUE), pixels(image, LIGHT_ORANGE)) > PIXELS_OF_LINES);
+    }
+
+    /** Its p99 grows by so many milliseconds with every 1,000 operations per second. */
+    private Path sweep(final String name, final int slope) throws IOException {
+        final List<String> loads = Stream.of(1, 2, 4, 8)
+                .map(step -> """
+        {"kind": "sweep", "ratePerSecond": %1$d, "achievedPerSecond": %1$d, "seconds": 1, "due": %1$d, "unanswered": 0, "p50Ns": 500000,
+         "p99Ns": %2$d, "p999Ns": %2$d, "verdict": "%3$s", "objectives": [{"text": "p99<5ms", "passed": %4$b}]}""".formatted(
+                        step * 1_000, step * MS_NS * slope, step * slope < 5 ? "pass" : "fail", step * slope < 5))
+                .toList();
+        final Path folder = Files.createDirectory(temp.resolve(name));
+        Files.writeString(folder.resolve("sweep.json"), """
+        {"schema": "quorate-sweep/1", "state": "finished", "exitCode": 1, "config": {"target": "noop", "slo": "p99<5ms"}, "loads": %s}""".formatted(loads));
+        return folder;
     }
 
     private Chromium.Opened opened(final String name, final String page) throws IOException, InterruptedException {

@@ -7,12 +7,14 @@ import io.quorate.target.Promise;
 import io.quorate.target.Target;
 import io.quorate.target.TargetConfig;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code lags}: gets see only what was there before the command
  *   <li>{@code expires}: values with a TTL go at once. So they do with {@code volatile}, which admits to evicting them
  *   <li>{@code allkeys}: it admits to evicting any key
+ *   <li>{@code refuses}: it refuses every request of the load; {@code flaky}: every twentieth
+ *   <li>{@code blocks}: each request of the load holds up the generator, the only flaw that takes time
+ *   <li>{@code shared}: at the failover, it takes the values of the server {@code rival}, as if that one's load ran here
  * </ul>
  */
 final class FailoverTarget implements Target {
@@ -81,7 +86,18 @@ final class FailoverTarget implements Target {
 
     private synchronized Outcome serve(final Supplier<Outcome> request) {
         // What a run writes and reads around its load comes from other threads.
-        if (Thread.currentThread().getName().startsWith("quorate-pacer") && ++requests == 21) {
+        final boolean isOfLoad = Thread.currentThread().getName().startsWith("quorate-pacer");
+        requests += isOfLoad ? 1 : 0;
+        if (isOfLoad && (words.contains("refuses") || (words.contains("flaky") && requests % 20 == 0))) {
+            return Outcome.REFUSED;
+        }
+        if (isOfLoad && words.contains("blocks")) {
+            LockSupport.parkNanos(Duration.ofMillis(30).toNanos());
+        }
+        if (isOfLoad && requests == 21) {
+            if (words.contains("shared")) {
+                primary.putAll(MemoryTarget.values("quorate-test-failover-[rival:7]"));
+            }
             undo.stream().limit(words.contains("loses") ? 5 : 0).forEach(Runnable::run);
             if (!words.contains("silent")) {
                 return Outcome.REFUSED;

@@ -611,4 +611,18 @@ class MergeTest {
     private static String status(final RecordedRun run) {
         return run.json().getAsJsonObject("verdict").get("status").getAsString();
     }
+
+    @Test
+    void shouldNotAddRatesWhenShardsDidNotOverlap() throws IOException {
+        final List<RecordedRun> shards = shards(2);
+        final double together = offeredPerSecond(merge("together", false, shards));
+        shards.get(0).json().addProperty("startedAt", "2026-01-02T12:00:00Z");
+        shards.get(1).json().addProperty("startedAt", "2026-01-02T12:05:00Z");
+
+        assertEquals(0.5, offeredPerSecond(merge("apart", false, shards)) / together, 1e-6);
+    }
+
+    private static double offeredPerSecond(final RecordedRun run) {
+        return run.json().getAsJsonObject("load").get("offeredPerSecond").getAsDouble();
+    }
 }

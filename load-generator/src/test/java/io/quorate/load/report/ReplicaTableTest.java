@@ -26,7 +26,7 @@ class ReplicaTableTest {
     @Test
     void shouldShowNodesInOneLine() {
         final ReplicaOutage outage = new ReplicaOutage(30 * SECOND_NS, 40_200 * MS_NS, true, "reset");
-        final List<String> lines = ReplicaTable.lines(summary(List.of(
+        final List<String> lines = linesOf(summary(List.of(
                 node("n1", 1_900, 31, 0, List.of()),
                 node("n2", 3_300, 38, 118, List.of(outage)),
                 node("n3", 2_000, 31, 0, List.of()))));
@@ -47,7 +47,7 @@ class ReplicaTableTest {
         final List<ReplicaSummary.Node> nodes = IntStream.range(1, 8)
                 .mapToObj(i -> node("node-" + i + ".example:7001", 1_000, 10, 0, List.of()))
                 .toList();
-        final List<String> lines = ReplicaTable.lines(summary(nodes));
+        final List<String> lines = linesOf(summary(nodes));
 
         assertEquals("node  node-1.example:7001 p99 1.000", lines.get(0));
         assertEquals("node  node-7.example:7001 p99 1.000", lines.get(6));
@@ -60,20 +60,25 @@ class ReplicaTableTest {
                 .mapToObj(i -> new ReplicaOutage(i * 10L * SECOND_NS, (i * 10L + 1) * SECOND_NS, i < 4, null))
                 .toList();
 
-        final List<String> many = ReplicaTable.lines(summary(List.of(node("n1", 1_000, 1, 0, outages))));
-        final List<String> open = ReplicaTable.lines(summary(List.of(node("n1", 1_000, 1, 0, outages.subList(4, 5)))));
+        final List<String> many = linesOf(summary(List.of(node("n1", 1_000, 1, 0, outages))));
+        final List<String> open = linesOf(summary(List.of(node("n1", 1_000, 1, 0, outages.subList(4, 5)))));
 
         assertTrue(
                 many.get(0).contains("(down 0.0-1.0s, 10.0-11.0s, 20.0-21.0s and 2 times more, 5.0s in all)"),
                 many.get(0));
         assertTrue(open.get(0).contains("(down since 40.0s)"), open.get(0));
+        assertTrue(
+                ReplicaTable.lines(summary(List.of(node("n1", 1_000, 1, 0, outages))), 5_000_000_000L)
+                        .get(0)
+                        .contains("(down until 6.0s, 15.0-16.0s"),
+                "from the start of the warm-up");
     }
 
     @Test
     void shouldShowWhatWentWrongWithSendsAndRepairs() {
         final ReplicaTraffic traffic = new ReplicaTraffic(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
-        final List<String> lines = ReplicaTable.lines(
-                new ReplicaSummary(List.of(node("n1", 1_000, 0, 0, List.of())), Map.of(), Map.of(), traffic));
+        final List<String> lines =
+                linesOf(new ReplicaSummary(List.of(node("n1", 1_000, 0, 0, List.of())), Map.of(), Map.of(), traffic));
 
         assertEquals(
                 List.of(
@@ -89,14 +94,13 @@ class ReplicaTableTest {
 
         assertEquals(
                 "node  n1 p99 - (5 failed)",
-                ReplicaTable.lines(new ReplicaSummary(List.of(silent), Map.of(), Map.of(), TRAFFIC))
+                linesOf(new ReplicaSummary(List.of(silent), Map.of(), Map.of(), TRAFFIC))
                         .get(0));
     }
 
     @Test
     void shouldSayNothingWithoutNodes() {
-        assertEquals(
-                List.of(), ReplicaTable.lines(new ReplicaSummary(List.of(), Map.of(), Map.of(), ReplicaTraffic.NONE)));
+        assertEquals(List.of(), linesOf(new ReplicaSummary(List.of(), Map.of(), Map.of(), ReplicaTraffic.NONE)));
     }
 
     @Test
@@ -166,5 +170,9 @@ class ReplicaTableTest {
 
     private static Histogram times(final long ns, final long count) {
         return Recordings.times(ns, count);
+    }
+
+    private static List<String> linesOf(final ReplicaSummary summary) {
+        return ReplicaTable.lines(summary, 0);
     }
 }

@@ -111,11 +111,17 @@ class ProbeJudgeTest {
 
     @Test
     void shouldNotBlameTheTargetForAMissThatMayBeTheGeneratorsDoing() {
-        final ProbeResult doubtful = new ProbeResult(counted, null, "it was somewhat late", false);
+        final ProbeResult doubtful = new ProbeResult(counted, null, "it was somewhat late", false, 90);
         counted.second(PER_SECOND, 0);
         final Probe passed = judge(20).conclude(Probe.Kind.PROBE, PER_SECOND, doubtful);
         counted.second(0, PER_SECOND);
-        final Probe failed = judge(20).conclude(Probe.Kind.PROBE, PER_SECOND, doubtful);
+        final Probe failed = new ProbeJudge(Objective.parse("p99<5ms"), PER_SECOND, 20, true)
+                .conclude(Probe.Kind.PROBE, PER_SECOND, doubtful);
+
+        assertEquals(
+                Probe.Verdict.FAIL,
+                judge(20).conclude(Probe.Kind.PROBE, PER_SECOND, doubtful).verdict(),
+                "late starts cause no errors");
 
         assertEquals(Probe.Verdict.PASS, passed.verdict());
         assertEquals(Probe.Verdict.INVALID, failed.verdict());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.load.slo.Objective;
+import io.quorate.load.verdict.Trouble;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -279,7 +280,8 @@ class RateSearchTest {
                         told::add)
                 .run();
 
-        assertTrue(result.isAnyFailed() && result.isAnyInvalid());
+        assertTrue(result.verdict().count(Trouble.MISSED_OBJECTIVES) > 0
+                && result.verdict().count(Trouble.INVALID_TIMES) > 0);
         assertEquals(told, result.probes());
         assertEquals(
                 List.of(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.quorate.load.Json;
 import io.quorate.load.report.RunFacts;
 import io.quorate.load.slo.Objective;
+import io.quorate.load.verdict.LoadVerdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +33,8 @@ class SearchJsonTest {
                 List.of(confirm),
                 List.of(probe, confirm),
                 null);
-        final Map<String, Object> json = finished("search", SearchJson.members(result), result.probes(), 0);
+        final Map<String, Object> json =
+                finished("search", SearchJson.members(result), result.probes(), result.verdict());
 
         assertEquals("quorate-search/1", json.get("schema"));
         assertEquals(START.toString(), json.get("startedAt"));
@@ -56,7 +58,7 @@ class SearchJsonTest {
     void shouldNotCallARateTheMaximumThatWasNotConfirmed() {
         final SearchResult result = new SearchResult(
                 plan(), SearchResult.End.LIMITED_BY_GENERATOR, 1_000, 0, List.of(), List.of(), "it was late");
-        final Map<String, Object> json = finished("search", SearchJson.members(result), List.of(), 5);
+        final Map<String, Object> json = finished("search", SearchJson.members(result), List.of(), result.verdict());
 
         assertNull(json.get("maximumPerSecond"));
         assertEquals(1_000, Json.number(json, "unconfirmedPerSecond"));
@@ -73,7 +75,7 @@ class SearchJsonTest {
         assertEquals("interrupted", end(interrupted));
         assertEquals(
                 "interrupted",
-                finished("sweep", SearchJson.members(interrupted), List.of(), 130)
+                finished("sweep", SearchJson.members(interrupted), List.of(), interrupted.verdict())
                         .get("state"));
     }
 
@@ -86,12 +88,16 @@ class SearchJsonTest {
     }
 
     private static Object end(final SweepResult result) {
-        return finished("sweep", SearchJson.members(result), List.of(), 0).get("end");
+        return finished("sweep", SearchJson.members(result), List.of(), result.verdict())
+                .get("end");
     }
 
     private static Map<String, Object> finished(
-            final String command, final Map<String, Object> outcome, final List<Probe> probes, final int exitCode) {
-        return Json.object(SearchJson.finished(command, FACTS, START, START.plusSeconds(9), outcome, probes, exitCode));
+            final String command,
+            final Map<String, Object> outcome,
+            final List<Probe> probes,
+            final LoadVerdict verdict) {
+        return Json.object(SearchJson.finished(command, FACTS, START, START.plusSeconds(9), outcome, probes, verdict));
     }
 
     private static Probe probe(final Probe.Kind kind, final double rate, final long answered, final long unanswered) {
@@ -103,7 +109,8 @@ class SearchJsonTest {
                 OBJECTIVES.stream().map(objective -> objective.judge(counted)).toList(),
                 Probe.Verdict.PASS,
                 Probe.Early.NO,
-                null);
+                null,
+                LoadVerdict.ALL_TIMES);
     }
 
     private static SearchPlan plan() {

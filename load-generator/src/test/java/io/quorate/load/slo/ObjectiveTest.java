@@ -30,6 +30,8 @@ class ObjectiveTest {
                 "p50<0.5us|p50<0.5us",
                 "rmw:max<1m|rmw:max<60s",
                 "errors<0.10%|errors<0.1%",
+                "errors = 0|errors=0",
+                "put:errors<=0%|put:errors=0",
                 "put:errors<100%|put:errors<100%",
                 "throughput>2.5k|throughput>2500",
                 "delete:throughput>950|delete:throughput>950",

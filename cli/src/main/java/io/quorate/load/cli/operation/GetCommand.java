@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
             "Example:",
             "  quorate get --target quorate://127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 user/42",
             "",
-            "The value is followed by a newline, unless --raw or --binary is given.",
+            "A newline follows the value, unless --raw is given; with a URL or --binary, only on a terminal.",
             "If the key is absent, get prints a message on standard error, nothing on standard output, and exits with"
                     + " 1."
         })

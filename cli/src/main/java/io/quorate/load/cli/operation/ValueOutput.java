@@ -3,13 +3,17 @@ package io.quorate.load.cli.operation;
 import io.quorate.load.cli.data.Item;
 import io.quorate.load.cli.data.ItemJson;
 import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.program.Terminal;
 import java.io.PrintStream;
 import picocli.CommandLine.Option;
 
 /** How a get prints its value. */
 final class ValueOutput {
 
-    @Option(names = "--raw", description = "Print only the bytes of the value, without a newline; implied by --binary.")
+    @Option(
+            names = "--raw",
+            description =
+                    "Print only the bytes of the value, without a newline; in a pipe, a URL or --binary implies it.")
     private boolean raw;
 
     @Option(names = "--json", description = "Print key, value, version and times as one line of JSON.")
@@ -28,7 +32,7 @@ final class ValueOutput {
         // As bytes: a value need not be text.
         final PrintStream out = System.out;
         out.write(value, 0, value.length);
-        if (!raw && !reach.isBinary()) {
+        if (!raw && (!reach.isBinary() || Terminal.isStandardOutput())) {
             out.println();
         }
         out.flush();

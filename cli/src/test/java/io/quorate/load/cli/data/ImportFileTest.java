@@ -147,7 +147,7 @@ class ImportFileTest {
                 assertEquals(1, read(damaged).size());
             } catch (final IOException e) {
                 assertTrue(
-                        e.getMessage().startsWith("f, line 1")
+                        e.getMessage().startsWith(damaged[0] == '\n' || damaged[0] == '\r' ? "f, line 2" : "f, line 1")
                                 && !control.matcher(e.getMessage()).find(),
                         e::toString);
             }

@@ -192,7 +192,7 @@ class LoadCommandTest {
         load("--read-quorum=1", "--write-quorum=1");
         client.delete(key(7));
         final Cli.Result result = load("--read-quorum=1", "--write-quorum=1");
-        assertEquals(ExitCode.OK, result.exitCode(), result.toString());
+        assertEquals(ExitCode.FAILED, result.exitCode(), "a key of the checkpoint is gone: " + result);
         assertTrue(result.out().contains("; with the promise of this target, neither is a violation"), result.out());
     }
 

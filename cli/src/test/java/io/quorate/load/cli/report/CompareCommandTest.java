@@ -260,4 +260,51 @@ class CompareCommandTest {
                 .write(temp.resolve(name), RecordedFolders.gets(seed, SECONDS, PER_SECOND, slowness), SECONDS)
                 .toString();
     }
+
+    @Test
+    void shouldAskForMoreRunsWhenSingleRunsDifferAsEqualOnesCan() throws IOException {
+        final String base = gets("base", 1, 1);
+        final String other = gets("other", 2, 1.1);
+
+        final Cli.Result result = Cli.run("compare", base, other);
+
+        assertEquals(ExitCode.NOT_COMPARABLE, result.exitCode(), result::toString);
+        assertTrue(result.out().contains("needs 3 runs per side"), result::toString);
+        assertEquals(
+                ExitCode.FAILED,
+                Cli.run(
+                                "compare",
+                                base,
+                                gets("b2", 3, 1),
+                                gets("b3", 4, 1),
+                                "--",
+                                other,
+                                gets("c2", 5, 1.1),
+                                gets("c3", 6, 1.1))
+                        .exitCode());
+    }
+
+    @Test
+    void shouldJudgeOnlyTimesThatHoldWhenAGeneratorHasStalled() throws IOException {
+        final String base = gets("base", 1, 1);
+        final String slow = gets("slow", 2, 3);
+        final Path json = Path.of(slow, "run.json");
+        Files.writeString(
+                json,
+                Files.readString(json)
+                        .replace("\"VALID\"", "\"SUSPECT\"")
+                        .replaceFirst("\\{", "{\"timesHoldUpTo\": 90,"));
+
+        final Cli.Result tail = Cli.run("compare", "--fail-if=rt.p99>5%", base, slow);
+
+        assertEquals(ExitCode.NOT_COMPARABLE, tail.exitCode(), tail::toString);
+        assertTrue(tail.out().contains("candidate runs: times above p90 may include stalls"), tail::toString);
+        assertEquals(
+                ExitCode.FAILED,
+                Cli.run("compare", "--fail-if=rt.p50>5%", base, slow).exitCode());
+        assertEquals(
+                ExitCode.FAILED,
+                Cli.run("compare", "--fail-if=rt.p99>5%", "--all-times", base, slow)
+                        .exitCode());
+    }
 }

@@ -36,7 +36,8 @@ class MergeCommandTest {
         assertEquals(ExitCode.OK, result.exitCode(), result.toString());
         assertEquals(
                 "2 shards, " + TRACE.size() + " operations, verdict: VALID\n"
-                        + "not checked: unknown parts of shards (they were cut off, or are of an older version)\n"
+                        + "result: nothing wrong was found\n"
+                        + "not checked: unknown parts of runs (they were cut off, or are of an older version)\n"
                         + "run folder: " + out + ", exit code 0\n",
                 result.out());
         final RecordedRun merged = RecordedRun.read(out);

@@ -110,4 +110,21 @@ class ForeignRunFolderTest {
         succeed("report", folder.toString());
         assertEquals("mine", Files.readString(other));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "token-file, chosen",
+        "redis-password-file, chosen",
+        "client-url, quorate://127.0.0.1:1?token-file=chosen"
+    })
+    void shouldNotUseTheSecretOfARunWhenTheUserNamesOnlyTheTarget(final String option, final String value)
+            throws IOException {
+        final Path file = Files.writeString(
+                temp.resolve("run.json"), "{\"target\": \"127.0.0.1:1\", \"" + option + "\": \"" + value + "\"}");
+
+        final Cli.Result result = Cli.run("run", "--print-config", "--config=" + file, "--target=127.0.0.1:1");
+
+        assertEquals(ExitCode.OK, result.exitCode(), result::toString);
+        assertTrue(!result.out().contains("chosen") && result.err().contains("pass --" + option), result::toString);
+    }
 }

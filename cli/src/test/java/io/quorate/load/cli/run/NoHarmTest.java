@@ -130,21 +130,24 @@ class NoHarmTest {
 
     @ParameterizedTest
     @CsvSource({"get", "set", "del"})
-    void shouldReplayUnderAPrefixWhenAKeyHasAForeignValue(final String operation) throws IOException {
+    void shouldReplayUnderAPrefixWhenNobodyAsksForTheRealNames(final String operation) throws IOException {
         put("token", "x7Kq_9Zp");
         final String line = replay("0,set,new,8/0," + operation + ",token,8");
         for (int i = 0; i < 2; i++) {
-            assertTrue(ran(line).contains("puts quorate-replay: before all its keys"));
+            ran(line);
         }
         assertEquals("x7Kq_9Zp", get("token"));
         assertTrue(keys().contains("quorate-replay:new"));
         assertFalse(keys().contains("new"));
+
+        ran(line + " --overwrite");
+        assertTrue(keys().contains("new"));
     }
 
     @Test
     void shouldRefuseAReplayWhenThePrefixDoesNotHelp() throws IOException {
         put("a", "my data");
-        assertRefused(replay("0,set,a,8/0,set," + "k".repeat(90) + ",8"), "that of line 2 has 90");
+        assertRefused(replay("0,set,a,8/0,set," + "k".repeat(90) + ",8"), "after the prefix quorate-replay:");
         put("quorate-replay:a", "my data");
         assertRefused(replay("0,set,a,8"), "quorate-replay:a");
     }
@@ -152,6 +155,65 @@ class NoHarmTest {
     @Test
     void shouldKeepDatabasesApartWhenARecordingHasSeveral() throws IOException {
         ran(replay("1.1 [2 a:1] 'SET' 'k' 'v'/1.2 [13 a:1] 'SET' 'k' 'v'/1.3 [0 lua] 'DEL' 'k'".replace('\'', '"')));
-        assertEquals(Set.of("k", "quorate-db13:k"), keys());
+        assertEquals(Set.of("quorate-replay:k", "quorate-replay:quorate-db13:k"), keys());
+    }
+
+    @Test
+    void shouldLeaveRealNamesAloneWhenATaggedTraceOnlyReads() throws IOException {
+        ran(replay("[ gateway2 ] 1.1 [0 a:1] 'GET' 'banned:9'/[b]+1.2 [0 a:1] 'GET' '[c]'".replace('\'', '"'))
+                + " --key-prefix=a.");
+
+        assertEquals(Set.of("a.quorate-replay:banned:9", "a.quorate-replay:[c]"), keys());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        RUN,
+        RUN + " --mix=insert=1",
+        RUN + " --value-size=8",
+        RUN + " --shard=2/2",
+        "load",
+        "load --shard=1/2 --keys=1k",
+        "sweep --rates=50 --duration=1s --warmup=0s --workload=ycsb-d",
+        "trace"
+    })
+    void shouldRemoveItsKeysAndNoOthersWhenARunIsCleaned(final String load) throws IOException {
+        final String line = load.equals("trace") ? replay("0,get,a,40/0,set,b,8") : load;
+        ran(line);
+        put("a/mine", "precious");
+        final Map<ByteBuffer, byte[]> before = Map.copyOf(values);
+        ran(line + " --key-prefix=a/");
+        assertTrue(values.size() > before.size());
+
+        assertEquals("removed " + (values.size() - before.size()) + " keys", clean(runs, ""));
+        assertEquals(before, values);
+    }
+
+    @Test
+    void shouldKeepAKeyOfTheRunWhenSomebodyElseHasWrittenIt() {
+        ran("load --keys=10");
+        ran("load --keys=3");
+        put("load-0000000009", "mine");
+
+        assertEquals(
+                "removed 6 keys; kept 3 keys of another load, which --any-load would remove; kept 1 key that no load is known to have written",
+                clean(1, ""));
+        clean(1, " --any-load");
+        assertEquals(Set.of("load-0000000009"), keys());
+    }
+
+    @Test
+    void shouldRemoveNothingWhenTheRunOnlyRead() {
+        ran("load --keys=5k --value-size=8");
+        ran(RUN + " --no-preload --mix=get=1 --value-size=8");
+
+        assertEquals("removed 0 keys", clean(runs, ""));
+    }
+
+    private String clean(final int run, final String options) {
+        final Cli.Result result =
+                Cli.run(("clean --plugin-path=" + jar + " " + temp.resolve("run" + run) + options).split(" ", -1));
+        assertEquals(ExitCode.OK, result.exitCode(), result::toString);
+        return result.out().lines().findFirst().orElseThrow();
     }
 }

@@ -146,7 +146,7 @@ class OwnWorkloadTest {
                 .flatMap(start -> keys.stream().map(key -> start + key + ",40\n"))
                 .collect(Collectors.joining());
 
-        final Cli.Result result = run("run", plugin(), flawed("forgets"), trace(lines));
+        final Cli.Result result = run("run", plugin(), flawed("forgets"), trace(lines), "--overwrite");
 
         assertEquals(ExitCode.VIOLATION, result.exitCode(), result::toString);
         assertEquals(

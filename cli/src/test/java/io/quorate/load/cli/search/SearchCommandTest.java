@@ -131,7 +131,7 @@ class SearchCommandTest {
         "INTERRUPTED, 130"
     })
     void shouldHaveAnExitCodeForEachEnd(final SearchResult.End end, final int exitCode) {
-        assertEquals(exitCode, SearchCommand.exitCode(end));
+        assertEquals(exitCode, end.verdict().exitCode());
     }
 
     @ParameterizedTest

@@ -114,7 +114,8 @@ class PluginTargetTest {
         assertFalse(config.has("read-quorum"), "an option that means nothing to the target");
         assertEquals(
                 JsonParser.parseString("{'name': 'memory://ann@" + server
-                        + "/space', 'promise': 'linearizable', 'facts': {'persistence': 'none', 'version': '1.2.3'}}"),
+                        + "/space', 'promise': 'linearizable', 'facts': {'persistence': 'none', 'version': '1.2.3'}, 'runNumber': "
+                        + json().getAsJsonObject("load").get("runNumber") + "}"),
                 json().get("target"));
         assertNoPassword(result);
     }

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.load;
 
+import io.quorate.load.check.Gap;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.option.OptionNames;
@@ -20,10 +21,13 @@ import io.quorate.load.cli.program.Version;
 import io.quorate.load.cli.session.KeyReader;
 import io.quorate.load.cli.session.LoadSession;
 import io.quorate.load.cli.session.PreloadProgress;
+import io.quorate.load.cli.session.SpaceGuard;
 import io.quorate.load.cli.session.TargetOpener;
 import io.quorate.load.cli.session.WriteGuard;
 import io.quorate.load.config.LaterOptions;
 import io.quorate.load.engine.Preload;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Capabilities;
 import io.quorate.target.Promise;
@@ -68,7 +72,8 @@ import picocli.CommandLine.Spec;
             "  quorate run --target quorate://a:7001,b:7001,c:7001 --keys 10M --seed 42 --loaded",
             "",
             "Exit codes: 3, keys could not be written; 4, a sampled key is missing or has another value,"
-                    + " although R + W > N; 1, sampled keys could not be read, or the folder could not be written; 130,"
+                    + " although R + W > N; 1, sampled keys could not be read, keys of an earlier start are gone,"
+                    + " or the folder could not be written; 130,"
                     + " interrupted. After 3 and 130, the same command continues where it stopped."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -189,8 +194,12 @@ public final class LoadCommand implements Callable<Integer> {
                 new WriteGuard(connected, longestNs(), interruption::isRequested, shard.number(), shard.of())
                         .checkSample(workload, state.writtenBelow());
             }
+            if (!keySpace.mayOverflow() && !state.isComplete()) {
+                new SpaceGuard(connected, longestNs(), interruption::isRequested).check(workload, true, 0);
+            }
+            final LoadedValues judge = new LoadedValues(workload, state.writtenBelow());
             write(connected, workload, keys, state, interruption);
-            final int exitCode = readBack(connected, workload, keys, state, interruption);
+            final int exitCode = readBack(connected, workload, judge, keys, state, interruption);
             println("seed: " + keySpace.seed());
             println("load: " + state.file() + ", exit code " + exitCode);
             if (exitCode == ExitCode.OK) {
@@ -214,6 +223,9 @@ public final class LoadCommand implements Callable<Integer> {
                     && !value.equals(spec.findOption("--" + option).defaultValue())) {
                 command.append(" --").append(option).append('=').append(value);
             }
+        }
+        if (!keySpace.keyPrefix().isEmpty()) {
+            command.append(" --key-prefix='").append(keySpace.keyPrefix()).append('\'');
         }
         return command.toString();
     }
@@ -338,11 +350,11 @@ public final class LoadCommand implements Callable<Integer> {
     private int readBack(
             final Target connected,
             final Workload workload,
+            final LoadedValues judge,
             final KeySample keys,
             final LoadCheckpoint state,
             final Interruption interruption)
             throws InterruptedException {
-        final LoadedValues judge = new LoadedValues(workload);
         final KeyReader reader = new KeyReader(connected, workload, judge, longestNs());
         if (!reader.run(keys::contains, interruption::isRequested)) {
             throw new CommandFailure(
@@ -372,15 +384,21 @@ public final class LoadCommand implements Callable<Integer> {
                             reader.unread(),
                             reader.firstProblem()));
         }
-        if (isPromised && judge.lost() + judge.wrong() > 0) {
+        if (!judge.verdict(isPromised).passes()) {
             spec.commandLine()
                     .getErr()
                     .println("quorate: " + state.file()
                             + " records that they were written. If the keys have been changed or the cluster has been"
                             + " emptied since, delete this file to load all keys again");
-            return ExitCode.VIOLATION;
         }
-        return reader.unread() > 0 ? ExitCode.FAILED : ExitCode.OK;
+        final LoadVerdict verdict = judge.verdict(isPromised)
+                .with(Trouble.UNREAD_KEYS, reader.unread())
+                .withGaps(
+                        sample < keys.own()
+                                ? List.of(new Gap("keys", "outside --sample", (long) keys.own() - sample))
+                                : List.of());
+        verdict.lines().forEach(this::println);
+        return verdict.exitCode();
     }
 
     private long longestNs() {

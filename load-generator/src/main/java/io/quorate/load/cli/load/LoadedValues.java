@@ -1,7 +1,10 @@
 package io.quorate.load.cli.load;
 
+import io.quorate.load.check.Gap;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.session.KeyReader;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.ValueStamp;
 import io.quorate.load.workload.Workload;
@@ -20,10 +23,14 @@ final class LoadedValues implements KeyReader.Judge {
     private final PlannedOperation expected;
     private final ValueStamp stamp = new ValueStamp();
     private final List<String> problems = new ArrayList<>();
+    private final int trustedBelow;
     private int lost;
+    private int lostOfTrusted;
     private int wrong;
 
-    LoadedValues(final Workload workload) {
+    /** The keys below {@code trustedBelow} were not written now, but by the word of the checkpoint. */
+    LoadedValues(final Workload workload, final int trustedBelow) {
+        this.trustedBelow = trustedBelow;
         this.workload = workload;
         this.expected = workload.newOperation();
     }
@@ -34,6 +41,7 @@ final class LoadedValues implements KeyReader.Judge {
         workload.planPreload(keyIndex, expected);
         if (!ByteBuffer.wrap(expected.value(), 0, expected.valueLength()).equals(source.slice(offset, length))) {
             wrong++;
+            lostOfTrusted += keyIndex < trustedBelow ? 1 : 0;
             tell(key, other(source, offset, length));
         }
     }
@@ -51,6 +59,7 @@ final class LoadedValues implements KeyReader.Judge {
     @Override
     public synchronized void absent(final int keyIndex, final byte[] key) {
         lost++;
+        lostOfTrusted += keyIndex < trustedBelow ? 1 : 0;
         tell(key, "holds nothing");
     }
 
@@ -58,6 +67,15 @@ final class LoadedValues implements KeyReader.Judge {
         if (problems.size() < MAX_SHOWN) {
             problems.add(new String(key, StandardCharsets.UTF_8) + " " + problem);
         }
+    }
+
+    synchronized LoadVerdict verdict(final boolean isPromised) {
+        return isPromised
+                ? LoadVerdict.CLEAN.with(Trouble.VIOLATIONS, (long) lost + wrong)
+                : LoadVerdict.CLEAN
+                        .with(Trouble.MISSING_KEYS, lostOfTrusted)
+                        .with(Trouble.STALE_KEYS, (long) lost + wrong - lostOfTrusted)
+                        .withGaps(List.of(new Gap("lost writes", "the target may return old values anyway")));
     }
 
     /** {@return the number of keys without a value} */

@@ -8,14 +8,18 @@ import io.quorate.load.compare.Comparability;
 import io.quorate.load.compare.Comparison;
 import io.quorate.load.compare.ComparisonJson;
 import io.quorate.load.compare.ComparisonText;
+import io.quorate.load.compare.Evidence;
 import io.quorate.load.compare.Gate;
 import io.quorate.load.compare.Judgement;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,7 +51,8 @@ import picocli.CommandLine.Spec;
             "  quorate compare runs/before runs/after",
             "  quorate compare --fail-if \"rt.p99>10%%,get:rt.p50>5%%\" b1 b2 b3 -- c1 c2 c3",
             "",
-            "Exit code 1 means a regression; 6 means that a deciding metric is inconclusive, or that the runs are"
+            "Exit code 4 means that the candidate had violations; "
+                    + "1 means a regression; 6 means that a deciding metric is inconclusive, or that the runs are"
                     + " not comparable."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -90,6 +95,12 @@ public final class CompareCommand implements Callable<Integer> {
             description = "Compare even if runs differ in their setup, are incomplete, or are INVALID.")
     private boolean allowsMismatch;
 
+    @Option(
+            names = "--all-times",
+            description =
+                    "Also judge times that may include stalls of the generator, and small changes between single runs.")
+    private boolean judgesAllTimes;
+
     @Option(names = "--json", description = "Print the comparison as JSON.")
     private boolean isJson;
 
@@ -112,9 +123,15 @@ public final class CompareCommand implements Callable<Integer> {
                             + " --allow-mismatch");
         }
         Comparability.changes(runs).forEach(change -> err.println("quorate: " + change));
-        final Comparison comparison =
-                Comparison.of(runs.subList(0, split), runs.subList(split, runs.size()), gate, share);
-        final int exitCode = exitCode(comparison);
+        final List<RecordedRun> base = runs.subList(0, split);
+        final List<RecordedRun> candidate = runs.subList(split, runs.size());
+        final Evidence evidence = new Evidence(base, candidate);
+        final Comparison measured = Comparison.of(base, candidate, gate, share);
+        final Comparison comparison = judgesAllTimes ? measured : evidence.limit(measured);
+        final LoadVerdict verdict = evidence.verdict()
+                .with(Trouble.REGRESSIONS, comparison.count(Judgement.REGRESSION))
+                .with(Trouble.INCONCLUSIVE, !comparison.isDecided() || comparison.count(Judgement.INCONCLUSIVE) > 0);
+        final int exitCode = verdict.exitCode();
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson) {
             out.print(ComparisonJson.of(
@@ -122,22 +139,19 @@ public final class CompareCommand implements Callable<Integer> {
                     folders.subList(0, split),
                     folders.subList(split, folders.size()),
                     objections,
+                    evidence.lines(),
                     exitCode));
         } else {
             objections.forEach(objection -> err.println("quorate: overridden: " + objection));
-            ComparisonText.lines(comparison).forEach(out::println);
+            final List<String> lines = new ArrayList<>(ComparisonText.lines(comparison));
+            // Scripts read the last line. It must not say "no regression" of a candidate that has lost writes.
+            final String sum = lines.remove(lines.size() - 1);
+            lines.addAll(evidence.lines());
+            lines.add(evidence.verdict().passes() ? sum : verdict.headline("result", Optional.empty()));
+            lines.forEach(out::println);
         }
         out.flush();
         return exitCode;
-    }
-
-    private static int exitCode(final Comparison comparison) {
-        if (comparison.count(Judgement.REGRESSION) > 0) {
-            return ExitCode.FAILED;
-        }
-        return comparison.isDecided() && comparison.count(Judgement.INCONCLUSIVE) == 0
-                ? ExitCode.OK
-                : ExitCode.NOT_COMPARABLE;
     }
 
     private Gate gate() {

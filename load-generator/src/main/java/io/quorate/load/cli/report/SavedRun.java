@@ -4,12 +4,16 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.RecordedOptions;
 import io.quorate.load.recorded.FileDigest;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -24,25 +28,60 @@ final class SavedRun {
     private static final String JSON = "run.json";
 
     private final Path folder;
+    private final JsonObject root;
     private final JsonObject config;
 
-    private SavedRun(final Path folder, final JsonObject config) {
+    private SavedRun(final Path folder, final JsonObject root, final JsonObject config) {
+        this.root = root;
         this.folder = folder;
         this.config = config;
     }
 
     /** Reads a run's options; a folder without a run, or with changed files, is a usage error. */
     static SavedRun read(final CommandSpec spec, final Path folder) {
-        final Path file = folder.resolve(JSON);
+        return read(spec, folder, JSON);
+    }
+
+    /** The same for the file of a sweep, a search or a load. */
+    static SavedRun read(final CommandSpec spec, final Path folder, final String name) {
+        final Path file = folder.resolve(name);
         try {
-            final JsonObject root = RecordedRun.readJson(folder);
+            final JsonObject root = RecordedRun.readJson(folder, name);
             if (!(root.get("config") instanceof JsonObject config)) {
                 throw new UsageError(spec, file + " does not describe a run: it has no member config");
             }
             FileDigest.requireUnchanged(folder, root);
-            return new SavedRun(folder, config);
+            return new SavedRun(folder, root, config);
         } catch (final IOException e) {
             throw new UsageError(spec, folder + " cannot be used as the run folder: " + FileErrors.of(e), e);
+        }
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    JsonObject json() {
+        return root;
+    }
+
+    String keyPrefix() {
+        return Objects.requireNonNullElse(option("key-prefix"), "");
+    }
+
+    /** Selects the keys of this run's shard: it knows no others. */
+    IntPredicate ownKeys(final CommandSpec spec) {
+        final String shard = option("shard");
+        if (shard == null || shard.isEmpty()) {
+            return key -> true;
+        }
+        final String[] numbers = shard.split("/", -1);
+        try {
+            final int own = Integer.parseInt(numbers[0]) - 1;
+            final int shards = Integer.parseInt(numbers[numbers.length - 1]);
+            return key -> Workload.owner(key, shards) == own;
+        } catch (final NumberFormatException e) {
+            throw new UsageError(spec, "the run has shard=" + shard + ", which is not two numbers, for example 1/4");
         }
     }
 
@@ -79,7 +118,7 @@ final class SavedRun {
             if (now != null && given.commandLine().getParseResult().hasMatchedOption(now)) {
                 final List<String> values = now.originalStringValues();
                 arguments.add(values.isEmpty() ? name : name + "=" + values.get(values.size() - 1));
-            } else if (saved != null) {
+            } else if (saved != null && !RecordedOptions.namesSecret(name.replaceFirst("^-+", ""), saved)) {
                 arguments.add(name + "=" + saved);
             }
         }

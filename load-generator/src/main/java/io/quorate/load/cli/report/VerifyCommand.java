@@ -7,16 +7,13 @@ import io.quorate.load.check.ReadBack;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.check.Violation;
 import io.quorate.load.check.ViolationKind;
-import io.quorate.load.cli.option.ClientOptions;
-import io.quorate.load.cli.option.load.PluginOptions;
-import io.quorate.load.cli.option.load.TargetName;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.cli.session.KeyReader;
-import io.quorate.load.cli.session.TargetOpener;
-import io.quorate.load.config.RecordedOptions;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.PlannedOperation;
 import io.quorate.load.workload.Workload;
@@ -37,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -63,67 +59,31 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class VerifyCommand implements Callable<Integer> {
 
-    private static final long LONGEST_READ_MARGIN_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int MAX_SHOWN = 20;
-    private static final List<String> GONE = List.of("local", "inprocess");
     private static final double PERCENT = 100;
 
     @Spec
     private CommandSpec spec;
 
-    /** Parsed again later, together with the options of the run. */
     @Mixin
-    @SuppressWarnings("UnusedVariable")
-    private ClientOptions client;
-
-    @Option(
-            names = "--target",
-            paramLabel = "HOST:PORT,...",
-            description =
-                    "Servers to connect to, separated by commas, or a URL: see 'quorate targets' (default: those of"
-                            + " the run). Required if the run had a password or a token.")
-    private @Nullable String target;
-
-    /** Plugins never come from the run's options: a run folder may be untrusted, and must not load code. */
-    @Mixin
-    private PluginOptions plugins;
+    private RunServers servers;
 
     @Parameters(paramLabel = "RUN", description = "Run folder.")
     private Path run;
-
-    /** The options for connecting. */
-    @Command(name = "verify")
-    private static final class Options {
-        @Mixin
-        private ClientOptions client;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
         final SavedRun saved = SavedRun.read(spec, run);
         final ReadBack judge = judge(saved);
-        final Workload workload = workload(judge);
-        final IntPredicate isChosen = own(saved.option("shard"));
-        final String problem =
-                RecordedOptions.secretProblem(saved::option, spec.commandLine().getParseResult()::hasMatchedOption);
-        if (problem != null) {
-            throw new UsageError(spec, run + ": " + problem);
-        }
-        final Options options = new Options();
-        saved.fill(spec, options, () -> options.client.check());
-        final TargetName servers = servers(saved);
+        final Workload workload = workload(judge, saved.keyPrefix());
+        final IntPredicate isChosen = saved.ownKeys(spec);
         final long startNs = System.nanoTime();
-        final TargetOpener opener = new TargetOpener(spec, options.client, KeyReader.CONCURRENCY, line -> {});
-        try (Target connected = opener.open(servers, workload)) {
-            final KeyReader reader = new KeyReader(
-                    connected,
-                    workload,
-                    KeyReader.judgedBy(judge),
-                    options.client.timeout().toNanos() + LONGEST_READ_MARGIN_NS);
+        try (Target connected = servers.open(saved, workload)) {
+            final KeyReader reader = new KeyReader(connected, workload, KeyReader.judgedBy(judge), servers.longestNs());
             if (!reader.run(isChosen, () -> false)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "a read did not complete within " + TimeUnit.NANOSECONDS.toSeconds(LONGEST_READ_MARGIN_NS)
+                        "a read did not complete within " + TimeUnit.NANOSECONDS.toSeconds(RunServers.MARGIN_NS)
                                 + " s of its deadline: check that the servers still answer");
             }
             return report(judge, reader, saved.option("mix"), System.nanoTime() - startNs);
@@ -145,7 +105,7 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private Workload workload(final ReadBack judge) {
+    private Workload workload(final ReadBack judge, final String prefix) {
         final int keys = judge.settings().keyCount();
         final byte[] ofRun = judge.lastKey();
         final Workload workload;
@@ -153,7 +113,8 @@ public final class VerifyCommand implements Callable<Integer> {
             workload = Workload.builder()
                     .mix(Mix.parse("get=1"))
                     .keyCount(keys)
-                    .keySize(ofRun.length)
+                    .keyPrefix(prefix)
+                    .keySize(ofRun.length - prefix.length())
                     .build();
         } catch (final IllegalArgumentException e) {
             throw otherKeys(ofRun, "cannot be made here: " + e.getMessage());
@@ -171,33 +132,6 @@ public final class VerifyCommand implements Callable<Integer> {
                 spec,
                 "the last key of the run is " + new String(ofRun, StandardCharsets.UTF_8) + ", and " + problem
                         + ": use the version that made the run");
-    }
-
-    /** Selects the keys of this run's shard: it knows no others. */
-    private IntPredicate own(final @Nullable String shard) {
-        if (shard == null || shard.isEmpty()) {
-            return key -> true;
-        }
-        final String[] numbers = shard.split("/", -1);
-        try {
-            final int own = Integer.parseInt(numbers[0]) - 1;
-            final int shards = Integer.parseInt(numbers[numbers.length - 1]);
-            return key -> Workload.owner(key, shards) == own;
-        } catch (final NumberFormatException e) {
-            throw new UsageError(spec, "the run has shard=" + shard + ", which is not two numbers, for example 1/4");
-        }
-    }
-
-    private TargetName servers(final SavedRun saved) {
-        if (target != null) {
-            return TargetName.ofServers(spec, target, plugins);
-        }
-        final String of = saved.option("target");
-        if (of == null || GONE.contains(of)) {
-            throw new UsageError(
-                    spec, "the nodes of the run stopped with it: pass the servers that hold its keys with --target");
-        }
-        return TargetName.ofServers(spec, of, plugins);
     }
 
     private int report(final ReadBack judge, final KeyReader reader, final @Nullable String mix, final long tookNs) {
@@ -230,7 +164,11 @@ public final class VerifyCommand implements Callable<Integer> {
         if (mix != null && (mix.contains("cas=") || mix.contains("increment="))) {
             gaps.add(new Gap("counters", "verify reads only plain keys"));
         }
-        Gap.lines(gaps).forEach(out::println);
+        final LoadVerdict verdict = LoadVerdict.CLEAN
+                .withCheck(summary)
+                .with(Trouble.UNREAD_KEYS, reader.unread())
+                .withGaps(gaps);
+        verdict.lines().forEach(out::println);
         final List<Violation> violations = judge.violations();
         violations.stream().limit(MAX_SHOWN).map(ViolationText::of).forEach(out::println);
         if (summary.violationCount() > MAX_SHOWN) {
@@ -247,9 +185,6 @@ public final class VerifyCommand implements Callable<Integer> {
                             reader.unread() >= KeyReader.MAX_UNREAD ? ", and the rest were not tried" : "",
                             reader.firstProblem()));
         }
-        if (summary.violationCount() > 0) {
-            return ExitCode.VIOLATION;
-        }
-        return reader.unread() > 0 ? ExitCode.FAILED : ExitCode.OK;
+        return verdict.exitCode();
     }
 }

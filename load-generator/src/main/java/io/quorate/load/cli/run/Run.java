@@ -2,6 +2,7 @@ package io.quorate.load.cli.run;
 
 import io.quorate.load.check.CheckMode;
 import io.quorate.load.check.CheckSummary;
+import io.quorate.load.check.EarlierWrites;
 import io.quorate.load.check.Gap;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.option.NodeStatuses;
@@ -44,12 +45,13 @@ import io.quorate.load.report.RunFolder;
 import io.quorate.load.report.RunReport;
 import io.quorate.load.report.RunSummary;
 import io.quorate.load.report.SummaryText;
-import io.quorate.load.report.Verdict;
 import io.quorate.load.report.ViolationLog;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
 import io.quorate.load.target.ReplicaView;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import io.quorate.load.warmup.Warmed;
 import io.quorate.load.warmup.Warming;
 import io.quorate.load.warmup.Warmth;
@@ -108,6 +110,7 @@ final class Run {
     private CheckMode checkMode = CheckMode.OFF;
     private int judgement = ExitCode.OK;
     private @Nullable Preload preload;
+    private @Nullable EarlierWrites earlier;
     private @Nullable RunCounters counters;
     private @Nullable Warmed warmed;
     private @Nullable Meeting meeting;
@@ -178,7 +181,15 @@ final class Run {
             if (session.target() instanceof NodeReporter reporter) {
                 reporter.reportTo(nodes);
             }
-            session.guard(plan.workload(), firstValues == InitialValues.WRITTEN, plan.shard(), plan.shards());
+            earlier = session.guard(
+                    plan.workload(),
+                    firstValues == InitialValues.WRITTEN,
+                    plan.closed() ? plan.operations() : maxOperations(plan),
+                    plan.shard(),
+                    plan.shards());
+            if (options.target().isLasting()) {
+                folder.notePreload(facts(session));
+            }
             if (firstValues == InitialValues.WRITTEN
                     && session.keepsValues()
                     && plan.workload().mix().hasPlainKeys()) {
@@ -207,7 +218,7 @@ final class Run {
         } else {
             config.remove("check");
         }
-        final RunFacts facts = new RunFacts(Version.number(), config, Environment.report(), session.described());
+        final RunFacts facts = facts(session);
         output.say(String.format(
                 Locale.ROOT,
                 "%s, warm-up %s, load %s, in-flight cap %,d",
@@ -240,6 +251,10 @@ final class Run {
                 writeHtml(folder);
             }
         }
+    }
+
+    private RunFacts facts(final LoadSession session) {
+        return new RunFacts(Version.number(), config, Environment.report(), session.described(plan.workload()));
     }
 
     private OperationCheck withCounters(final @Nullable RegisterCheck check) {
@@ -361,6 +376,7 @@ final class Run {
                 violations,
                 SystemNanoClock.INSTANCE.nanoTime());
         if (check != null) {
+            check.followsAfter(earlier, () -> commands.isEmpty() && events.isSteady());
             tellFirstValues(check, SystemNanoClock.INSTANCE.nanoTime());
         }
         return check;
@@ -463,10 +479,10 @@ final class Run {
             more.addAll(traced.lines());
         }
         final List<String> checks = new ArrayList<>();
-        long violations = 0;
+        LoadVerdict verdict = summary.judgedBy(judged).plus(failover == null ? LoadVerdict.CLEAN : failover.verdict());
         if (check != null) {
             final CheckSummary found = check.summary();
-            violations = found.violationCount();
+            verdict = verdict.withCheck(found);
             report.section(CheckText.MEMBER, CheckText.members(found));
             checks.addAll(CheckText.lines(found, check.violations()));
             // verify makes keys from their indices, which a trace does not allow.
@@ -475,7 +491,8 @@ final class Run {
             }
         }
         if (counters != null) {
-            violations += counters.finish(report, summary, recorder.failedConditions(), checks);
+            verdict = verdict.with(
+                    Trouble.VIOLATIONS, counters.finish(report, summary, recorder.failedConditions(), checks));
         }
         final List<Gap> gaps = losses.gaps();
         report.section(Gap.MEMBER, gaps.stream().map(Gap::members).toList());
@@ -484,18 +501,11 @@ final class Run {
             report.section("objectives", ObjectiveText.members(judged));
             more.addAll(ObjectiveText.lines(judged));
         }
-        final int ofLoad = exitCode(summary, judged, violations);
-        // A failed command did not inject its fault, so the run has not tested what it should.
-        final int exitCode =
-                ofLoad == ExitCode.OK && failover != null && failover.hasFailedCommand() ? ExitCode.FAILED : ofLoad;
+        final int exitCode = verdict.exitCode();
         judgement = exitCode;
         final PrintWriter stdout = spec.commandLine().getOut();
         report.finish(summary, exitCode, client);
-        final long missed =
-                judged.stream().filter(objective -> !objective.passed()).count();
-        new SummaryText(summary, failover, violations, checks, missed)
-                .lines(detail())
-                .forEach(stdout::println);
+        new SummaryText(summary, failover, verdict, checks).lines(detail()).forEach(stdout::println);
         more.forEach(stdout::println);
         if (detail() == SummaryText.Detail.ALL) {
             options.transportLines().forEach(stdout::println);
@@ -511,11 +521,11 @@ final class Run {
         final ReplicaSummary summary = replicas == null ? nodes.summary() : replicas.summary();
         if (replicas != null) {
             report.section("replicas", ReplicaJson.members(summary));
-            lines.addAll(ReplicaTable.lines(summary));
+            lines.addAll(ReplicaTable.lines(summary, plan.warmupNs()));
 
         } else if (!summary.nodes().isEmpty()) {
             report.section("replicas", ReplicaJson.membersWithoutQuorums(summary, nodes.redirects()));
-            lines.addAll(ReplicaTable.linesWithoutQuorums(summary, nodes.redirects()));
+            lines.addAll(ReplicaTable.linesWithoutQuorums(summary, plan.warmupNs(), nodes.redirects()));
         }
         if (!detail().shows(summary) && nodes.redirects() == 0) {
             lines.clear();
@@ -566,26 +576,5 @@ final class Run {
         } catch (final IOException e) {
             spec.commandLine().getErr().println("quorate: no " + HtmlReport.FILE + ": " + FileErrors.of(e));
         }
-    }
-
-    /** Checks the most serious result first: violations, an invalid run, missed objectives. */
-    static int exitCode(final RunSummary summary, final List<ObjectiveResult> objectives, final long violations) {
-        if (violations > 0) {
-            return ExitCode.VIOLATION;
-        }
-        if (summary.result().interrupted()) {
-            return ExitCode.INTERRUPTED;
-        }
-        if (summary.verdict().status() == Verdict.Status.INVALID) {
-            return ExitCode.RATE_NOT_HELD;
-        }
-        if (!objectives.isEmpty()) {
-            return summary.result().aborted() || !objectives.stream().allMatch(ObjectiveResult::passed)
-                    ? ExitCode.FAILED
-                    : ExitCode.OK;
-        }
-        return summary.result().aborted() || summary.failed() + summary.unfinished() + summary.unsent() > 0
-                ? ExitCode.FAILED
-                : ExitCode.OK;
     }
 }

@@ -143,7 +143,7 @@ public final class RunCommand implements Callable<Integer> {
             split = ",",
             hideParamSyntax = true,
             description = "Objectives, for example p99<10ms,errors<0.1%%,get:max<1s,throughput>950. An operation that"
-                    + " failed or did not finish misses every time limit. May be repeated.")
+                    + " failed or did not finish misses every time limit; errors=0 allows none. May be repeated.")
     private @Nullable List<String> objectives;
 
     @Override

@@ -11,6 +11,7 @@ final class RunEvents implements TargetEvents {
     private final PluginNodes nodes;
     private volatile @Nullable EventLog log;
     private volatile boolean hasNewPrimary;
+    private volatile boolean hasDisconnected;
 
     RunEvents(final PluginNodes nodes) {
         this.nodes = nodes;
@@ -25,10 +26,16 @@ final class RunEvents implements TargetEvents {
         return hasNewPrimary;
     }
 
+    boolean isSteady() {
+        return !hasNewPrimary && !hasDisconnected;
+    }
+
     @Override
     public void event(final String kind, final @Nullable String node, final @Nullable String detail) {
         if (kind.equals("new-primary")) {
             hasNewPrimary = true;
+        } else if (kind.equals("disconnected")) {
+            hasDisconnected = true;
         }
         if (node != null) {
             nodes.onEvent(kind, node, detail);

@@ -5,6 +5,8 @@ import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.LoadProgress;
 import io.quorate.load.engine.LoadResult;
 import io.quorate.load.engine.OperationCheck;
+import io.quorate.load.health.HealthSummary;
+import io.quorate.load.record.Histograms;
 import io.quorate.load.record.RunRecorder;
 import io.quorate.load.report.CounterText;
 import io.quorate.load.report.RunSummary;
@@ -17,6 +19,7 @@ import io.quorate.load.slo.ResponseTimes;
 import io.quorate.target.Target;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -34,6 +37,10 @@ final class EngineProber implements Prober {
     private static final long REST_PARK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final double NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final double MEDIAN = 50;
+
+    /** Only late starts tell of stalls here. */
+    private static final HealthSummary UNWATCHED = new HealthSummary(
+            0, Histograms.empty(), 0, 0, 0, OptionalDouble.empty(), OptionalDouble.empty(), OptionalDouble.empty());
 
     /** Plans an open-loop load. */
     @FunctionalInterface
@@ -92,14 +99,15 @@ final class EngineProber implements Prober {
         final LoadResult result = engine.run(now -> second(plan, engine, recorder, now, stop));
         running = null;
         recorder.endInterval(interval -> {});
-        final RunSummary summary = RunSummary.of(plan, result, recorder, null);
+        final RunSummary summary = RunSummary.of(plan, result, recorder, UNWATCHED);
         failedConditions += recorder.failedConditions();
         answeredConditions += CounterText.answered(summary.operations());
         return new ProbeResult(
                 Observed.of(recorder, summary.seconds()),
                 invalid(summary.verdict()),
                 doubt(summary.verdict()),
-                stopRequested.getAsBoolean());
+                stopRequested.getAsBoolean(),
+                summary.judgedBy(List.of()).timesHoldUpTo());
     }
 
     /** Says how many compare-and-sets of all loads changed nothing. */

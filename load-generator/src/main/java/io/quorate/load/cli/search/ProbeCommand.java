@@ -11,12 +11,15 @@ import io.quorate.load.counter.CounterFindings;
 import io.quorate.load.counter.Counters;
 import io.quorate.load.engine.LoadPlan;
 import io.quorate.load.engine.OperationCheck;
+import io.quorate.load.html.HtmlReport;
 import io.quorate.load.report.EvenTime;
 import io.quorate.load.report.RunFacts;
 import io.quorate.load.report.RunFolder;
 import io.quorate.load.search.Probe;
 import io.quorate.load.search.ProbeCsv;
 import io.quorate.load.search.SearchJson;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.Trouble;
 import io.quorate.load.warmup.Warming;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.RateProfile;
@@ -59,12 +62,14 @@ abstract class ProbeCommand implements Callable<Integer> {
     @FunctionalInterface
     interface Loads {
 
-        /** Returns the exit code. */
-        int make(EngineProber prober, Shown shown) throws InterruptedException;
+        LoadVerdict make(EngineProber prober, Shown shown) throws InterruptedException;
     }
 
     /** The rate of the first load, once the options have been checked. */
     abstract double firstRate();
+
+    /** Its largest load has at least so many operations. Each load inserts the same keys. */
+    abstract double leastOperations();
 
     /** Checks the options of this command, and returns the loads they describe. */
     abstract Loads loads(Mix mix);
@@ -133,7 +138,12 @@ abstract class ProbeCommand implements Callable<Integer> {
                         options.load().maxInFlight(),
                         folder.path().resolve("nodes"),
                         TargetEvents.NONE)) {
-            session.guard(planned, options.workload().isPreloaded(), 0, 1);
+            session.guard(planned, options.workload().isPreloaded(), (long) leastOperations(), 0, 1);
+            final RunFacts facts =
+                    new RunFacts(Version.number(), resolved, Environment.report(), session.described(planned));
+            if (options.target().isLasting()) {
+                folder.notePreload(facts);
+            }
             if (options.workload().isPreloaded()
                     && session.keepsValues()
                     && planned.mix().hasPlainKeys()) {
@@ -141,7 +151,6 @@ abstract class ProbeCommand implements Callable<Integer> {
             }
             final OperationCheck check = counters(session, planned);
             session.warm(plan(planned, 0, firstRate(), Warming.LIMIT), check, Warming.LIMIT);
-            final RunFacts facts = new RunFacts(Version.number(), resolved, Environment.report(), session.described());
             return probe(folder, session, planned, check, facts, time, loads);
         } catch (final IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "cannot write to " + folder.path() + ": " + FileErrors.of(e), e);
@@ -175,12 +184,17 @@ abstract class ProbeCommand implements Callable<Integer> {
             final EngineProber prober = new EngineProber(
                     session.target(),
                     check,
-                    (number, rate, measure) -> plan(planned, number, rate, measure),
+                    // Write IDs only rise. By that, a run on the same keys tells this load from old values.
+                    (number, rate, measure) ->
+                            plan(planned, number, rate, measure).after((number + 1L) << Integer.SIZE),
                     session.interruption()::isRequested,
                     SystemNanoClock.INSTANCE);
             session.interruption().onRequest(prober::stop);
             final Shown shown = new Shown(spec.commandLine().getOut(), csv);
-            final int exitCode = loads.make(prober, shown);
+            final LoadVerdict verdict = loads.make(prober, shown);
+            final int exitCode = verdict.exitCode();
+            final int ifUnsaved = verdict.with(Trouble.UNWRITTEN_FILES, 1).exitCode();
+            verdict.lines().forEach(shown::line);
             prober.conditionLines().forEach(shown::line);
             options.transportLines().forEach(shown::line);
             shown.line("seed: " + options.workload().seed());
@@ -196,22 +210,25 @@ abstract class ProbeCommand implements Callable<Integer> {
                                 time.now(),
                                 shown.outcome,
                                 shown.probes,
-                                exitCode));
+                                verdict));
+                writeHtml(folder.path());
             } catch (final IOException e) {
                 throw new CommandFailure(
-                        graver(exitCode),
-                        "cannot write to " + folder.path().resolve(name) + ": " + FileErrors.of(e),
-                        e);
+                        ifUnsaved, "cannot write to " + folder.path().resolve(name) + ": " + FileErrors.of(e), e);
             }
             if (csv.checkError()) {
-                throw new CommandFailure(graver(exitCode), "cannot write to " + file);
+                throw new CommandFailure(ifUnsaved, "cannot write to " + file);
             }
             return exitCode;
         }
     }
 
-    /** A failure to save must not hide a more serious result. */
-    private static int graver(final int exitCode) {
-        return exitCode == ExitCode.OK ? ExitCode.FAILED : exitCode;
+    private void writeHtml(final Path folder) {
+        try {
+            HtmlReport.write(folder);
+            options.output().say("report: " + folder.resolve(HtmlReport.FILE));
+        } catch (final IOException e) {
+            spec.commandLine().getErr().println("quorate: no " + HtmlReport.FILE + ": " + FileErrors.of(e));
+        }
     }
 }

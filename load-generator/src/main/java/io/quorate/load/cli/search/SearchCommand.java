@@ -2,7 +2,6 @@ package io.quorate.load.cli.search;
 
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.Numbers;
-import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.search.RateSearch;
 import io.quorate.load.search.SearchJson;
@@ -108,6 +107,11 @@ public final class SearchCommand extends ProbeCommand {
     }
 
     @Override
+    double leastOperations() {
+        return from * probe.toSeconds();
+    }
+
+    @Override
     Loads loads(final Mix mix) {
         options.load().checkRate("--from", from);
         options.load().checkRate("--max", max);
@@ -119,16 +123,7 @@ public final class SearchCommand extends ProbeCommand {
                     .run();
             shown.outcome(SearchJson.members(result));
             SearchText.conclusion(result).forEach(shown::line);
-            return exitCode(result.end());
-        };
-    }
-
-    static int exitCode(final SearchResult.End end) {
-        return switch (end) {
-            case LIMITED_BY_SERVER, LIMITED_BY_MAX -> ExitCode.OK;
-            case LIMITED_BY_GENERATOR -> ExitCode.RATE_NOT_HELD;
-            case NEVER_MET, NOT_RECOVERED -> ExitCode.FAILED;
-            case INTERRUPTED -> ExitCode.INTERRUPTED;
+            return result.verdict();
         };
     }
 

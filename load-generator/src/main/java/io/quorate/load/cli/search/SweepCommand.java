@@ -1,7 +1,6 @@
 package io.quorate.load.cli.search;
 
 import io.quorate.load.cli.option.Durations;
-import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.search.SearchJson;
 import io.quorate.load.search.Sweep;
@@ -11,6 +10,7 @@ import io.quorate.load.search.SweepText;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.workload.Mix;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
             "  quorate sweep --rates 1k..50k/log10 --duration 30s --slo 'p99<10ms'      10 rates, evenly"
                     + " spaced on a logarithmic scale",
             "",
-            "Exit code 1 means that a rate missed an objective or that operations queued up; 5 means that the"
-                    + " load generator could not sustain a rate."
+            "Exit code 1 means that a rate missed an objective, that operations queued up or, without --slo, that one failed;"
+                    + " 5 means that the load generator could not sustain a rate."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class SweepCommand extends ProbeCommand {
@@ -76,6 +76,12 @@ public final class SweepCommand extends ProbeCommand {
     }
 
     @Override
+    double leastOperations() {
+        return Collections.max(parseRates())
+                * duration.plus(options.load().warmup()).toSeconds();
+    }
+
+    @Override
     Loads loads(final Mix mix) {
         final List<Double> parsedRates = parseRates();
         checkLength("--duration", duration);
@@ -95,18 +101,8 @@ public final class SweepCommand extends ProbeCommand {
             if (result.reason() != null) {
                 shown.line("why " + result.reason());
             }
-            return exitCode(result);
+            return result.verdict();
         };
-    }
-
-    static int exitCode(final SweepResult result) {
-        if (result.interrupted()) {
-            return ExitCode.INTERRUPTED;
-        }
-        if (result.isAnyInvalid()) {
-            return ExitCode.RATE_NOT_HELD;
-        }
-        return result.isAnyFailed() || result.reason() != null ? ExitCode.FAILED : ExitCode.OK;
     }
 
     private List<Double> parseRates() {

@@ -1,5 +1,6 @@
 package io.quorate.load.cli.session;
 
+import io.quorate.load.check.EarlierWrites;
 import io.quorate.load.file.Excerpt;
 import io.quorate.load.workload.ValueOrigin;
 import io.quorate.target.Outcome;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,9 @@ final class ForeignValues {
     private final BiPredicate<String, String> isOwnShortValue;
     private final Runnable throwIfInterrupted;
     private final Semaphore ended = new Semaphore(0);
+    private final EarlierWrites earlier = new EarlierWrites();
+    private final LongAdder foundCount = new LongAdder();
+    private final LongAdder foundBytes = new LongAdder();
     private boolean hasAnswer;
     private int retries;
 
@@ -93,6 +98,20 @@ final class ForeignValues {
             }
         }
         return judge(reads.subList(0, count));
+    }
+
+    EarlierWrites earlier() {
+        return earlier;
+    }
+
+    /** How many of the keys had a value. */
+    long foundCount() {
+        return foundCount.sum();
+    }
+
+    /** Of those keys and their values. */
+    long foundBytes() {
+        return foundBytes.sum();
     }
 
     private @Nullable Obstacle judge(final List<Read> batch) throws InterruptedException {
@@ -147,6 +166,11 @@ final class ForeignValues {
         public void onValue(final ByteBuffer source, final int offset, final int length) {
             isUnstamped = !origin.isStamped(source, offset, length);
             shortText = ValueOrigin.shortText(source, offset, length);
+            foundCount.increment();
+            foundBytes.add((long) key.length + length);
+            if (!isUnstamped) {
+                earlier.add(origin.stamp());
+            }
         }
 
         @Override

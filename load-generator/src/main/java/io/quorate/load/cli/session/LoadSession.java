@@ -1,5 +1,6 @@
 package io.quorate.load.cli.session;
 
+import io.quorate.load.check.EarlierWrites;
 import io.quorate.load.cli.option.ClientOptions;
 import io.quorate.load.cli.option.load.LoadTestOptions;
 import io.quorate.load.cli.option.load.OutputOptions;
@@ -18,6 +19,7 @@ import io.quorate.load.target.ReplicaView;
 import io.quorate.load.warmup.Compilers;
 import io.quorate.load.warmup.Warmed;
 import io.quorate.load.warmup.Warming;
+import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.Workload;
 import io.quorate.target.Promise;
 import io.quorate.target.Target;
@@ -25,6 +27,7 @@ import io.quorate.target.TargetEvents;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +52,9 @@ public final class LoadSession implements AutoCloseable {
     private final String name;
     private final TargetName.Kind kind;
     private final boolean isWarmupAuto;
+    private final boolean isLasting;
     private final boolean isGuarded;
+    private final boolean mustFit;
     private final Target target;
     private final Compilers compilers;
 
@@ -66,8 +71,9 @@ public final class LoadSession implements AutoCloseable {
         this.name = options.target().text();
         this.kind = options.target().kind();
         this.isWarmupAuto = options.load().isWarmupAuto();
-        this.isGuarded =
-                options.target().isLasting() && !options.workload().keySpace().mayOverwrite();
+        this.isLasting = options.target().isLasting();
+        this.isGuarded = isLasting && !options.workload().keySpace().mayOverwrite();
+        this.mustFit = isLasting && !options.workload().keySpace().mayOverflow();
         this.client = options.client();
         this.output = options.output();
         this.interruption = Interruption.listen(output::say);
@@ -97,9 +103,15 @@ public final class LoadSession implements AutoCloseable {
         return target.promise() != Promise.NONE;
     }
 
-    /** {@return what a report says of the target} */
-    public Map<String, Object> described() {
-        return TargetText.members(name, target);
+    /** {@return what a report says of the target} It is saved at the start, so that even a killed run can be cleaned up. */
+    public Map<String, Object> described(final Workload workload) {
+        final Map<String, Object> members = new LinkedHashMap<>(TargetText.members(name, target));
+        members.put("runNumber", workload.runNumber());
+        final Replay replay = workload.replay();
+        if (replay != null) {
+            members.put("keyPrefix", replay.trace().keyPrefix());
+        }
+        return members;
     }
 
     /** {@return the handler of Ctrl-C} */
@@ -116,20 +128,27 @@ public final class LoadSession implements AutoCloseable {
         }
     }
 
-    /** Comes before the first write: see {@link WriteGuard}. Fails with {@link CommandFailure}. */
-    public void guard(final Workload workload, final boolean isPreloaded, final int shard, final int shards)
+    /**
+     * Comes before the first write: see {@link WriteGuard} and {@link SpaceGuard}. Fails with {@link CommandFailure}.
+     *
+     * @return what other runs had written; null if it has not looked
+     */
+    public @Nullable EarlierWrites guard(
+            final Workload workload,
+            final boolean isPreloaded,
+            final long operations,
+            final int shard,
+            final int shards)
             throws InterruptedException {
-        if (isGuarded) {
-            new WriteGuard(
-                            target,
-                            client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS,
-                            interruption::isRequested,
-                            shard,
-                            shards)
-                    .check(workload, isPreloaded, line -> spec.commandLine()
-                            .getErr()
-                            .println("quorate: warning: " + line));
+        final long timeoutNs = client.timeout().toNanos() + LONGEST_WRITE_MARGIN_NS;
+        if (mustFit) {
+            new SpaceGuard(target, timeoutNs, interruption::isRequested).check(workload, isPreloaded, operations);
         }
+        final WriteGuard guard = new WriteGuard(target, timeoutNs, interruption::isRequested, shard, shards);
+        if (isGuarded) {
+            return guard.check(workload, isPreloaded);
+        }
+        return isLasting ? guard.look(workload) : null;
     }
 
     /** Writes this generator's keys of a workload. Fails with {@link CommandFailure}. */

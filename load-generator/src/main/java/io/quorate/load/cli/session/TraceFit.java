@@ -82,6 +82,14 @@ final class TraceFit {
         if (trace.keyLengths().max() > can.maxKeyBytes()) {
             return tooLong("key", trace.keyLengths(), name, can.maxKeyBytes()) + fix;
         }
+        if (trace.keyLengths().max() + trace.keyPrefix().length() > can.maxKeyBytes()) {
+            return tooLong(
+                            "key",
+                            trace.keyLengths(),
+                            name,
+                            can.maxKeyBytes() - trace.keyPrefix().length()) + " after the prefix " + trace.keyPrefix()
+                    + fix;
+        }
         for (final Lengths values : replay.valueLengths()) {
             if (values.max() > can.maxValueBytes()) {
                 return tooLong("value", values, name, can.maxValueBytes()) + fix;

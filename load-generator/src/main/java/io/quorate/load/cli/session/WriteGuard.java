@@ -1,11 +1,10 @@
 package io.quorate.load.cli.session;
 
+import io.quorate.load.check.EarlierWrites;
 import io.quorate.load.cli.program.CommandFailure;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.session.ForeignValues.Obstacle;
-import io.quorate.load.trace.Trace;
 import io.quorate.load.workload.ChangedKeys;
-import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.ValueOrigin;
 import io.quorate.load.workload.Workload;
@@ -15,9 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> One, before the first write. <b>Errors.</b> {@link CommandFailure} if the load must not start.
  */
 public final class WriteGuard {
-    private static final String REPLAY_PREFIX = "quorate-replay:";
-    private static final String FIX = ": use a target without such data, or add --overwrite if it may be destroyed";
+    private static final String FIX =
+            ": use another --key-prefix or a target without such data, or add --overwrite if it may be destroyed";
     private static final int FIRST_KEYS = 100;
     private static final int SPREAD_KEYS = 1_000;
 
@@ -61,23 +58,40 @@ public final class WriteGuard {
                 .distinct();
     }
 
-    /** Refuses a load, or moves a replay under a prefix and warns of that. */
-    void check(final Workload workload, final boolean isPreloaded, final Consumer<String> warn)
-            throws InterruptedException {
+    /** Refuses a load, or returns what other runs had written to its keys; null if it has not looked. */
+    @Nullable
+    EarlierWrites check(final Workload workload, final boolean isPreloaded) throws InterruptedException {
         final Replay replay = workload.replay();
         if (replay != null) {
-            checkReplay(replay, warn);
-        } else if ((isPreloaded && workload.mix().hasPlainKeys())
-                || Stream.of(OperationType.PUT, OperationType.RMW, OperationType.DELETE)
-                        .anyMatch(workload.mix()::includes)) {
-            checkSample(workload, 0);
+            return target.promise() == Promise.NONE ? null : checkReplay(replay);
         }
+        final boolean writes =
+                (isPreloaded && workload.mix().hasPlainKeys()) || workload.mix().changesPlainKeys();
+        return writes ? checkSample(workload, 0) : look(workload);
+    }
+
+    /** Refuses nothing. Returns what other runs had written to generated keys; null if it cannot tell. */
+    @Nullable
+    EarlierWrites look(final Workload workload) throws InterruptedException {
+        if (target.promise() == Promise.NONE
+                || workload.replay() != null
+                || !workload.mix().hasPlainKeys()) {
+            return null;
+        }
+        final PrimitiveIterator.OfInt keys = sample(0, workload.keyCount())
+                .filter(key -> Workload.owner(key, shards) == shard)
+                .iterator();
+        final ForeignValues values =
+                new ForeignValues(target, timeoutNs, true, (key, value) -> true, () -> throwIf(isInterrupted));
+        return values.find(() -> keys.hasNext() ? workload.plainKey(keys.nextInt()) : null) == null
+                ? values.earlier()
+                : null;
     }
 
     /** Refuses to write generated keys from an index on, if a sample of them has a foreign value. */
-    public void checkSample(final Workload workload, final int from) throws InterruptedException {
+    public @Nullable EarlierWrites checkSample(final Workload workload, final int from) throws InterruptedException {
         if (target.promise() == Promise.NONE) {
-            return;
+            return null;
         }
         final int count = workload.keyCount();
         // Nobody knows how far a search will insert, so the steps grow.
@@ -99,43 +113,22 @@ public final class WriteGuard {
                     }
                     return true;
                 },
-                this::throwIfInterrupted);
+                () -> throwIf(isInterrupted));
         refuse(values.find(() -> keys.hasNext() ? workload.plainKey(keys.nextInt()) : null));
         if (!ValueOrigin.lookRandom(doubtful.values())) {
             refuse(new Obstacle(doubtful.keySet().iterator().next(), null));
         }
+        return values.earlier();
     }
 
-    private void checkReplay(final Replay replay, final Consumer<String> warn) throws InterruptedException {
-        final Obstacle found = target.promise() == Promise.NONE ? null : find(replay);
-        if (found == null) {
-            return;
-        }
-        final Trace trace = replay.trace();
-        final int bytesLeft = target.capabilities().maxKeyBytes() - REPLAY_PREFIX.length();
-        if (trace.keyLengths().max() > bytesLeft) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
-                    found.text() + ", and the prefix " + REPLAY_PREFIX + " leaves " + bytesLeft
-                            + " bytes for a key, but that of line "
-                            + trace.keyLengths().lineOfMax() + " has "
-                            + trace.keyLengths().max() + FIX);
-        }
-        trace.moveUnder(REPLAY_PREFIX);
-        refuse(find(replay));
-        warn.accept(found.text() + ", so the replay puts " + REPLAY_PREFIX + " before all its keys");
-    }
-
-    /**
-     * Looks for a foreign value. Without a key prefix, only stamped values count as a load's, because a real session
-     * token looks like a short generated value.
-     */
-    private @Nullable Obstacle find(final Replay replay) throws InterruptedException {
-        final boolean isMoved = !replay.trace().keyPrefix().isEmpty();
+    /** Its keys have a prefix that only replays use, so a short value counts as a load's. */
+    private EarlierWrites checkReplay(final Replay replay) throws InterruptedException {
+        final ForeignValues values =
+                new ForeignValues(target, timeoutNs, false, (key, value) -> true, () -> throwIf(isInterrupted));
         try (ChangedKeys keys = new ChangedKeys(replay, shard, shards)) {
-            return new ForeignValues(target, timeoutNs, false, (key, value) -> isMoved, this::throwIfInterrupted)
-                    .find(keys::next);
+            refuse(values.find(keys::next));
         }
+        return values.earlier();
     }
 
     private static void refuse(final @Nullable Obstacle found) {
@@ -152,7 +145,7 @@ public final class WriteGuard {
                                         : ": check the servers and --timeout"));
     }
 
-    private void throwIfInterrupted() {
+    static void throwIf(final BooleanSupplier isInterrupted) {
         if (isInterrupted.getAsBoolean()) {
             throw new CommandFailure(ExitCode.INTERRUPTED, LoadSession.INTERRUPTED_EARLY);
         }

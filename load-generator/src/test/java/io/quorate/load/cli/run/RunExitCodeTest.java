@@ -11,6 +11,7 @@ import io.quorate.load.report.Verdict;
 import io.quorate.load.slo.Objective;
 import io.quorate.load.slo.ObjectiveResult;
 import io.quorate.load.slo.Observed;
+import io.quorate.load.verdict.Trouble;
 import io.quorate.load.workload.Mix;
 import io.quorate.load.workload.OperationType;
 import io.quorate.load.workload.Schedule;
@@ -80,6 +81,8 @@ class RunExitCodeTest {
         if (!objectives.isEmpty()) {
             Objective.parse(objectives).forEach(objective -> judged.add(objective.judge(observed)));
         }
-        assertEquals(exitCode, Run.exitCode(summary, judged, violations));
+        assertEquals(
+                exitCode,
+                summary.judgedBy(judged).with(Trouble.VIOLATIONS, violations).exitCode());
     }
 }

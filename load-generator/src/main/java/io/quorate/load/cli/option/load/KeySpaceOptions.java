@@ -4,6 +4,7 @@ import io.quorate.load.cli.option.Numbers;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.config.ConfigDefaults;
 import io.quorate.load.config.ResolvedConfig;
+import io.quorate.load.file.Excerpt;
 import io.quorate.load.workload.Preset;
 import io.quorate.load.workload.Replay;
 import io.quorate.load.workload.ValueSizes;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -28,6 +30,8 @@ import picocli.CommandLine.Spec;
 public final class KeySpaceOptions {
 
     private static final int MAX_KEYS = 100_000_000;
+    private static final int LONGEST_PREFIX = 100;
+    private static final Pattern PREFIX = Pattern.compile("[!-~&&[^'\"\\[\\]]]{1," + LONGEST_PREFIX + "}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
     @Spec(Spec.Target.MIXEE)
@@ -82,9 +86,40 @@ public final class KeySpaceOptions {
 
     @Option(
             names = "--overwrite",
-            description = "Overwrite and delete keys even if they have values that no load has written. Only the"
-                    + " command line can allow this.")
+            description =
+                    "Overwrite and delete keys even if they have values that no load has written, and replay a trace under its real names."
+                            + " Only the command line can allow this.")
     private boolean overwrite;
+
+    @Option(
+            names = "--key-prefix",
+            paramLabel = "TEXT",
+            description = "Put this text before every key, in addition to --key-size. It keeps two loads apart, or"
+                    + " within the keys that a user has rights to.")
+    private @Nullable String keyPrefix;
+
+    @Option(
+            names = "--allow-overflow",
+            description =
+                    "Run a load that does not fit into a server that holds other keys. These may then be evicted, or their"
+                            + " writes refused. Only the command line can allow this.")
+    private boolean overflow;
+
+    /** {@return whether the load may fill a server that holds other keys} */
+    public boolean mayOverflow() {
+        return overflow;
+    }
+
+    /** {@return what stands before every key; empty for nothing} */
+    public String keyPrefix() {
+        if (keyPrefix != null && !PREFIX.matcher(keyPrefix).matches()) {
+            throw new UsageError(
+                    spec,
+                    "--key-prefix=" + Excerpt.of(keyPrefix, LONGEST_PREFIX) + " must be 1 to " + LONGEST_PREFIX
+                            + " printable ASCII characters, without spaces, quotes and square brackets: for example team-a/");
+        }
+        return keyPrefix == null ? "" : keyPrefix;
+    }
 
     /** {@return whether values that no load has written may be changed} */
     public boolean mayOverwrite() {
@@ -177,8 +212,12 @@ public final class KeySpaceOptions {
         if (keys < 1 || keys > MAX_KEYS) {
             throw new UsageError(spec, "--keys=" + keys + " must be 1 to " + MAX_KEYS);
         }
-        if (keySize > maxKeyBytes) {
-            throw new UsageError(spec, "--key-size=" + keySize + " must be at most " + maxKeyBytes);
+        final int longest = maxKeyBytes - keyPrefix().length();
+        if (keySize > longest) {
+            throw new UsageError(
+                    spec,
+                    "--key-size=" + keySize + " must be at most " + longest
+                            + (keyPrefix == null ? "" : " after --key-prefix"));
         }
         try {
             final Workload.Builder builder = Workload.builder();
@@ -191,6 +230,7 @@ public final class KeySpaceOptions {
                     .runNumber(runNumber)
                     .keyCount(keys)
                     .keySize(keySize)
+                    .keyPrefix(keyPrefix())
                     .valueSizes(ValueSizes.parse(valueSize(), maxValueBytes))
                     .compressible(ValueSizes.parseCompressible(compressible))
                     .build();

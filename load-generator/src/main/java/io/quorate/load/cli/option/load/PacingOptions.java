@@ -100,7 +100,7 @@ public final class PacingOptions {
     }
 
     /** {@return the unrecorded start of the planned load} */
-    Duration warmup() {
+    public Duration warmup() {
         return warmupLength.planned();
     }
 

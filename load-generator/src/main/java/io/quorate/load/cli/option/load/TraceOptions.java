@@ -37,8 +37,8 @@ public final class TraceOptions {
             paramLabel = "FILE",
             description = "Replay recorded traffic, with its own keys: Twitter's or CacheLib's CSV, the output of"
                     + " redis-cli MONITOR, or a CSV file of time,op,key,size; plain, gzip or zstd. It runs at the"
-                    + " recorded times, or in order at --rate; by default to its end and without a warm-up. If it"
-                    + " would change values that no load has written, its keys get a prefix.")
+                    + " recorded times, or in order at --rate; by default to its end and without a warm-up. On servers,"
+                    + " its keys get the prefix " + Replay.PREFIX + ", unless --overwrite asks for the real names.")
     private @Nullable String file;
 
     @Option(
@@ -133,6 +133,8 @@ public final class TraceOptions {
                     "--trace=" + file + " takes more than 24h: raise " + (isTimed() ? "--speed" : "--rate")
                             + ", or set --duration");
         }
+        final KeySpaceOptions keys = options.workload().keySpace();
+        trace.moveUnder(keys.keyPrefix() + (options.target().isLasting() && !keys.mayOverwrite() ? Replay.PREFIX : ""));
         return options.newWorkload(sizes -> new Replay(
                 trace,
                 isTimed() ? speed() : Replay.BY_SCHEDULE,

@@ -1,0 +1,215 @@
+package io.quorate.load.cli.report;
+
+import com.google.gson.JsonObject;
+import io.quorate.load.cli.option.Numbers;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.cli.program.FileErrors;
+import io.quorate.load.cli.program.UsageError;
+import io.quorate.load.config.LaterOptions;
+import io.quorate.load.file.FileNames;
+import io.quorate.load.recorded.Members;
+import io.quorate.load.trace.Trace;
+import io.quorate.load.trace.TraceException;
+import io.quorate.load.workload.ChangedKeys;
+import io.quorate.load.workload.Mix;
+import io.quorate.load.workload.Preset;
+import io.quorate.load.workload.Replay;
+import io.quorate.load.workload.ValueSizes;
+import io.quorate.load.workload.Workload;
+import io.quorate.target.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** Removes the keys of a run. */
+@Command(
+        name = "clean",
+        description = {
+            "Removes the keys that a run, sweep, search or load has written, and only those.",
+            "It reads each key, and deletes it if its value has the stamp of that run. Counters, and values under 28 bytes, have no stamp: they are known"
+                    + " by their generated names. Options default to those of the run."
+        },
+        footer = {"", "Example:", "  quorate clean runs/before"})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class CleanCommand implements Callable<Integer> {
+    private static final Pattern FILES =
+            Pattern.compile("(run|preload|sweep|search|load(\\.[0-9]+-of-[0-9]+)?)\\.json");
+
+    /** Nobody knows how far a killed run has inserted. The search ends after so many names without a value. */
+    private static final int INSERT_BLOCK = 50_000;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private RunServers servers;
+
+    @Option(names = "--any-load", description = "Also remove those of its keys that another load has written since.")
+    private boolean isAnyLoad;
+
+    @Parameters(paramLabel = "RUN", description = "Run folder.")
+    private Path run;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        int exitCode = ExitCode.OK;
+        for (final String name : files()) {
+            final SavedRun saved = SavedRun.read(spec, run, name);
+            try {
+                exitCode = Math.max(
+                        exitCode, report(saved.option("trace") == null ? cleanGenerated(saved) : cleanReplay(saved)));
+            } catch (final IllegalArgumentException | TypeConversionException | TraceException e) {
+                throw new UsageError(
+                        spec, "the keys of " + saved.file(name) + " cannot be found: " + e.getMessage(), e);
+            }
+            if (name.startsWith("load")) {
+                spec.commandLine().getOut().println("to load them again, delete " + saved.file(name));
+            }
+        }
+        return exitCode;
+    }
+
+    private List<String> files() {
+        try (Stream<Path> all = Files.list(run)) {
+            final List<String> names = all.map(file -> file.getFileName().toString())
+                    .filter(FILES.asMatchPredicate())
+                    .sorted()
+                    .toList();
+            if (names.isEmpty()) {
+                throw new UsageError(
+                        spec, run + " holds no run: name a folder that run, sweep, search or load has written");
+            }
+            return names;
+        } catch (final IOException e) {
+            throw new UsageError(spec, run + " cannot be used as the run folder: " + FileErrors.of(e), e);
+        }
+    }
+
+    private IntPredicate ownRuns(final SavedRun saved) {
+        final Set<Integer> numbers = new HashSet<>();
+        if (saved.json().has("writtenBelow")) {
+            numbers.add(Workload.loadRunNumber(Long.parseLong(String.valueOf(saved.option("seed")))));
+        }
+        Stream.concat(Stream.of(saved.json()), Members.objects(saved.json(), "shards").stream())
+                .flatMap(part -> Stream.of(Members.object(part, "target"), Members.object(part, "load")))
+                .flatMap(member -> Stream.ofNullable(Members.number(member, "runNumber")))
+                .forEach(number -> numbers.add(number.intValue()));
+        if (numbers.isEmpty() && !isAnyLoad) {
+            throw new UsageError(
+                    spec,
+                    run
+                            + " does not tell the stamp of its values: add --any-load, which removes those of every load under its keys");
+        }
+        return number -> isAnyLoad || numbers.contains(number);
+    }
+
+    private Eraser cleanGenerated(final SavedRun saved) throws InterruptedException {
+        final int count = new Numbers.Whole().convert(String.valueOf(saved.option("keys")));
+        final Workload names = Workload.builder()
+                .mix(Mix.parse("delete=1"))
+                .valueSizes(ValueSizes.fixed(0))
+                .keyCount(count)
+                .keyPrefix(saved.keyPrefix())
+                .keySize(new Numbers.SmallBytes().convert(String.valueOf(saved.option("key-size"))))
+                .build();
+        // Early releases recorded only the name of a preset.
+        final Mix mix = saved.option("mix") != null
+                ? Mix.parse(String.valueOf(saved.option("mix")))
+                : Preset.parse(Objects.requireNonNullElse(saved.option("workload"), "read"))
+                        .mix();
+        final ValueSizes sizes = ValueSizes.parse(String.valueOf(saved.option("value-size")), Integer.MAX_VALUE);
+        final IntPredicate isOwn = saved.ownKeys(spec);
+        final IntPredicate runs = ownRuns(saved);
+        try (Target target = servers.open(saved, names)) {
+            final Eraser eraser = new Eraser(
+                    target, servers.longestNs(), runs, length -> length >= sizes.min() && length <= sizes.max());
+            if (mix.changesPlainKeys() || (mix.hasPlainKeys() && !Boolean.parseBoolean(saved.option("no-preload")))) {
+                eraser.eraseValues(IntStream.range(0, count)
+                        .filter(isOwn)
+                        .mapToObj(names::plainKey)
+                        .iterator());
+            }
+            final double due = Members.objects(saved.json(), "loads").stream()
+                    .mapToDouble(load -> Members.number(load, "due", 0))
+                    .max()
+                    .orElse(Members.number(Members.object(saved.json(), "load"), "offered", 0));
+            boolean hasMore = mix.hasInserts();
+            for (int from = count; hasMore && from < Integer.MAX_VALUE - INSERT_BLOCK; from += INSERT_BLOCK) {
+                hasMore = eraser.eraseValues(IntStream.range(from, from + INSERT_BLOCK)
+                                .filter(isOwn)
+                                .mapToObj(names::plainKey)
+                                .iterator())
+                        || from < count + due;
+            }
+            if (mix.hasCounters() && target.hasCounters()) {
+                eraser.eraseCounters(IntStream.range(0, count)
+                        .filter(isOwn)
+                        .mapToObj(names::counterKey)
+                        .iterator());
+            }
+            return eraser;
+        }
+    }
+
+    private Eraser cleanReplay(final SavedRun saved) throws InterruptedException {
+        final JsonObject told = Members.object(saved.json(), "trace");
+        final Trace trace = Trace.scan(
+                FileNames.path(String.valueOf(saved.option("trace"))),
+                new Trace.Limit((long) Members.number(told, "operations", Double.MAX_VALUE), Long.MAX_VALUE),
+                Runtime.getRuntime().maxMemory());
+        // A folder must not have the keys in any file of this machine sent to its author.
+        if (!servers.isTargetTyped() && !trace.digest().equals(saved.option(LaterOptions.TRACE_DIGEST))) {
+            throw new UsageError(
+                    spec,
+                    "the trace " + trace.file()
+                            + " has other operations than the run had: to look for its keys anyway, name the servers by --target");
+        }
+        trace.moveUnder(Members.text(told.isEmpty() ? Members.object(saved.json(), "target") : told, "keyPrefix"));
+        final IntPredicate runs = ownRuns(saved);
+        try (Target target = servers.open(saved, new Workload(0, Mix.parse("delete=1"), 1, 0));
+                ChangedKeys keys =
+                        new ChangedKeys(new Replay(trace, Replay.BY_SCHEDULE, ValueSizes.fixed(0), true), 0, 1)) {
+            // Under its real name, a short value may be the application's.
+            final Eraser eraser = new Eraser(target, servers.longestNs(), runs, length -> trace.keyPrefix()
+                    .endsWith(Replay.PREFIX));
+            eraser.eraseValues(Stream.generate(() -> Optional.ofNullable(keys.next()))
+                    .takeWhile(Optional::isPresent)
+                    .map(Optional::orElseThrow)
+                    .iterator());
+            return eraser;
+        }
+    }
+
+    private int report(final Eraser eraser) {
+        spec.commandLine()
+                .getOut()
+                .println("removed " + Numbers.counted(eraser.count(Eraser.Fate.REMOVED), "key")
+                        + kept(
+                                eraser.count(Eraser.Fate.OF_ANOTHER_LOAD),
+                                "of another load, which --any-load would remove")
+                        + kept(eraser.count(Eraser.Fate.FOREIGN), "that no load is known to have written")
+                        + kept(eraser.count(Eraser.Fate.UNREMOVABLE), "of counters, which this target cannot remove"));
+        return eraser.count(Eraser.Fate.UNREMOVABLE) == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static String kept(final long count, final String which) {
+        return count == 0 ? "" : "; kept " + Numbers.counted(count, "key") + " " + which;
+    }
+}

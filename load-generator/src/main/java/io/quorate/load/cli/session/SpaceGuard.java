@@ -1,0 +1,106 @@
+package io.quorate.load.cli.session;
+
+import io.quorate.load.cli.program.CommandFailure;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.load.workload.ChangedKeys;
+import io.quorate.load.workload.Footprint;
+import io.quorate.load.workload.Replay;
+import io.quorate.load.workload.Workload;
+import io.quorate.target.ServerSpace;
+import io.quorate.target.Target;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps a load from filling a server that holds other keys, which it would then evict, or whose writes it would refuse.
+ *
+ * <p><b>Threads.</b> One, before the first write. <b>Errors.</b> {@link CommandFailure} if the load must not start.
+ */
+public final class SpaceGuard {
+    /** About what Redis and memory nodes need for a key beside its bytes. */
+    private static final int BYTES_PER_KEY = 80;
+
+    /** Allocators round sizes up. */
+    private static final double ROUNDING = 1.125;
+
+    private static final int SAMPLE = 1_000;
+    private static final double MEGABYTE = 1e6;
+    private static final Footprint NOTHING = new Footprint(0, 0);
+
+    private final Target target;
+    private final long timeoutNs;
+    private final BooleanSupplier isInterrupted;
+
+    /** A read may take {@code timeoutNs}. */
+    public SpaceGuard(final Target target, final long timeoutNs, final BooleanSupplier isInterrupted) {
+        this.target = target;
+        this.timeoutNs = timeoutNs;
+        this.isInterrupted = isInterrupted;
+    }
+
+    /** Refuses a load of so many operations if it does not fit. */
+    public void check(final Workload workload, final boolean isPreloaded, final long operations)
+            throws InterruptedException {
+        final List<ServerSpace> servers = target.space();
+        final double wanted = servers.isEmpty() ? 0 : spaceOf(Footprint.of(workload, isPreloaded, operations));
+        if (servers.stream().noneMatch(server -> overflows(server, wanted))) {
+            return;
+        }
+        // What the load overwrites frees its space. A sample cannot tell a few other keys from a part of the load's,
+        // only from all of them.
+        final Footprint present = present(workload);
+        final boolean isCountExact = workload.replay() != null || present.keys() >= workload.keyCount();
+        final double copies = servers.stream().mapToDouble(ServerSpace::share).sum();
+        if (isCountExact
+                && servers.stream().mapToLong(ServerSpace::keyCount).sum() == Math.round(copies * present.keys())) {
+            return;
+        }
+        final double more = wanted - spaceOf(present);
+        for (final ServerSpace server : servers) {
+            if (overflows(server, more)) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        String.format(
+                                Locale.ROOT,
+                                "nothing was written, because the load needs about %,.1f MB more on %s, which has %,.1f MB free and holds %,d keys: make the load"
+                                        + " smaller, remove earlier ones with 'quorate clean', or add --allow-overflow if those keys may be lost",
+                                more * server.share() / MEGABYTE,
+                                server.server(),
+                                server.freeBytes() / MEGABYTE,
+                                server.keyCount()));
+            }
+        }
+    }
+
+    private static double spaceOf(final Footprint data) {
+        return data.bytes() * ROUNDING + data.keys() * BYTES_PER_KEY;
+    }
+
+    private static boolean overflows(final ServerSpace server, final double bytes) {
+        return server.keyCount() > 0 && bytes * server.share() > server.freeBytes();
+    }
+
+    private Footprint present(final Workload workload) throws InterruptedException {
+        final ForeignValues values = new ForeignValues(
+                target, timeoutNs, true, (key, value) -> true, () -> WriteGuard.throwIf(isInterrupted));
+        final Replay replay = workload.replay();
+        if (replay != null) {
+            try (ChangedKeys keys = new ChangedKeys(replay, 0, 1)) {
+                return values.find(keys::next) == null
+                        ? new Footprint((double) values.foundCount(), (double) values.foundBytes())
+                        : NOTHING;
+            }
+        }
+        final double all = workload.keyCount();
+        final int size = Math.min(SAMPLE, workload.keyCount());
+        final Iterator<byte[]> keys = IntStream.range(0, size)
+                .mapToObj(i -> workload.plainKey((int) (i * all / size)))
+                .iterator();
+        return values.find(() -> keys.hasNext() ? keys.next() : null) == null
+                ? new Footprint(values.foundCount() * all / size, values.foundBytes() * all / size)
+                : NOTHING;
+    }
+}

@@ -1,0 +1,112 @@
+package io.quorate.load.compare;
+
+import io.quorate.load.check.Gap;
+import io.quorate.load.recorded.Members;
+import io.quorate.load.recorded.RecordedRun;
+import io.quorate.load.verdict.LoadVerdict;
+import io.quorate.load.verdict.SavedVerdict;
+import io.quorate.load.verdict.Trouble;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the runs of a comparison can vouch for. An interval from the seconds of a run knows nothing of the generator's stalls, nor of how whole runs
+ * differ from each other.
+ */
+public final class Evidence {
+    /** With too few runs to tell, two equal ones are taken to differ by up to this share, on a quiet machine. */
+    private static final double QUIET_SCATTER = 0.1;
+
+    /** The same if the generator has stalled, or the machine's processors were mostly in use. */
+    private static final double BUSY_SCATTER = 1;
+
+    private static final double BUSY_SHARE = 0.5;
+
+    private final List<RecordedRun> runs;
+    private final LoadVerdict base;
+    private final LoadVerdict candidate;
+    private final LoadVerdict both;
+    private final int runsPerSide;
+
+    /** Reads the results of both sides. */
+    public Evidence(final List<RecordedRun> baseRuns, final List<RecordedRun> candidateRuns) {
+        this.runs = Stream.concat(baseRuns.stream(), candidateRuns.stream()).toList();
+        this.base = resultOf(baseRuns);
+        this.candidate = resultOf(candidateRuns);
+        this.both = base.plus(candidate);
+        this.runsPerSide = Math.min(baseRuns.size(), candidateRuns.size());
+    }
+
+    private static LoadVerdict resultOf(final List<RecordedRun> side) {
+        return side.stream().map(run -> SavedVerdict.of(run.json())).reduce(LoadVerdict.CLEAN, LoadVerdict::plus);
+    }
+
+    /** {@return the comparison with each metric inconclusive that the runs cannot vouch for} */
+    public Comparison limit(final Comparison comparison) {
+        return new Comparison(
+                comparison.confidence(),
+                comparison.base(),
+                comparison.candidate(),
+                comparison.metrics().stream().map(this::limit).toList());
+    }
+
+    private ComparedMetric limit(final ComparedMetric compared) {
+        final Metric metric = compared.metric();
+        // In a closed loop, the throughput is as much a time as the median is.
+        final boolean isSpeed =
+                metric == Metric.THROUGHPUT && runs.get(0).config().has("closed");
+        if ((!metric.isTime() && !isSpeed) || Double.isNaN(compared.least())) {
+            return compared;
+        }
+        final double quantile = metric == Metric.MEAN ? 1 : metric.quantile();
+        // Only --allow-mismatch lets invalid or killed runs come this far, and so asks for their times.
+        if (!isSpeed
+                && both.count(Trouble.INVALID_TIMES) == 0
+                && runs.stream().allMatch(RecordedRun::isComplete)
+                && quantile > (double) both.timesHoldUpTo() / LoadVerdict.ALL_TIMES) {
+            return compared.inconclusive("may include stalls of the generator; needs runs on a quieter machine");
+        }
+        final double worse = isSpeed ? 1 / (1 + compared.most()) - 1 : compared.least();
+        final boolean isWithinScatter = runsPerSide < Bootstrap.RUNS_TO_DRAW
+                && worse < compared.tolerance() + (isBusy() ? BUSY_SCATTER : QUIET_SCATTER);
+        return compared.judgement() == Judgement.REGRESSION && isWithinScatter
+                ? compared.inconclusive(
+                        "equal runs can differ by that; needs " + Bootstrap.RUNS_TO_DRAW + " runs per side")
+                : compared;
+    }
+
+    private boolean isBusy() {
+        return both.timesHoldUpTo() < LoadVerdict.ALL_TIMES
+                || runs.stream()
+                        .anyMatch(run ->
+                                Members.number(Members.object(run.json(), "generator"), "busyShare", 0) > BUSY_SHARE);
+    }
+
+    /** {@return a line for each side that had trouble, and for what the runs did not check} */
+    public List<String> lines() {
+        final List<String> lines = new ArrayList<>();
+        describe("base runs", base, lines);
+        describe("candidate runs", candidate, lines);
+        lines.addAll(Gap.lines(both.notChecked()));
+        return lines;
+    }
+
+    private static void describe(final String side, final LoadVerdict result, final List<String> lines) {
+        if (!result.troubles().isEmpty() || result.doubtOfTimes().isPresent()) {
+            lines.add(result.headline(side, result.doubtOfTimes()));
+        }
+    }
+
+    /** {@return what fails the comparison whatever its metrics are} Errors and times are for {@code --fail-if} to judge. */
+    public LoadVerdict verdict() {
+        return LoadVerdict.CLEAN
+                .with(Trouble.LOST_WRITES, candidate.count(Trouble.LOST_WRITES))
+                .with(Trouble.VIOLATIONS, candidate.count(Trouble.VIOLATIONS))
+                .with(
+                        Trouble.INCONCLUSIVE,
+                        both.count(Trouble.FAILED_COMMANDS)
+                                + both.count(Trouble.OTHER_LOAD)
+                                + both.count(Trouble.ABORTED));
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorate.load.workload;
+
+import io.quorate.load.trace.Action;
+import io.quorate.load.trace.Lengths;
+import io.quorate.load.trace.Trace;
+import java.util.stream.IntStream;
+
+/**
+ * About what a load leaves on its target, all shards together. Deletes and expiry are not counted on.
+ *
+ * @param keys how many it writes
+ * @param bytes of those keys and their values
+ */
+public record Footprint(double keys, double bytes) {
+    private static final int DRAWS = 10_000;
+
+    /** {@return that of a load with at most so many operations} */
+    public static Footprint of(final Workload workload, final boolean isPreloaded, final long operations) {
+        final Replay replay = workload.replay();
+        if (replay != null) {
+            return of(replay);
+        }
+        final PlannedOperation drawn = workload.newOutline();
+        double puts = 0;
+        double counts = 0;
+        for (int i = 0; i < DRAWS; i++) {
+            workload.outline(i, drawn);
+            puts += drawn.type() == OperationType.PUT || drawn.type() == OperationType.RMW ? 1 : 0;
+            counts += drawn.type().isOnCounter() ? 1 : 0;
+        }
+        final double scale = (double) operations / DRAWS;
+        final double inserts = workload.maxKeys(DRAWS) - workload.keyCount();
+        final double plain = inserts * scale
+                + (isPreloaded && workload.mix().hasPlainKeys()
+                        ? workload.keyCount()
+                        : Math.min(workload.keyCount(), (puts - inserts) * scale));
+        final double keys = plain + Math.min(workload.keyCount(), counts * scale);
+        return new Footprint(keys, keys * workload.keySize() + plain * meanOf(workload.valueSizes()));
+    }
+
+    private static Footprint of(final Replay replay) {
+        final Trace trace = replay.trace();
+        final double first = replay.isPreloaded() ? trace.keys().allReadFirst() : 0;
+        final double others = Math.min(
+                trace.keys().all() - first, (double) trace.counts().byAction().getOrDefault(Action.PUT, 0L));
+        final double unknown = meanOf(replay.otherSizes());
+        final double written = meanOf(trace.writtenLengths(), unknown);
+        final double keyBytes = trace.keyPrefix().length() + meanOf(trace.keyLengths(), 0);
+        return new Footprint(
+                first + others,
+                (first + others) * keyBytes
+                        + first * Math.max(written, meanOf(trace.firstLengths(), unknown))
+                        + others * written);
+    }
+
+    private static double meanOf(final Lengths lengths, final double ofUnknown) {
+        return (lengths.sum() + lengths.unknown() * ofUnknown) / Math.max(1, lengths.count() + lengths.unknown());
+    }
+
+    private static double meanOf(final ValueSizes sizes) {
+        return IntStream.rangeClosed(1, DRAWS)
+                .map(i -> sizes.of(Draws.mix(i)))
+                .average()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,92 @@
+/* Draws latency against rate, for sweeps and searches. It follows page.js, in the same scope. */
+
+const COLOURS = ['blue', 'orange', 'green', 'purple', 'sky'];
+const LINES = [{name: 'p50', member: 'p50Ns', dash: [6, 4]}, {name: 'p99', member: 'p99Ns', width: 3}, {name: 'p99.9', member: 'p999Ns', dash: [2, 3]}];
+const isAlone = data.sweeps.length === 1;
+const perSecond = (rate) => (rate < 100 ? decimal(rate) : whole(rate)) + '/s';
+const timeOf = (load, member) => typeof load[member] === 'number' ? ms(load[member]) : load.due > 0 ? 'unanswered' : '-';
+
+/** A search counts only a rate that it has confirmed, and a sweep no load that was interrupted. 0 if there is none. */
+const highestPassing = (sweep) => sweep.kind === 'search' ? sweep.maximumPerSecond || 0
+  : Math.max(0, ...sweep.loads.slice(0, sweep.state === 'interrupted' ? -1 : undefined)
+    .filter((load) => load.verdict === 'pass').map((load) => load.ratePerSecond));
+
+/** Of several loads at one rate, the slowest of those that decide. An invalid load shows only the generator. */
+const loadAt = (sweep, rate) => {
+  const loads = sweep.loads.filter((load) => load.ratePerSecond === rate && load.verdict !== 'invalid');
+  const confirming = loads.filter((load) => load.kind === 'confirm');
+  const p99 = (load) => load.p99Ns ?? Number.MAX_VALUE;
+  return (confirming.length > 0 ? confirming : loads).sort((one, other) => p99(other) - p99(one))[0];
+};
+
+const result = (sweep) => {
+  const best = highestPassing(sweep);
+  const strip = el('div', 'strip',
+    badge(best ? 'good' : 'bad', (isAlone ? '' : sweep.name + ': ') + (best ? 'highest passing rate ' + perSecond(best) : 'no passing rate'), true),
+    ...(sweep.findings || []).map((text) => badge('warn', text)), badge(sweep.exitCode === 0 ? '' : 'bad', 'exit code ' + sweep.exitCode));
+  root.append(el('section', 'card verdict ' + (!best ? 'bad' : sweep.exitCode === 0 ? 'good' : 'warn'), strip,
+    sentence('A ' + sweep.kind + ' of ' + new Map(sweep.config).get('target') + (sweep.reason ? ': ' + sweep.reason : '')
+      + '. Values were not checked; quorate run does that.')));
+};
+
+/** Sweeps of different workloads say little side by side. */
+const differences = () => {
+  const configs = data.sweeps.map((sweep) => new Map(sweep.config));
+  const names = ['mix', 'keys', 'key-dist', 'key-size', 'value-size', 'slo'].filter((name) => new Set(configs.map((config) => config.get(name))).size > 1);
+  return names.length === 0 ? null : badge('warn', 'these differ in --' + names.join(', --'));
+};
+
+const latency = () => {
+  const section = card('Latency against rate', differences());
+  const rates = [...new Set(data.sweeps.flatMap((sweep) => sweep.loads.map((load) => load.ratePerSecond)))].sort((one, other) => one - other);
+  const format = (value) => ms(value * 1e6);
+  // The two ends carry only the objectives. The chart joins a line over undefined, and breaks it at null.
+  const x = [rates[0] / 1.2, ...rates, rates[rates.length - 1] * 1.2];
+  const times = data.sweeps.flatMap((sweep, i) => LINES.slice(0, isAlone ? 3 : 2).map((line) => ({
+    ...line, format, colour: COLOURS[i], name: (isAlone ? '' : sweep.name + ' ') + line.name,
+    values: x.map((rate) => loadAt(sweep, rate)).map((load) => load && (load[line.member] > 0 ? load[line.member] / 1e6 : null)),
+  })));
+  if (extent(times.map((series) => series.values)) === null) {
+    section.append(sentence('No load has valid response times.'));
+    return;
+  }
+  const objectives = Object.entries(data.limitsNs).map(([text, ns]) =>
+    ({name: 'objective ' + text, format, colour: 'red', width: 1.5, points: false, values: x.map(() => ns / 1e6)}));
+  const failed = data.sweeps.flatMap((sweep) => rates.map((rate) => loadAt(sweep, rate))).filter((load) => load && load.verdict === 'fail' && load.p99Ns > 0);
+  section.append(el('div', 'charts one', chart({
+    title: 'Response time', unit: 'of all operations that were due', label: 'Response time by the requested rate.',
+    xLabel: 'requested operations per second', x, range: [x[0], x[x.length - 1]], rates: true, log: true, height: 380,
+    series: times.concat(objectives),
+    markers: data.sweeps.filter(highestPassing).map((sweep) =>
+      ({x: highestPassing(sweep), name: (isAlone ? 'highest passing rate' : sweep.name) + ': ' + perSecond(highestPassing(sweep))}))
+      .sort((one, other) => one.x - other.x),
+    namesMarkers: true,
+    places: failed.map((load) => ({x: load.ratePerSecond, y: load.p99Ns / 1e6, state: 'bad', name: ''})),
+    at: (i) => perSecond(x[i]),
+    columns: [{name: 'rate'}, ...times.map((series) => ({name: series.name + ' ms'}))],
+    rows: rates.map((rate, i) => [perSecond(rate), ...times.map((series) => series.values[i + 1] ? format(series.values[i + 1]) : '-')]),
+  })), el('p', 'legend', 'A diamond marks a load that failed. A line ends where too many operations got no answer. Invalid loads are left out.'));
+};
+
+const verdictOf = (load) => {
+  const missed = load.objectives.filter((objective) => !objective.passed).map((objective) => objective.text);
+  const why = load.reason || (load.early === 'queue' ? 'too much queued' : missed.join(', ') || 'errors');
+  return load.verdict === 'pass' ? 'pass' : el('span', 'mark', load.verdict + ': ' + why);
+};
+
+const holdsUpTo = (percentile) => percentile === undefined ? 'unknown' : percentile === 100 ? 'all' : percentile === 0 ? 'none' : 'up to p' + percentile;
+
+const loads = (sweep) => card(isAlone ? 'Loads' : 'Loads of ' + sweep.name,
+  table([...['rate', 'achieved', 'seconds', 'p50 ms', 'p99 ms', 'p99.9 ms', 'errors', 'times hold'].map((name) => ({name})), {name: 'verdict', text: true, wrap: true}],
+    sweep.loads.map((load) => ({
+      names: 1,
+      cells: [perSecond(load.ratePerSecond), perSecond(load.achievedPerSecond), decimal(load.seconds), ...LINES.map((line) => timeOf(load, line.member)),
+        whole(load.unanswered), holdsUpTo(load.timesHoldUpTo), verdictOf(load)],
+    }))),
+  folded('Options', facts(sweep.config)));
+
+root.append(el('header', '', el('h1', '', data.title)));
+data.sweeps.forEach(result);
+latency();
+data.sweeps.forEach(loads);
+finish();

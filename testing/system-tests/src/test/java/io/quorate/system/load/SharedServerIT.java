@@ -1,0 +1,84 @@
+package io.quorate.system.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.load.cli.Cli;
+import io.quorate.load.cli.program.ExitCode;
+import io.quorate.system.NodeProcesses;
+import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.server.RedisServers;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Loads on real servers that have little space, and other users. */
+@Tag("slow")
+@Timeout(300)
+class SharedServerIT {
+    private static final String SHORT = "run --warmup=0s --ops=50 --rate=100 --timeout=20s";
+    private static final String LARGE = " --keys=3k --value-size=10000";
+    private int runs;
+
+    @TempDir
+    private Path temp;
+
+    private Cli.Result load(final String line, final String target) {
+        runs++;
+        return Cli.run(
+                (line + " --progress=off --target=" + target + " --out=" + temp.resolve("run" + runs)).split(" ", -1));
+    }
+
+    private String clean() {
+        final Cli.Result result = Cli.run("clean", temp.resolve("run" + runs).toString());
+        assertEquals(ExitCode.OK, result.exitCode(), result::toString);
+        return result.out().strip();
+    }
+
+    private void assertOnlyWhatFitsIsWritten(final String target) {
+        for (final String command : List.of(SHORT, "load", "search", "sweep --rates=100")) {
+            final Cli.Result refused = load(command + LARGE, target);
+            assertEquals(ExitCode.USAGE, refused.exitCode(), refused::toString);
+            assertTrue(refused.err().contains("--allow-overflow"), refused::toString);
+        }
+        final Cli.Result small = load(SHORT + " --keys=2 --mix=put=1,increment=1 --seed=1 --key-prefix=a/", target);
+        assertEquals("removed 4 keys", clean(), small::toString);
+    }
+
+    @Test
+    void shouldKeepOtherKeysWhenALoadDoesNotFitIntoRedis() throws Exception {
+        assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
+        try (ServerProcess redis = RedisServers.start(temp, "--maxmemory", "16mb")) {
+            RedisServers.call(redis, "SET session mine");
+            final String target = "redis://" + redis.addresses().get(0) + "/3";
+            assertOnlyWhatFitsIsWritten(target);
+
+            final Cli.Result filled = load(SHORT + LARGE + " --allow-overflow", target);
+            assertEquals(ExitCode.CANNOT_CONNECT, filled.exitCode(), filled::toString);
+            assertTrue(RedisServers.call(redis, "INFO keyspace").contains("db3:"));
+            clean();
+            final String left = RedisServers.call(redis, "INFO keyspace");
+            assertTrue(left.contains("db0:keys=1,") && !left.contains("db3:"), left);
+        }
+    }
+
+    @Test
+    void shouldKeepOtherKeysWhenALoadDoesNotFitIntoNodes() throws Exception {
+        try (NodeProcesses nodes = NodeProcesses.start(temp, "--max-memory=16M")) {
+            nodes.awaitVotes();
+            final String target = "quorate://" + nodes.target();
+            assertEquals(
+                    ExitCode.OK,
+                    Cli.run("put", "--timeout=20s", "--target=" + target, "session", "mine")
+                            .exitCode());
+            assertOnlyWhatFitsIsWritten(target);
+            assertEquals(
+                    "session\n",
+                    Cli.run("keys", "--timeout=20s", "--target=" + target).out());
+        }
+    }
+}
