@@ -26,6 +26,7 @@ import io.quorate.error.QuorumNotMetException;
 import io.quorate.error.ValidationException;
 import io.quorate.metrics.Counter;
 import io.quorate.ring.RingConfig;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.time.Env;
 import io.quorate.time.SystemEnv;
 import io.quorate.validation.KeyValuePolicy;
@@ -103,9 +104,7 @@ final class AtomicKeysTest {
         final QuorateClient waiter = connect(aheadMs);
         final var waiting = CompletableFuture.supplyAsync(
                 () -> waiter.atomic().acquire("leader", HOUR, HOUR).orElseThrow());
-        while (waiter.metrics().value(Counter.ATOMIC_PHASES) < 5 && !waiting.isDone()) {
-            Thread.yield();
-        }
+        Poll.until("it waits", () -> waiter.metrics().value(Counter.ATOMIC_PHASES) >= 5 || waiting.isDone());
         final Instant freed = Instant.now().plusMillis(aheadMs.addAndGet(60_000));
         keys.delete("leader");
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedServerIT {
     private static final String SHORT = "run --warmup=0s --ops=50 --rate=100 --timeout=20s";
     private static final String LARGE = " --keys=3k --value-size=10000";
+    private final String plugin = "--plugin-path=" + PluginRun.plugin("redis");
     private int runs;
 
     @TempDir
@@ -30,11 +31,13 @@ class SharedServerIT {
     private Cli.Result load(final String line, final String target) {
         runs++;
         return Cli.run(
-                (line + " --progress=off --target=" + target + " --out=" + temp.resolve("run" + runs)).split(" ", -1));
+                (line + " " + plugin + " --progress=off --target=" + target + " --out=" + temp.resolve("run" + runs))
+                        .split(" ", -1));
     }
 
     private String clean() {
-        final Cli.Result result = Cli.run("clean", temp.resolve("run" + runs).toString());
+        final Cli.Result result =
+                Cli.run("clean", plugin, temp.resolve("run" + runs).toString());
         assertEquals(ExitCode.OK, result.exitCode(), result::toString);
         return result.out().strip();
     }

@@ -312,7 +312,8 @@ class LauncherTest {
                 "load|-XX:MaxRAMPercentage=50|-XX:MaxRAMPercentage=50",
                 "sweep|-XX:MaxHeapSize=64m|-XX:MaxHeapSize=64m",
                 "node||",
-                "get|-Da=b|-Da=b",
+                "get|-Da=b|-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Da=b",
+                "get|-XX:+UseG1GC|-XX:+UseG1GC",
             })
     void shouldGiveLoadsTheirMemoryAtTheStartUnlessTheUserSaysWhat(
             final String command, final @Nullable String asked, final @Nullable String options) throws Exception {
