@@ -28,6 +28,7 @@ import net.javacrumbs.shedlock.support.Utils;
  *
  * <p><b>Threads.</b> Thread-safe. Calls block like those of the client.
  */
+@SuppressWarnings("checkstyle:Clock") // never simulated
 public final class QuorateLockProvider implements ExtensibleLockProvider {
     /** Looked up at the start, since a slow DNS must not delay a lock. */
     private static final String HOST = Utils.getHostname();

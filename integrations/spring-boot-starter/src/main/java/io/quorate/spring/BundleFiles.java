@@ -27,6 +27,7 @@ import org.springframework.util.StringUtils;
  * Hands an SSL bundle to the transports, which read and watch PEM files. These files exist only in memory, until the
  * context closes.
  */
+@SuppressWarnings("checkstyle:Clock") // never simulated
 final class BundleFiles implements DisposableBean {
 
     private final @Nullable String name;

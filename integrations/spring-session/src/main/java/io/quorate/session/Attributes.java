@@ -3,6 +3,7 @@ package io.quorate.session;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,7 +100,7 @@ final class Attributes {
     /** What differs from the stored attributes. Each refusal is thrown once, so that the error page can still be sent. */
     Map<String, byte[]> changesSince(final Map<String, byte[]> stored) {
         final Map<String, byte[]> changes = new HashMap<>();
-        for (final String name : watched) {
+        for (final String name : List.copyOf(watched)) {
             try {
                 final byte[] bytes = changeOf(name, values.get(name), stored.getOrDefault(name, StoredSession.REMOVED));
                 if (bytes != null) {

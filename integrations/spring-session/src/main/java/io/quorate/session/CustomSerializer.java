@@ -11,7 +11,10 @@ import org.springframework.util.ClassUtils;
 
 /** The application's own serializer: the bean that Spring Session's store for JDBC or for Redis would use. */
 interface CustomSerializer {
+    /** A {@code ConversionService}. */
     String JDBC_BEAN = "springSessionConversionService";
+
+    /** A {@code RedisSerializer}. */
     String REDIS_BEAN = "springSessionDefaultRedisSerializer";
 
     byte @Nullable [] write(Object value);

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Register {
 
-    private static final BooleanSupplier NEVER = () -> false;
-
     /** Stands for the newest write of a key that was written only before the load. */
     private static final long PRELOADED = NewestWrites.pack(1, NewestWrites.ACKNOWLEDGED);
 
@@ -35,7 +33,7 @@ final class Register {
     private final LongAdder otherLoadReads = new LongAdder();
     private volatile @Nullable EarlierWrites earlier;
     private volatile int otherRun;
-    private volatile BooleanSupplier isTargetSteady = NEVER;
+    private volatile BooleanSupplier isTargetSteady = () -> false;
     private volatile @Nullable Expiries expiries;
     private volatile long longestLifeMs;
     private volatile int preloadedRun;
@@ -270,7 +268,7 @@ final class Register {
 
     /** A target that goes back to a snapshot also shows values that the sample did not have. From here on, no other load takes the blame. */
     void suspectTarget() {
-        isTargetSteady = NEVER;
+        isTargetSteady = () -> false;
     }
 
     long otherLoadReads() {
