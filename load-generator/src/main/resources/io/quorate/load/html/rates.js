@@ -23,6 +23,7 @@ const result = (sweep) => {
   const best = highestPassing(sweep);
   const strip = el('div', 'strip',
     badge(best ? 'good' : 'bad', (isAlone ? '' : sweep.name + ': ') + (best ? 'highest passing rate ' + perSecond(best) : 'no passing rate'), true),
+    ...(sweep.loads.some((load) => load.timesHoldUpTo < 100) ? [badge('warn', 'some times may include stalls of the generator')] : []),
     ...(sweep.findings || []).map((text) => badge('warn', text)), badge(sweep.exitCode === 0 ? '' : 'bad', 'exit code ' + sweep.exitCode));
   root.append(el('section', 'card verdict ' + (!best ? 'bad' : sweep.exitCode === 0 ? 'good' : 'warn'), strip,
     sentence('A ' + sweep.kind + ' of ' + new Map(sweep.config).get('target') + (sweep.reason ? ': ' + sweep.reason : '')
