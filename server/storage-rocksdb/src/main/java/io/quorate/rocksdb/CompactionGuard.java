@@ -44,7 +44,7 @@ final class CompactionGuard {
             if (isResized) {
                 database.limit(sizes, isPaused || !sizes.isAmple());
             }
-            if (!sizes.isAmple() && (isResized || reading.fileBytes() != seenFileBytes)) {
+            if (!sizes.isAmple() && (isResized || isPaused || reading.fileBytes() != seenFileBytes)) {
                 final Levels levels = new Levels(database);
                 seenFileBytes = reading.fileBytes();
                 largestCompactionBytes = levels.largestCompactionBytes();
@@ -60,9 +60,14 @@ final class CompactionGuard {
     }
 
     /** While paused, RocksDB starts no compaction by itself, even one that would fit. */
-    synchronized void setPaused(final boolean paused) {
-        isPaused = paused;
+    synchronized void pause() {
+        isPaused = true;
         adjust();
+    }
+
+    /** Takes effect with the next adjustment, which never comes in a store that has failed. */
+    synchronized void resume() {
+        isPaused = false;
     }
 
     boolean isHolding() {

@@ -128,8 +128,10 @@ final class Compactor {
         final long beganNs = env.nowNs();
         if (schedule.isDue(beganNs, reading, dead.bytes(), guard.isHolding() ? 0 : guard.upperBytes())) {
             if (mayFit(reading)) {
+                final long expectedBytes = reading.usedBytes() - dead.bytes();
                 freeDeadData();
                 schedule.noteSuccess(beganNs, env.nowNs());
+                schedule.noteLeft(Math.min(space.usedBytes(), reading.usedBytes()) - expectedBytes);
                 isStuck = false;
             } else if (!isStuck && reading.roomBytes(Reserve.ALL) <= 0) {
                 isStuck = true;
@@ -184,7 +186,7 @@ final class Compactor {
                 }
                 database.db().compactRange(null, start, end, options);
             } finally {
-                guard.setPaused(false);
+                guard.resume();
             }
         }
         oldFiles.clear();
@@ -195,7 +197,7 @@ final class Compactor {
      * nothing would free their values afterwards.
      */
     private void pauseOtherCompactions() throws RocksDBException {
-        guard.setPaused(true);
+        guard.pause();
         for (int i = 0; i < MAX_POLLS && mayCompact.getAsBoolean() && new Levels(database).isCompacting(); i++) {
             LockSupport.parkNanos(POLL_NS);
         }

@@ -23,6 +23,7 @@ final class RewriteSchedule {
     private long endedNs;
     private long pauseNs = FIRST_PAUSE_NS;
     private long retryNs;
+    private long leftBytes;
 
     RewriteSchedule(final long nowNs) {
         endedNs = nowNs;
@@ -48,7 +49,7 @@ final class RewriteSchedule {
         if (room > 0) {
             return deadBytes > Math.max(used / FULL_SHARE, Math.min(used / USUAL_SHARE, room));
         }
-        final boolean mayEndRefusals = deadBytes + overwrittenBytes > -room;
+        final boolean mayEndRefusals = deadBytes + overwrittenBytes + leftBytes > -room;
         final boolean areDeletesAtRisk = space.roomBytes(Reserve.ALL) < space.freeBytes() / 6;
         return deadBytes > used / FULL_SHARE || areDeletesAtRisk || (mayEndRefusals && idleNs >= pauseNs);
     }
@@ -62,6 +63,11 @@ final class RewriteSchedule {
         endedNs = nowNs;
         pauseNs = Math.max(SHORTEST_PAUSE_NS, PAUSE_FACTOR * (nowNs - beganNs));
         retryNs = 0;
+    }
+
+    /** So many of the dead bytes seem to have outlived the last rewrite. They are worth one more, if that could end refusals. */
+    void noteLeft(final long bytes) {
+        leftBytes = Math.max(0, bytes);
     }
 
     void noteFailure(final long nowNs) {

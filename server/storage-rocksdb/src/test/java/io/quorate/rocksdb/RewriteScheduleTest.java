@@ -2,7 +2,10 @@ package io.quorate.rocksdb;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,5 +38,15 @@ class RewriteScheduleTest {
 
         assertEquals(
                 isDue, schedule.isDue(SECONDS.toNanos(2 + idleS), space, deadMib << 20, overwrittenMib << 20), name);
+    }
+
+    @Test
+    void shouldRewriteOnceMoreWhenAFullStoreHasKeptItsDeadBytes() {
+        final RewriteSchedule schedule = new RewriteSchedule(0);
+        final SpaceReading full = new SpaceReading(1_000L << 20, 0, 50L << 20, 64L << 20, 0);
+        schedule.noteLeft(100L << 20);
+        assertTrue(schedule.isDue(SECONDS.toNanos(60), full, 0, 0));
+        schedule.noteLeft(0);
+        assertFalse(schedule.isDue(SECONDS.toNanos(60), full, 0, 0));
     }
 }
