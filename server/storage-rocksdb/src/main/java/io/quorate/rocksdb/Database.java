@@ -236,6 +236,15 @@ final class Database implements AutoCloseable {
         areOptionsKnown = true;
     }
 
+    /** If a get was the last to use a file, RocksDB deletes it only with its next job. On a full disk, that job may lack just this space. */
+    void deleteObsoleteFiles() throws RocksDBException {
+        if (db.getLongProperty("rocksdb.obsolete-sst-files-size") > 0) {
+            // These calls nest, so a backup that is under way keeps its files.
+            db.disableFileDeletions();
+            db.enableFileDeletions();
+        }
+    }
+
     /** Moves everything to the sorted files. */
     void flush() throws RocksDBException {
         try (FlushOptions options = new FlushOptions().setWaitForFlush(true)) {

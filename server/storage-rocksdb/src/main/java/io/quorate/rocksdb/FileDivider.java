@@ -4,6 +4,8 @@ import java.io.File;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileMetaData;
@@ -14,6 +16,8 @@ import org.rocksdb.SstFileMetaData;
  */
 final class FileDivider {
     private static final int FILES_PER_MERGE = 8;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int MAX_POLLS = 200;
 
     private final Database database;
     private final CompactionGuard guard;
@@ -28,6 +32,11 @@ final class FileDivider {
 
     /** Does one step. False if none is needed, or none is possible now. */
     boolean step() throws RocksDBException {
+        // Gets that began before the last step may still use its inputs.
+        for (int i = 0; i < MAX_POLLS && guard.isHolding() && database.fileBytes() > database.liveFileBytes(); i++) {
+            LockSupport.parkNanos(POLL_NS);
+        }
+        database.deleteObsoleteFiles();
         final SpaceReading reading = guard.adjust();
         final long roomBytes = CompactionGuard.roomBytes(reading);
         if (!guard.isHolding() && !isBulky(guard.largestFileBytes(), roomBytes)) {

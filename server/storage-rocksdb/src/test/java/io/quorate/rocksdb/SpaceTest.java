@@ -80,7 +80,13 @@ class SpaceTest {
                 assertInstanceOf(TestReply.class, end, end::toString);
             }
 
-            Poll.until("it takes writes", () -> disk.getAsLong() > 0 && takes(store, value(-1, 1), Reserve.NONE));
+            // Each put reads first. So a read is often the last user of a file that a compaction has replaced.
+            Poll.until("it takes writes", () -> {
+                for (int i = 1; i < 300; i += 3) {
+                    store.put(new PeerEntry(key(i), false, 1, 1, new byte[1]), Reserve.NONE);
+                }
+                return disk.getAsLong() > 0 && takes(store, value(-1, 1), Reserve.NONE);
+            });
 
             assertTrue(disk.leastFreeBytes() > 0, () -> "a compaction lacked " + -disk.leastFreeBytes());
         }
