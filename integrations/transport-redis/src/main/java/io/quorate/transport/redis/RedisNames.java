@@ -45,7 +45,7 @@ public final class RedisNames {
      * Scans the members one after the other.
      *
      * @param seeds some members, which know the others
-     * @param visitor gets the name of each record, as in {@link AtomicNames}, and whether it may hold a value
+     * @param visitor gets the name of each record, as in {@code AtomicNames}, and whether it may hold a value
      * @throws IOException if too few members can be read to the end
      * @throws InterruptedException if the thread is interrupted
      * @throws IllegalArgumentException if the client's gets could miss a write
