@@ -113,6 +113,8 @@ class RunIT {
     @Test
     @Tag("timed")
     void shouldBeginTogetherWhenShardsAreToldTheSameInstant() throws Exception {
+        // The first start of a build makes the class archive, which must not use up the time.
+        assertEquals(ExitCode.OK, Program.run(temp, "--version").exitCode());
         final Instant at = Instant.now().plusSeconds(12).truncatedTo(ChronoUnit.SECONDS);
         final List<Program> shards = new ArrayList<>();
         final List<Instant> began = new ArrayList<>();
