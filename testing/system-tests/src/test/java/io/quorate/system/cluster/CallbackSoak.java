@@ -10,7 +10,8 @@ import io.quorate.testkit.SeededRandom;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -31,10 +32,11 @@ final class CallbackSoak {
     private static final int FILL_BYTES = 64 << 10;
     private static final long CALM_MS = 20_000;
     private static final long FULL_MS = 500;
-    private static final long DIAL_TIMEOUT_S = 10;
     private static final long PATIENCE_S = 60;
     /** Shorter runs leave the heap alone: what a full one costs takes its time to get over. */
     static final long SHORTEST_WITH_FULL_HEAP_S = 60;
+    /** The load waits for this file in the working folder, so that it does not starve another client's start. */
+    static final String START_FILE = "start";
     /** Kept so that the log does not forget its level. */
     private static final Logger OWN_LOG = Logger.getLogger("io.quorate");
 
@@ -55,14 +57,10 @@ final class CallbackSoak {
     /** Takes targets, seconds, a seed and a transport. */
     public static void main(final String[] args) throws InterruptedException {
         OWN_LOG.setLevel(Level.OFF);
-        final Duration dialTimeout = Duration.ofSeconds(DIAL_TIMEOUT_S);
-        try (QuorateClient client = QuorateClient.builder()
-                .target(args[0])
-                .transport(NodeTransport.valueOf(args[3]).create(dialTimeout, null, null))
-                .dialTimeout(dialTimeout)
-                .maxRetries(0)
-                .connect()) {
+        try (QuorateClient client =
+                NodeTransport.valueOf(args[3]).client(args[0]).maxRetries(0).connect()) {
             System.out.println("connected");
+            Poll.withinSeconds(2 * PATIENCE_S, () -> Files.exists(Path.of(START_FILE)));
             final boolean ok = new CallbackSoak(client).run(Long.parseLong(args[1]), Long.parseLong(args[2]));
             System.exit(ok ? 0 : 1);
         }

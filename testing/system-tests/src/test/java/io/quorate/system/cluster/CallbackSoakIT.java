@@ -9,6 +9,7 @@ import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.SeededRandom;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +43,7 @@ class CallbackSoakIT {
                 Program direct = soak(nodes, NodeTransport.DIRECT)) {
             grpc.awaitOut("connected");
             direct.awaitOut("connected");
+            Files.createFile(temp.resolve(CallbackSoak.START_FILE));
             final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
             while (endNs - System.nanoTime() > 0 && Program.isAlive(grpc.pid()) && Program.isAlive(direct.pid())) {
                 TimeUnit.MILLISECONDS.sleep(random.between(SHORTEST_CALM_MS, Math.min(LONGEST_CALM_MS, 300 * SECONDS)));
