@@ -59,7 +59,7 @@ final class Compactor {
         this.dead = dead;
         this.mayCompact = mayCompact;
         this.env = env;
-        this.divider = new FileDivider(database, guard);
+        this.divider = new FileDivider(database, guard, mayCompact);
         this.schedule = new RewriteSchedule(env.nowNs());
         this.options = database.own(new CompactRangeOptions())
                 .setExclusiveManualCompaction(false)
@@ -117,7 +117,7 @@ final class Compactor {
     private boolean divideFiles() throws RocksDBException {
         while (mayCompact.getAsBoolean()) {
             if (!divider.step()) {
-                return true;
+                return mayCompact.getAsBoolean();
             }
         }
         return false;
@@ -175,10 +175,14 @@ final class Compactor {
             if (onlyOldFiles && !hasOldFile(start, end)) {
                 continue;
             }
+            // A slice can take minutes. A flush writes by path, so it must not follow the loss of the folder.
+            if (!mayCompact.getAsBoolean()) {
+                return;
+            }
             // The compaction would flush too, but then the divider would not see that file.
             database.flush();
             try {
-                if (space.roomBytes(Reserve.NONE) <= 0) {
+                if (space.roomBytes(Reserve.NONE) <= 0 && mayCompact.getAsBoolean()) {
                     pauseOtherCompactions();
                 }
                 if (!divideFiles()) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileMetaData;
@@ -21,13 +22,15 @@ final class FileDivider {
 
     private final Database database;
     private final CompactionGuard guard;
+    private final BooleanSupplier mayCompact;
 
     /** Files of a single block, for example. */
     private final Set<String> indivisible = new HashSet<>();
 
-    FileDivider(final Database database, final CompactionGuard guard) {
+    FileDivider(final Database database, final CompactionGuard guard, final BooleanSupplier mayCompact) {
         this.database = database;
         this.guard = guard;
+        this.mayCompact = mayCompact;
     }
 
     /** Does one step. False if none is needed, or none is possible now. */
@@ -35,6 +38,10 @@ final class FileDivider {
         // Gets that began before the last step may still use its inputs.
         for (int i = 0; i < MAX_POLLS && guard.isHolding() && database.fileBytes() > database.liveFileBytes(); i++) {
             LockSupport.parkNanos(POLL_NS);
+        }
+        // The folder may have been replaced during that wait, and what follows writes by path.
+        if (!mayCompact.getAsBoolean()) {
+            return false;
         }
         database.deleteObsoleteFiles();
         final SpaceReading reading = guard.adjust();
