@@ -10,6 +10,7 @@ import io.quorate.transport.ReplicaListener;
 import io.quorate.transport.ReplicaReply;
 import io.quorate.transport.ReplicaRequest;
 import java.lang.invoke.VarHandle;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -141,21 +142,20 @@ final class AtomicExchange implements ReplySink {
             endWrite(false);
             answerTooOld();
         };
+        final Consumer<byte @Nullable []> writeUnlessLive = held -> {
+            if (held == null
+                    || held.length == 0
+                    || (held[0] == AtomicStates.FORMAT && AtomicStates.valueLength(held) < 0)) {
+                write(reserve);
+            } else {
+                refuse.run();
+            }
+        };
+        final byte[] name = AtomicNames.stateOf(key);
+        // Nothing may throw between this and the read: an old write that never ends would hold up every purge.
         floor.beginOldWrite();
         isOldWrite = true;
-        AtomicReserve.read(
-                engine,
-                AtomicNames.stateOf(key),
-                held -> {
-                    if (held == null
-                            || held.length == 0
-                            || (held[0] == AtomicStates.FORMAT && AtomicStates.valueLength(held) < 0)) {
-                        write(reserve);
-                    } else {
-                        refuse.run();
-                    }
-                },
-                refuse);
+        AtomicReserve.read(engine, name, writeUnlessLive, refuse);
     }
 
     private void endWrite(final boolean mayBeStored) {

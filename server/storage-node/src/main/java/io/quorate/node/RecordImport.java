@@ -128,7 +128,18 @@ public final class RecordImport {
         }
         // Before the floor is read, as for a client's write.
         final InFlight.Group inFlight = node.store().ballots().beginWrite();
-        if (records.stream().anyMatch(isDoubtful)) {
+        final boolean mayRevive;
+        final List<PeerEntry> marked;
+        try {
+            mayRevive = records.stream().anyMatch(isDoubtful);
+            marked = records.stream().map(this::markedIfForgotten).toList();
+        } catch (final OutOfMemoryError e) {
+            // A write that never ends would hold up every purge.
+            inFlight.leave();
+            callback.accept(new Refusal("it is out of memory", true));
+            return;
+        }
+        if (mayRevive) {
             inFlight.leave();
             callback.accept(new Refusal("it has purged atomic keys since the backups were checked", false));
             return;
@@ -141,7 +152,7 @@ public final class RecordImport {
             // Check again: a change of members that began meanwhile may have moved these keys without the records.
             callback.accept(failed == null ? check(epoch, fingerprint) : failed);
         });
-        records.forEach(record -> node.store().put(markedIfForgotten(record), tally));
+        marked.forEach(record -> node.store().put(record, tally));
         tally.ended();
     }
 
