@@ -43,6 +43,8 @@ class QuorateLockProviderTest {
     private final AtomicLong skippedMs = new AtomicLong();
     /** Only one node takes accepts, until the client has counted so many writes in doubt. */
     private final AtomicLong doubts = new AtomicLong();
+    /** The same, until it has begun so many phases. */
+    private final AtomicLong outageUntilPhase = new AtomicLong();
 
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().env(clock()).start();
@@ -131,6 +133,19 @@ class QuorateLockProviderTest {
 
         assertEquals(3, client.metrics().value(Counter.FAILED_IN_DOUBT));
         assertTrue(lock(rival, 0).isPresent());
+    }
+
+    @Test
+    void shouldKeepTheLockWhenAnExtensionStaysInDoubtForLong() {
+        final SimpleLock lock = lock(provider, 0).orElseThrow();
+        skip(50);
+        // Several calls fail, and not only the first in doubt.
+        outageUntilPhase.set(client.metrics().value(Counter.ATOMIC_PHASES) + 8);
+
+        assertTrue(lock.extend(HOUR, Duration.ZERO).isPresent());
+        assertTrue(client.metrics().value(Counter.FAILED_IN_DOUBT) > 0);
+        skip(50);
+        assertFalse(lock(rival, 0).isPresent());
     }
 
     @Test
@@ -239,7 +254,8 @@ class QuorateLockProviderTest {
         return proxy(ReplicaConnection.class, (self, method, arguments) -> {
             if (method.getName().equals("send")) {
                 final boolean fails = ((ReplicaRequest) arguments[1]).kind() == ReplicaRequest.ACCEPT
-                        && client.metrics().value(Counter.FAILED_IN_DOUBT) < doubts.get();
+                        && (client.metrics().value(Counter.FAILED_IN_DOUBT) < doubts.get()
+                                || client.metrics().value(Counter.ATOMIC_PHASES) < outageUntilPhase.get());
                 cluster.nodes().subList(1, 3).forEach(node -> node.faults()
                         .requests(FaultPlan.NONE.withRefuse(fails ? 1 : 0)));
             }

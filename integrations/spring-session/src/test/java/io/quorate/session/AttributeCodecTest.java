@@ -42,6 +42,8 @@ import org.springframework.http.MediaType;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.userdetails.User;
+import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.core.oidc.OidcIdToken;
 import org.springframework.security.oauth2.core.oidc.user.DefaultOidcUser;
 
@@ -160,6 +162,18 @@ class AttributeCodecTest {
                 ((BadCredentialsException) codec.decode("a", bytes))
                         .getAuthenticationRequest()
                         .getName());
+    }
+
+    @Test
+    void shouldKeepTheErrorWhenAnOpenIdProviderFails() {
+        final OAuth2AuthenticationException failure = new OAuth2AuthenticationException(
+                new OAuth2Error("invalid_token_response"), new EOFException("no answer"));
+
+        final OAuth2AuthenticationException read =
+                (OAuth2AuthenticationException) codec.decode("a", codec.encode("a", failure));
+
+        assertEquals("invalid_token_response", read.getError().getErrorCode());
+        assertTrue(read.getCause().getMessage().contains("no answer"));
     }
 
     record Handler() implements InvocationHandler, Serializable {
