@@ -33,6 +33,9 @@ final class Listing implements NodeScan.Visitor {
 
     private static final Duration SHORTEST_PAGE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** A scan of Redis starts over after a failure. If every new start counted as progress, it could go on for ever. */
+    private static final int MAX_REDIS_RESTARTS = 3;
+
     private interface Pass {
         void run() throws IOException, InterruptedException;
     }
@@ -45,10 +48,7 @@ final class Listing implements NodeScan.Visitor {
     private final Pipeline gets = new Pipeline(GETS_IN_FLIGHT);
     private boolean hasProgressed = true;
 
-    /** A scan of Redis starts over after a failure. It makes progress once it gets further than before. */
-    private long namesInPass;
-
-    private long mostNames;
+    private int redisRestarts;
 
     Listing(
             final QuorateClient client,
@@ -102,7 +102,6 @@ final class Listing implements NodeScan.Visitor {
         long endNs = 0;
         while (true) {
             try {
-                namesInPass = 0;
                 pass.run();
                 return;
             } catch (final IOException e) {
@@ -123,12 +122,13 @@ final class Listing implements NodeScan.Visitor {
             return;
         }
         pace.step();
-        hasProgressed |= ++namesInPass > mostNames;
-        mostNames = Math.max(mostNames, namesInPass);
+        if (!hasProgressed && redisRestarts < MAX_REDIS_RESTARTS) {
+            redisRestarts++;
+            hasProgressed = true;
+        }
         final Item.Kind kind = AtomicNames.isState(name) ? Item.Kind.ATOMIC : Item.Kind.PLAIN;
         final byte[] key = kind == Item.Kind.ATOMIC ? AtomicNames.keyOf(name) : name;
         if (mayHaveValue && isWanted(kind, key) && seen.add(new String(name, StandardCharsets.ISO_8859_1))) {
-            hasProgressed = true;
             get(kind, key);
         }
     }

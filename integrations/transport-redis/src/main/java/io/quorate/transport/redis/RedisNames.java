@@ -42,7 +42,7 @@ public final class RedisNames {
     }
 
     /**
-     * Scans the members one after the other.
+     * Scans the members one after the other. If one fails, the next takes its place.
      *
      * @param seeds some members, which know the others
      * @param visitor gets the name of each record, as in {@code AtomicNames}, and whether it may hold a value
@@ -67,19 +67,33 @@ public final class RedisNames {
                     problems.add(server.address() + ": " + problem);
                 }
             }
+            final Facts facts = Survey.facts(voters);
             final int replicas = Placement.replicaCount(ring);
-            final int needed = ring.nodes().size() - replicas + sourcesNeeded(replicas, Survey.facts(voters));
-            if (voters.size() < needed) {
-                throw new IOException("there is no quorum: " + needed + " members must be read ("
-                        + String.join("; ", problems) + ")");
+            final int needed = ring.nodes().size() - replicas + sourcesNeeded(replicas, facts);
+            requireQuorum(voters.size(), needed, problems);
+            int usable = voters.size();
+            for (int next = 0, scanned = 0; scanned < needed; next++) {
+                final Server server = voters.get(next);
+                try {
+                    final String prefix = Survey.keyPrefix(facts, List.of(server), options, env);
+                    scanOne(server, prefix.getBytes(StandardCharsets.US_ASCII), visitor);
+                    // It may have evicted keys meanwhile.
+                    server.refresh();
+                    server.refuseIf(problemOf(server, survey, ring));
+                    scanned++;
+                } catch (final IOException e) {
+                    problems.add(String.valueOf(e.getMessage()));
+                    requireQuorum(--usable, needed, problems);
+                }
             }
-            final byte[] prefix = Survey.keyPrefix(voters, options, env).getBytes(StandardCharsets.US_ASCII);
-            for (final Server server : voters.subList(0, needed)) {
-                scanOne(server, prefix, visitor);
-                // It may have evicted keys meanwhile.
-                server.refresh();
-                server.refuseIf(problemOf(server, survey, ring));
-            }
+        }
+    }
+
+    private static void requireQuorum(final int usable, final int needed, final List<String> problems)
+            throws IOException {
+        if (usable < needed) {
+            throw new IOException(
+                    "there is no quorum: " + needed + " members must be read (" + String.join("; ", problems) + ")");
         }
     }
 

@@ -130,11 +130,17 @@ record Survey(List<Server> servers, List<String> problems) {
     /** With a wrong prefix, a scan would seem to work and find nothing. */
     static String keyPrefix(final List<Server> voters, final RedisTransportOptions options, final Env env)
             throws IOException, InterruptedException {
-        final Facts facts = facts(voters);
+        return keyPrefix(facts(voters), voters, options, env);
+    }
+
+    /** The same. If the facts name no prefix, it judges by the keys of these servers. */
+    static String keyPrefix(
+            final @Nullable Facts facts, final List<Server> servers, final RedisTransportOptions options, final Env env)
+            throws IOException, InterruptedException {
         final String prefix = Facts.keyPrefix(facts, options);
         final String problem = facts != null && facts.keyPrefix() != null
                 ? Facts.prefixConflict(facts, options)
-                : Census.of(voters, prefix, env).objection();
+                : Census.of(servers, prefix, env).objection();
         if (problem != null) {
             throw new IOException(problem);
         }

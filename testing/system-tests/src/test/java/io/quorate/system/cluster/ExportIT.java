@@ -3,7 +3,9 @@ package io.quorate.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,6 +45,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys move between all kinds of clusters, and are listed while those fail and change. */
 @Tag("slow")
@@ -296,6 +301,76 @@ class ExportIT {
 
         assertListsAll(client, url, () -> redis.get(0).kill());
         assertIncomplete(export(url, () -> redis.get(2).kill()));
+    }
+
+    @Test
+    void shouldUseTheNextRedisServerAndEndWhenRightsToScanAreMissing() {
+        final String url = startRedis();
+        final QuorateClient client = opened(QuorateClient.connect(url));
+        redis.sort(Comparator.comparing(TestRedis::address));
+        write(client, 0, 100);
+
+        redis.get(1).run("ACL", "SETUSER", "default", "-scan");
+        assertEquals(
+                90, succeeded(Cli.run("keys", "--target=" + url)).out().lines().count());
+
+        redis.get(2).run("ACL", "SETUSER", "default", "-scan");
+        final AtomicInteger created = new AtomicInteger();
+        // Each retry finds a new key, which is no progress.
+        assertIncomplete(
+                Cli.run(line -> client.put("new" + created.incrementAndGet(), "v"), "export", "--target=" + url));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFailWhenAReplicaIsDownThatMayHaveTheOnlyCopy(final boolean isRedis) throws Exception {
+        final String url;
+        if (isRedis) {
+            url = startRedis();
+            succeeded(Cli.run("redis", "configure", "--target=" + url, "--write-quorum=1"));
+            redis.get(0).kill();
+        } else {
+            final NodeProcesses nodes = opened(NodeProcesses.start(temp, "--write-quorum=1"));
+            nodes.awaitVotes();
+            url = "quorate://" + nodes.target() + PATIENT;
+            nodes.kill(0);
+        }
+
+        final Cli.Result result = Cli.run("export", "--target=" + url);
+
+        assertNotEquals(ExitCode.OK, result.exitCode(), result.err());
+        assertTrue(result.err().contains(isRedis ? "raise it to 3" : "no quorum of 3"), result.err());
+        assertFalse(result.out().contains("\"end\""), result.out());
+    }
+
+    @Test
+    void shouldCompleteAnImportWhenItIsRepeatedAfterAnOutage() throws Exception {
+        final String url = startRedis().replace(PATIENT, "?dial-timeout=30s");
+        final Path file = Files.write(
+                temp.resolve("keys.jsonl"),
+                IntStream.range(0, LISTED)
+                        .mapToObj(i -> "{\"key\":\"k" + i + "\",\"value\":1,\"atomic\":" + (i % 2 == 0) + "}")
+                        .toList());
+        final List<TestRedis> lost = redis.subList(0, 2);
+        final AtomicBoolean isDown = new AtomicBoolean();
+
+        final Cli.Result first = Cli.run(
+                line -> {
+                    if (!isDown.getAndSet(true)) {
+                        lost.forEach(TestRedis::kill);
+                    }
+                },
+                "import",
+                "--target=" + url,
+                "--rate=500",
+                file.toString());
+        assertEquals(ExitCode.FAILED, first.exitCode(), first.err());
+        lost.forEach(TestRedis::restart);
+        succeeded(Cli.run("import", "--target=" + url + "&timeout=20s", file.toString()));
+
+        assertTrue(succeeded(Cli.run("export", "--target=" + url + "&timeout=20s"))
+                .out()
+                .contains("\"count\":" + LISTED));
     }
 
     /** {@code testing/long-suite export} does this with a million. */

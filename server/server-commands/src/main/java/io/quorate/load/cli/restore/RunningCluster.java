@@ -89,7 +89,14 @@ final class RunningCluster {
                                 ring,
                                 true),
                         Copy.Age.LIVE,
-                        new Scan(member.name(), calls, nodes.timeout(), ring.epoch(), next != null, cluster == null));
+                        new Scan(
+                                member.name(),
+                                calls,
+                                new VoteWatch(member.name(), own.roster()),
+                                nodes.timeout(),
+                                ring.epoch(),
+                                next != null,
+                                cluster == null));
                 if (lacksDataOf(own, own.epoch())) {
                     copy.limitToFormerRanges();
                 }
@@ -190,6 +197,7 @@ final class RunningCluster {
     private static final class Scan implements Records {
         private final String member;
         private final RestoreCalls calls;
+        private final VoteWatch vote;
         private final Duration timeout;
         private final long epoch;
         /** False if the node has too few keys to reveal its order. */
@@ -202,12 +210,14 @@ final class RunningCluster {
         Scan(
                 final String member,
                 final RestoreCalls calls,
+                final VoteWatch vote,
                 final Duration timeout,
                 final long epoch,
                 final boolean canSeek,
                 final boolean predatesAtomicKeys) {
             this.member = member;
             this.calls = calls;
+            this.vote = vote;
             this.timeout = timeout;
             this.epoch = epoch;
             this.canSeek = canSeek;
@@ -241,13 +251,11 @@ final class RunningCluster {
             return page.poll();
         }
 
-        /** A node also answers scans without its vote, as after a restart on an older folder. */
         private RestoreCalls.Page readWithVote(final byte[] start) throws IOException {
             final long endNs = System.nanoTime() + timeout.toNanos();
             do {
                 final RestoreCalls.Page read = calls.scan(start, 0);
-                final Roster roster = calls.ring().roster();
-                if (roster == null || roster.standing() == Standing.VOTES) {
+                if (vote.hasVotedSinceLastLook(calls.ring().roster())) {
                     return read;
                 }
                 LockSupport.parkNanos(VOTE_POLL_NS);
