@@ -86,6 +86,10 @@ public final class CounterText {
         if (findings.count() > EXAMPLES) {
             lines.add("  more in " + ViolationLog.FILE);
         }
+        if (findings.count() > 0) {
+            lines.add(
+                    "  a counter does not name its writer: if another load ran at the same time, give each its own --key-prefix");
+        }
         return lines;
     }
 

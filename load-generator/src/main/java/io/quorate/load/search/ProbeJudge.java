@@ -141,7 +141,8 @@ final class ProbeJudge implements EarlyStop {
         // What passes in spite of the generator's lateness passes. Late starts may cause long times and queues, but no
         // errors.
         final boolean mayBeLate = early == Probe.Early.QUEUE
-                || results.stream().anyMatch(one -> one.objective().kind() != Objective.Kind.ERRORS);
+                || results.stream()
+                        .anyMatch(one -> !one.passed() && one.objective().kind() != Objective.Kind.ERRORS);
         final String invalid = result.invalid() == null && !passed && mayBeLate ? result.doubt() : result.invalid();
         final Probe.Verdict verdict =
                 invalid != null ? Probe.Verdict.INVALID : passed ? Probe.Verdict.PASS : Probe.Verdict.FAIL;

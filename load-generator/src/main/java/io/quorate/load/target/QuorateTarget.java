@@ -59,6 +59,29 @@ public final class QuorateTarget implements Target, ReplicaView {
             return List.of();
         }
 
+        /**
+         * {@return the space of the replicas that tell a limit}
+         *
+         * @param client the connected client
+         * @param share which part of the keys each replica gets
+         */
+        default List<ServerSpace> space(final QuorateClient client, final double share) {
+            final List<ServerSpace> limited = new ArrayList<>();
+            for (final NodeStatus node : client.nodes()) {
+                final NodeSpace space = node.space();
+                if (space != null
+                        && space.usedBytes() != NodeSpace.UNKNOWN
+                        && space.allowedBytes() != NodeSpace.UNKNOWN) {
+                    limited.add(new ServerSpace(
+                            node.name(),
+                            Math.max(0, space.allowedBytes() - space.usedBytes()),
+                            space.liveCount() == NodeSpace.UNKNOWN ? 1 : space.liveCount(),
+                            share));
+                }
+            }
+            return limited;
+        }
+
         /** Stops what was started. Idempotent. */
         @Override
         default void close() {}
@@ -123,18 +146,7 @@ public final class QuorateTarget implements Target, ReplicaView {
     @Override
     public List<ServerSpace> space() {
         final double share = Math.min(1, (double) client().replication().ring().replicationFactor() / nodes().size());
-        final List<ServerSpace> limited = new ArrayList<>();
-        for (final NodeStatus node : nodes()) {
-            final NodeSpace space = node.space();
-            if (space != null && space.usedBytes() != NodeSpace.UNKNOWN && space.allowedBytes() != NodeSpace.UNKNOWN) {
-                limited.add(new ServerSpace(
-                        node.name(),
-                        Math.max(0, space.allowedBytes() - space.usedBytes()),
-                        space.liveCount() == NodeSpace.UNKNOWN ? 1 : space.liveCount(),
-                        share));
-            }
-        }
-        return limited;
+        return cluster.space(client(), share);
     }
 
     @Override

@@ -110,6 +110,15 @@ class ProbeJudgeTest {
     }
 
     @Test
+    void shouldBlameTheTargetWhenOnlyItsErrorsMissAnObjective() {
+        counted.second(995, 5);
+        final Probe probe = new ProbeJudge(Objective.parse("p99<10ms,errors<0.1%"), PER_SECOND, 20, true)
+                .conclude(Probe.Kind.PROBE, PER_SECOND, new ProbeResult(counted, null, "it was late", false, 90));
+
+        assertEquals(Probe.Verdict.FAIL, probe.verdict());
+    }
+
+    @Test
     void shouldNotBlameTheTargetForAMissThatMayBeTheGeneratorsDoing() {
         final ProbeResult doubtful = new ProbeResult(counted, null, "it was somewhat late", false, 90);
         counted.second(PER_SECOND, 0);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.quorate.load.Json;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.program.ExitCode;
@@ -306,5 +308,62 @@ class CompareCommandTest {
                 ExitCode.FAILED,
                 Cli.run("compare", "--fail-if=rt.p99>5%", "--all-times", base, slow)
                         .exitCode());
+    }
+
+    @Test
+    void shouldAskForMoreRunsWhenABusyMachineCanExplainTheChange() throws IOException {
+        final String base = gets("base", 1, 1);
+        final String slower = gets("slower", 2, 1.5);
+        assertEquals(ExitCode.FAILED, Cli.run("compare", base, slower).exitCode());
+
+        add(slower, "generator", "{busyShare: 0.9}");
+
+        assertEquals(ExitCode.NOT_COMPARABLE, Cli.run("compare", base, slower).exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        failover | {commands: [{problem: failed}]} | a command failed             | 6
+        check    | {otherLoadReads: 3}             | another load used these keys | 6
+        load     | {aborted: true}                 | ended early                  | 6
+        check    | {violations: 3}                 | 3 violations                 | 4
+        """)
+    void shouldNotPassEqualTimesWhenTheCandidateHadTrouble(
+            final String member, final String trouble, final String words, final int exitCode) throws IOException {
+        final String base = gets("base", 1, 1);
+        final String candidate = gets("candidate", 1, 1);
+        final String[] compare = {"compare", "--allow-mismatch", "--fail-if=rt.p50>20%", base, candidate};
+        assertEquals(ExitCode.OK, Cli.run(compare).exitCode());
+
+        add(candidate, member, trouble);
+
+        final Cli.Result result = Cli.run(compare);
+        assertEquals(exitCode, result.exitCode(), result::toString);
+        assertTrue(result.out().contains("candidate runs: " + words), result::toString);
+    }
+
+    @Test
+    void shouldNameViolationsWhenTheRunsAreNotComparable() throws IOException {
+        final String base = gets("base", 1, 1);
+        final String candidate = gets("candidate", 1, 1);
+        add(candidate, "config", "{rate: 5}");
+        assertEquals(
+                ExitCode.NOT_COMPARABLE, Cli.run("compare", base, candidate).exitCode());
+
+        add(candidate, "check", "{violations: 3}");
+
+        final Cli.Result result = Cli.run("compare", base, candidate);
+        assertEquals(ExitCode.VIOLATION, result.exitCode(), result::toString);
+        assertTrue(result.err().contains("candidate runs: 3 violations"), result::toString);
+    }
+
+    /** Adds to an object of a folder's run.json. */
+    private static void add(final String folder, final String member, final String more) throws IOException {
+        final Path file = Path.of(folder, "run.json");
+        final JsonObject run = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+        final JsonObject changed = run.has(member) ? run.getAsJsonObject(member) : new JsonObject();
+        JsonParser.parseString(more).getAsJsonObject().asMap().forEach(changed::add);
+        run.add(member, changed);
+        Files.writeString(file, run.toString());
     }
 }

@@ -210,6 +210,20 @@ class NoHarmTest {
         assertEquals("removed 0 keys", clean(runs, ""));
     }
 
+    @Test
+    void shouldKeepTheKeysOfOtherReplaysWhenOneThatOnlyReadOrAShardIsCleaned() throws IOException {
+        final String line = replay("0,get,a,8/0,get,b,8/0,get,c,8/0,get,d,8/0,get,e,8/0,get,f,8");
+        ran(line + " --shard=2/2");
+        final Set<String> ofOtherShard = keys();
+        ran(line + " --shard=1/2");
+        ran(line + " --no-preload --check=off");
+
+        assertEquals("removed 0 keys", clean(3, ""));
+        clean(2, "");
+        assertEquals(ofOtherShard, keys());
+        assertFalse(ofOtherShard.isEmpty());
+    }
+
     private String clean(final int run, final String options) {
         final Cli.Result result =
                 Cli.run(("clean --plugin-path=" + jar + " " + temp.resolve("run" + run) + options).split(" ", -1));

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,8 @@ class OneVerdictTest {
     private static final String LATE = "the times are not valid";
     private static final Pattern TROUBLE = Pattern.compile(
             "LOST|[1-9] violation|did not succeed|missed|command failed|another load|outage|fell behind");
+
+    private static final Pattern UNCHECKED_VALUES = Pattern.compile("\nnot checked: .*(values|reads|lost writes)");
 
     @TempDir
     private Path temp;
@@ -93,6 +96,12 @@ class OneVerdictTest {
                             options,
                             "--slo=errors<50% --from=100 --max=100 --probe=1s --settle=1s --confirm=1x1s --warmup=0s",
                             out("search")));
+            assertEquals(
+                    ExitCode.OK,
+                    call("report", out("both.html"), in("sweep"), in("search")).exitCode());
+            for (final String page : List.of("sweep/report.html", "search/report.html", "both.html")) {
+                assertTrue(Files.isRegularFile(temp.resolve(page)), page);
+            }
         }
     }
 
@@ -115,6 +124,15 @@ class OneVerdictTest {
         expect("0", null, call(load));
     }
 
+    @Test
+    void shouldCallNoKeyMissingWhenARunHasReplacedLoadedValues() {
+        final String servers = String.join(" ", plugin, KEYS, target("silent-allkeys"));
+        expect("0", null, call("load", servers, out("load")));
+        expect("0", null, call("run", servers, "--mix=put=1", SHORT, out("run")));
+
+        expect("0", null, call("load", servers, out("load")));
+    }
+
     @ParameterizedTest
     @CsvSource({"silent, 0,", "silent-loses, 4, 5 violations", "silent-loses-allkeys, 0?, violations"})
     void shouldGiveTheSameResultWhenARunIsVerified(final String flaws, final String code, final String words) {
@@ -135,7 +153,7 @@ class OneVerdictTest {
         if (words == null) {
             assertFalse(TROUBLE.matcher(said).find(), result::toString);
         } else if (cell.endsWith("?")) {
-            assertTrue(result.out().contains("\nnot checked: "), result::toString);
+            assertTrue(UNCHECKED_VALUES.matcher(result.out()).find(), result::toString);
         } else {
             assertTrue(Pattern.compile(words).matcher(said).find(), result::toString);
         }

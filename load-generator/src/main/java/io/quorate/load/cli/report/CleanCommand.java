@@ -183,9 +183,11 @@ public final class CleanCommand implements Callable<Integer> {
         }
         trace.moveUnder(Members.text(told.isEmpty() ? Members.object(saved.json(), "target") : told, "keyPrefix"));
         final IntPredicate runs = ownRuns(saved);
+        final Replay replay = new Replay(
+                trace, Replay.BY_SCHEDULE, ValueSizes.fixed(0), !Boolean.parseBoolean(saved.option("no-preload")));
+        final SavedRun.Shard shard = saved.shard(spec);
         try (Target target = servers.open(saved, new Workload(0, Mix.parse("delete=1"), 1, 0));
-                ChangedKeys keys =
-                        new ChangedKeys(new Replay(trace, Replay.BY_SCHEDULE, ValueSizes.fixed(0), true), 0, 1)) {
+                ChangedKeys keys = new ChangedKeys(replay, shard.number(), shard.count())) {
             // Under its real name, a short value may be the application's.
             final Eraser eraser = new Eraser(target, servers.longestNs(), runs, length -> trace.keyPrefix()
                     .endsWith(Replay.PREFIX));

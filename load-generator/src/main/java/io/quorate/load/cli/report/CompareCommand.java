@@ -1,7 +1,6 @@
 package io.quorate.load.cli.report;
 
 import io.quorate.load.cli.program.CommandFailure;
-import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.cli.program.FileErrors;
 import io.quorate.load.cli.program.UsageError;
 import io.quorate.load.compare.Comparability;
@@ -113,19 +112,24 @@ public final class CompareCommand implements Callable<Integer> {
         for (final Path folder : folders) {
             runs.add(read(folder));
         }
+        final List<RecordedRun> base = runs.subList(0, split);
+        final List<RecordedRun> candidate = runs.subList(split, runs.size());
+        final Evidence evidence = new Evidence(base, candidate);
         final List<String> objections = Comparability.objections(runs);
         final PrintWriter err = spec.commandLine().getErr();
         if (!objections.isEmpty() && !allowsMismatch) {
             objections.forEach(objection -> err.println("  " + objection));
+            // A loss needs no comparison.
+            final LoadVerdict found = evidence.verdict().with(Trouble.INCONCLUSIVE, true);
+            if (!evidence.verdict().passes()) {
+                evidence.lines().forEach(err::println);
+            }
             throw new CommandFailure(
-                    ExitCode.NOT_COMPARABLE,
+                    found.exitCode(),
                     "these runs are not comparable: repeat them with the same setup, or override with"
                             + " --allow-mismatch");
         }
         Comparability.changes(runs).forEach(change -> err.println("quorate: " + change));
-        final List<RecordedRun> base = runs.subList(0, split);
-        final List<RecordedRun> candidate = runs.subList(split, runs.size());
-        final Evidence evidence = new Evidence(base, candidate);
         final Comparison measured = Comparison.of(base, candidate, gate, share);
         final Comparison comparison = judgesAllTimes ? measured : evidence.limit(measured);
         final LoadVerdict verdict = evidence.verdict()

@@ -69,20 +69,26 @@ final class SavedRun {
         return Objects.requireNonNullElse(option("key-prefix"), "");
     }
 
-    /** Selects the keys of this run's shard: it knows no others. */
-    IntPredicate ownKeys(final CommandSpec spec) {
+    /** One of several generators; its number counts from 0. */
+    record Shard(int number, int count) {}
+
+    Shard shard(final CommandSpec spec) {
         final String shard = option("shard");
         if (shard == null || shard.isEmpty()) {
-            return key -> true;
+            return new Shard(0, 1);
         }
         final String[] numbers = shard.split("/", -1);
         try {
-            final int own = Integer.parseInt(numbers[0]) - 1;
-            final int shards = Integer.parseInt(numbers[numbers.length - 1]);
-            return key -> Workload.owner(key, shards) == own;
+            return new Shard(Integer.parseInt(numbers[0]) - 1, Integer.parseInt(numbers[numbers.length - 1]));
         } catch (final NumberFormatException e) {
             throw new UsageError(spec, "the run has shard=" + shard + ", which is not two numbers, for example 1/4");
         }
+    }
+
+    /** Selects the keys of this run's shard: it knows no others. */
+    IntPredicate ownKeys(final CommandSpec spec) {
+        final Shard own = shard(spec);
+        return key -> Workload.owner(key, own.count()) == own.number();
     }
 
     Path file(final String name) {

@@ -3,6 +3,8 @@ package io.quorate.load.cli.session;
 import io.quorate.error.QuorateException;
 import io.quorate.load.check.RegisterCheck;
 import io.quorate.load.cli.option.ClientOptions;
+import io.quorate.load.cli.option.ConnectionOptions;
+import io.quorate.load.cli.option.TransportKind;
 import io.quorate.load.cli.option.load.TargetName;
 import io.quorate.load.cli.option.load.TargetRules;
 import io.quorate.load.cli.program.CommandFailure;
@@ -212,16 +214,19 @@ public final class TargetOpener {
                 say.accept("connecting to " + name.text());
                 yield name.plugin(spec, clients.options(), maxInFlight, events);
             }
-            case SERVERS ->
-                quorate(
-                        name,
-                        listener -> {
-                            say.accept("connecting to " + name.text());
-                            return clients.connect(
-                                    name.text(), clients.options().reach().dialTimeout(), listener);
-                        },
-                        events);
+            case SERVERS -> quorate(name, servers(name), events);
         };
+    }
+
+    private QuorateTarget.Cluster servers(final TargetName name) {
+        final ConnectionOptions reach = clients.options().reach();
+        final QuorateTarget.Cluster connection = listener -> {
+            say.accept("connecting to " + name.text());
+            return clients.connect(name.text(), reach.dialTimeout(), listener);
+        };
+        return reach.transportKind() == TransportKind.REDIS
+                ? new RedisReplicas(connection, reach.redisServers())
+                : connection;
     }
 
     private Target quorate(final TargetName name, final QuorateTarget.Cluster cluster, final TargetEvents events) {

@@ -88,7 +88,7 @@ final class TraceFit {
                             trace.keyLengths(),
                             name,
                             can.maxKeyBytes() - trace.keyPrefix().length()) + " after the prefix " + trace.keyPrefix()
-                    + fix;
+                    + fix + "; or add --overwrite, which replaces the values under the real names";
         }
         for (final Lengths values : replay.valueLengths()) {
             if (values.max() > can.maxValueBytes()) {

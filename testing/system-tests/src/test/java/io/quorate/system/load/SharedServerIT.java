@@ -70,6 +70,33 @@ class SharedServerIT {
     }
 
     @Test
+    void shouldKeepOtherKeysWhenALoadDoesNotFitIntoRedisReplicas() throws Exception {
+        assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
+        try (ServerProcess redis = RedisServers.start(temp, "--maxmemory", "16mb")) {
+            final String target = "quorate+redis://" + redis.addresses().get(0) + "?replication-factor=1";
+            for (final Cli.Result result : List.of(
+                    Cli.run("redis", "init", "--target=" + target),
+                    Cli.run("put", "--timeout=20s", "--target=" + target, "session", "mine"))) {
+                assertEquals(ExitCode.OK, result.exitCode(), result::toString);
+            }
+            assertOnlyWhatFitsIsWritten(target);
+        }
+    }
+
+    @Test
+    void shouldRunWhenItsUserHasRightsOnlyToItsPrefix() throws Exception {
+        assumeTrue(RedisServers.isInstalled(), RedisServers.MISSING);
+        try (ServerProcess redis = RedisServers.start(temp)) {
+            RedisServers.call(redis, "ACL SETUSER default resetkeys ~a/*");
+            final String target = "redis://" + redis.addresses().get(0);
+
+            assertEquals(ExitCode.CANNOT_CONNECT, load("load --keys=5", target).exitCode());
+            assertEquals(
+                    ExitCode.OK, load("load --keys=5 --key-prefix=a/", target).exitCode());
+        }
+    }
+
+    @Test
     void shouldKeepOtherKeysWhenALoadDoesNotFitIntoNodes() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp, "--max-memory=16M")) {
             nodes.awaitVotes();

@@ -81,7 +81,12 @@ class ReleasedRunsTest {
 
         Commands.expect(
                 ExitCode.OK, "merge", temp.resolve("again"), fixture.resolve("shard-1"), fixture.resolve("shard-2"));
-        for (final Path folder : List.of(run, fixture.resolve("closed"), fixture.resolve("merged"))) {
+        for (final Path folder : List.of(
+                run,
+                fixture.resolve("closed"),
+                fixture.resolve("merged"),
+                fixture.resolve("sweep"),
+                fixture.resolve("search"))) {
             Commands.expect(ExitCode.OK, "report", folder);
             assertTrue(Files.size(folder.resolve("report.html")) > 0, folder::toString);
         }

@@ -15,6 +15,7 @@ import io.quorate.transport.redis.RedisNames;
 import io.quorate.transport.redis.RedisRebuild;
 import io.quorate.transport.redis.RedisRing;
 import io.quorate.transport.redis.RedisSettings;
+import io.quorate.transport.redis.RedisSpace;
 import io.quorate.transport.redis.RedisSweep;
 import io.quorate.transport.redis.RedisTransport;
 import io.quorate.transport.redis.RedisTransportOptions;
@@ -180,6 +181,19 @@ public final class RedisServers {
             new RedisNames(replication, options, env).scan(servers, visitor);
         } catch (final IllegalArgumentException e) {
             throw unusable(e);
+        }
+    }
+
+    /** Takes the space of a server. */
+    public interface SpaceVisitor {
+        /** The count is of the keys of all programs. */
+        void visit(String member, long freeBytes, long keyCount);
+    }
+
+    /** Visits the servers that answer and have a {@code maxmemory}. */
+    public void readSpace(final List<NodeDescriptor> servers, final SpaceVisitor visitor) throws InterruptedException {
+        for (final RedisSpace space : RedisSpace.of(servers, options)) {
+            visitor.visit(space.member(), space.freeBytes(), space.keyCount());
         }
     }
 
