@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process that the script {@code quorate} has forked, and that becomes the command when it reads the token from a
+ * A process that the script {@code packaging/lock-supervisor} has forked, and that becomes the command when it reads the token from a
  * pipe. The script passes signals on, and returns the command's exit code if this JVM exits with 0.
  */
 final class LauncherChild implements Child {

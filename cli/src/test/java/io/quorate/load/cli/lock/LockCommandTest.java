@@ -97,6 +97,7 @@ class LockCommandTest {
                                 .collect(Collectors.joining(" ")));
         final Path jar = Files.createDirectory(folder.resolve("lib")).resolve("quorate.jar");
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        Files.copy(Path.of("..", "packaging", "lock-supervisor"), jar.resolveSibling("lock-supervisor"));
         return Program.start(
                 folder,
                 "lock",
