@@ -11,6 +11,10 @@ import java.util.function.Supplier;
 /**
  * The future-based API of a {@link QuorateClient}.
  *
+ * <pre>{@code
+ * CompletableFuture<String> name = client.async().get("user/1").thenApply(GetResult::text);
+ * }</pre>
+ *
  * <p><b>Threads.</b> Thread-safe; never blocks, and may be called on the client's own threads. A future completes on the thread that decides its
  * operation: a transport thread, the timer thread, or the caller's if the answer comes at once. Dependent stages run there too and must not
  * block, unless {@link CallOptions#withExecutor} names an executor.

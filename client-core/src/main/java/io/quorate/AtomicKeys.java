@@ -20,12 +20,20 @@ import org.jspecify.annotations.Nullable;
  * The atomic keys of a cluster: conditional writes, counters, expiry and leases, without a leader. They are a key space
  * of their own, so {@code client.get("k")} and {@code client.atomic().get("k")} read different keys.
  *
+ * <pre>{@code
+ * AtomicKeys keys = client.atomic();
+ * boolean isMine = keys.putIfAbsent("name/ada", "user-17").applied();
+ * keys.withTtl(Duration.ofMinutes(30)).put("session/4711", "user-17");
+ * long calls = keys.withInitialTtl(Duration.ofMinutes(1)).increment("calls/ada", 1).value().number();
+ * }</pre>
+ *
  * <p><b>Guarantee.</b> Every operation is linearizable, whatever the client's quorums and consistency level are. It
  * needs a majority of the key's replicas. A change applies at most once. A failed condition is a result, not an
  * exception.
  *
  * <p><b>Errors.</b> An operation that fails with the outcome {@link io.quorate.error.Outcome#NOT_APPLIED} has changed
- * nothing. An {@link InDoubtException} says that it may have; {@link #fateOf(InDoubtException)} finds out.
+ * nothing. An {@link InDoubtException} says that it may have; {@link #fateOf(InDoubtException)} finds out. Do not
+ * repeat such a call before you have asked. The other exceptions are those of {@link QuorateClient}.
  *
  * <p><b>Threads.</b> Immutable and thread-safe. Calls block like those of {@link QuorateClient}. Callers that change the
  * same key at the same time share their round trips.

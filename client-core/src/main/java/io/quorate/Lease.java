@@ -18,6 +18,15 @@ import org.slf4j.LoggerFactory;
  * A lease on a name, from {@link AtomicKeys#acquire}. The client renews it three times per TTL, until it is closed or
  * lost.
  *
+ * <pre>{@code
+ * Optional<Lease> won = client.atomic().acquire("report", Duration.ofSeconds(10), Duration.ofMinutes(1));
+ * if (won.isPresent()) {
+ *     try (Lease lease = won.get()) {
+ *         System.out.println("working with the fencing token " + lease.token());
+ *     }
+ * }
+ * }</pre>
+ *
  * <p><b>What a lease cannot promise.</b> A process can be paused right after {@link #isHeld()} has said yes, for longer
  * than the TTL. Another one then holds the lease, and both act on it. Only the resource can prevent that: pass it the
  * {@link #token()} with every request, and let it refuse a token that is lower than one it has seen.

@@ -29,6 +29,17 @@ import java.util.Objects;
  * A client for a replicated key-value cluster. It places each key on a consistent-hash ring, sends requests straight to the key's N replicas,
  * and decides by read and write quorum. Every operation has three forms: blocking here, futures in {@link #async()}, callbacks in {@link #callbacks()}.
  *
+ * <pre>{@code
+ * try (QuorateClient client = QuorateClient.connect("quorate://10.0.0.4:7001,10.0.0.5:7001")) {
+ *     client.put("user/1", "Ada");
+ *     GetResult user = client.get("user/1");
+ *     System.out.println(user.found() ? user.text() : "absent");
+ *     client.delete("user/1");
+ * }
+ * }</pre>
+ *
+ * <p>These are <i>plain keys</i>: the write with the latest timestamp wins. For conditions, counters, expiry and locks, use {@link #atomic()}.
+ *
  * <p><b>Threads.</b> Thread-safe; share one client across the application. Only the blocking calls and {@link #close()} block. They hold no lock
  * while they wait, so virtual threads are not pinned. On a thread that the client itself needs they throw {@link IllegalStateException}. An
  * interrupt ends a blocking call with {@link io.quorate.error.OperationCancelledException} and leaves the thread interrupted.
@@ -41,6 +52,16 @@ import java.util.Objects;
  *
  * <p><b>Errors.</b> Operations fail with a {@link io.quorate.error.QuorateException}; its {@code outcome()} says whether a failed write may have
  * been applied. Misuse throws {@link IllegalArgumentException}, {@link IndexOutOfBoundsException} or {@link NullPointerException} at once.
+ * These are the usual failures:
+ *
+ * <ul>
+ *   <li>{@link io.quorate.error.QuorumNotMetException}: too few replicas answered in time.
+ *   <li>{@link io.quorate.error.OverloadedException}: the client has too many operations in flight, or the nodes are full or overloaded.
+ *   <li>{@link io.quorate.error.ValidationException}: the key or the value is not allowed, for example because it is too long.
+ *   <li>{@link io.quorate.error.NoNodesException}: the client is not connected yet, or the cluster has too few members.
+ *   <li>{@link ClockSkewException}: the clocks of the client and the nodes are more than 10 s apart.
+ *   <li>{@link io.quorate.error.ClientClosedException}: the client is closed.
+ * </ul>
  *
  * <p><b>Guarantee.</b> Every operation ends by its deadline, plus the delay of a timer wake-up. {@link io.quorate.quorum.Consistency} defines
  * what reads and writes promise.
@@ -67,23 +88,42 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Connects to the cluster of a URL; the same as {@code builder(url).connect()}.
+     * Connects to the cluster of a URL, and waits until a server has answered. This is the same as {@code builder(url).connect()}.
      *
-     * @param url for example {@code quorate://a:7001,b:7001?timeout=500ms}
-     * @return the client
+     * @param url for example {@code quorate://a:7001,b:7001?timeout=500ms}; {@link #builder(String)} has the grammar
+     * @return the client, which the caller closes
+     * @throws IllegalArgumentException if the URL is malformed, an option is invalid, or the transport's artifact is missing
+     * @throws io.quorate.error.ConnectionFailedException if no server answers within the dial timeout; the message has each server's cause
+     * @throws io.quorate.error.RingMismatchException if the URL's options contradict the cluster's
+     * @throws io.quorate.error.OperationCancelledException if the thread is interrupted
      */
     public static QuorateClient connect(final String url) {
         return builder(url).connect();
     }
 
     /**
-     * Starts configuring a client from a URL. The scheme picks the transport, whose artifact must be on the class path: {@code quorate://} is
-     * direct; the others are {@code quorate+grpc://}, {@code quorate+redis://} and {@code quorate+embedded://}.
+     * Starts configuring a client from a URL.
+     *
+     * <pre>
+     * url       = scheme "://" server *("," server) ["?" parameter *("&amp;" parameter)]
+     * scheme    = "quorate" | "quorate+grpc" | "quorate+redis" | "quorate+embedded"
+     * server    = host ":" port      an IPv6 host stands in brackets; Redis has the default port 6379
+     * parameter = name "=" value     or the name alone, for true
+     * </pre>
+     *
+     * <ul>
+     *   <li>The scheme picks the transport, whose artifact must be on the class path. {@code quorate} needs {@code quorate-transport-direct}.
+     *   <li>One running server is enough, since it names the others. {@code quorate+embedded://} takes none: it starts nodes in this JVM.
+     *   <li>A parameter sets an option of the {@link QuorateClientBuilder}, and is mostly named after it: {@code read-quorum=2} is
+     *       {@code readQuorum(2)}. The request timeout is {@code timeout}. The error for an unknown name lists or suggests the known ones.
+     *   <li>{@code tls-ca}, {@code tls-cert}, {@code tls-key} and {@code token-file} name files. A URL never holds a secret itself.
+     *   <li>Write durations as {@code 500ms} or {@code 2s}, and sizes as {@code 64MiB}. Percent-encode {@code % & #} and the at sign in values.
+     * </ul>
      *
      * <p>Unless they are set, the client takes N, hash, virtual nodes and {@code LINEARIZABLE} from the cluster, R and W are a majority of N, and
      * keys and values may be any bytes.
      *
-     * @param url scheme, servers, and parameters with the names of the command line's options; {@code docs/client.md} lists them
+     * @param url for example {@code quorate://a:7001,b:7001?timeout=500ms&tls-ca=ca.pem}
      * @return a builder with the URL's options, which further calls override
      * @throws IllegalArgumentException if the URL is malformed, or has an unknown parameter
      */

@@ -27,8 +27,17 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures and connects a {@link QuorateClient}. Without a URL, it needs servers ({@link #target} or {@link #seeds}) and a
- * {@link #transport}. Everything else has a default; {@link QuorateClient#builder(String)} says which ones differ with a URL. If you set an option twice, the last value counts.
+ * Configures and connects a {@link QuorateClient}.
+ *
+ * <pre>{@code
+ * QuorateClient client = QuorateClient.builder("quorate://10.0.0.4:7001,10.0.0.5:7001")
+ *         .requestTimeout(Duration.ofMillis(500))
+ *         .connectInBackground(true)
+ *         .connect();
+ * }</pre>
+ *
+ * <p>Without a URL, it needs servers ({@link #target} or {@link #seeds}) and a {@link #transport}. Everything else has a default;
+ * {@link QuorateClient#builder(String)} says which ones differ with a URL. If you set an option twice, the last value counts.
  *
  * <p><b>Threads.</b> Not thread-safe. Only {@link #connect()} blocks.
  *

@@ -6,6 +6,11 @@ import java.util.Optional;
  * Typed values under a key prefix: the map {@code users} keeps {@code ada} in the key {@code users/ada}. Get one from
  * {@link QuorateClient#map}, or implement it as a fake for tests.
  *
+ * <pre>{@code
+ * QuorateMap<Long> scores = client.map("scores", Codec.LONG);
+ * scores.put("ada", 42L);
+ * }</pre>
+ *
  * <p><b>Threads.</b> Thread-safe. Calls block like those of {@link QuorateClient}, and have its guarantees and errors.
  *
  * @param <V> the values

@@ -33,6 +33,7 @@ class JavaExamplesTest {
 
     private static final Pattern BLOCK =
             Pattern.compile("(?ms)^(?: *<!-- (given|package): ([^\\n]*?) -->\\n)? *```java\\n(.*?)^ *```$");
+    private static final Pattern JAVADOC_SAMPLE = Pattern.compile("(?s)<pre>\\{@code\\n(.*?)}</pre>");
     private static final Pattern IMPORT = Pattern.compile("(?m)^ *import .*;$");
     private static final Pattern TYPE = Pattern.compile("(?m)^(public )?(final )?(class|record|interface) ");
 
@@ -59,6 +60,22 @@ class JavaExamplesTest {
         }
 
         assertTrue(examples.size() > 10, "the pages were found");
+        assertEquals(List.of(), problems(examples));
+    }
+
+    @Test
+    void shouldCompileWhenAReaderCopiesASampleOfTheJavadoc() throws IOException {
+        final List<Example> examples = new ArrayList<>();
+        for (final String type : List.of(
+                "QuorateClient", "QuorateClientBuilder", "AsyncQuorateClient", "AtomicKeys", "Lease", "QuorateMap")) {
+            final Matcher sample = JAVADOC_SAMPLE.matcher(
+                    Files.readString(Project.file("client-core/src/main/java/io/quorate/" + type + ".java")));
+            assertTrue(sample.find(), type + " has a sample");
+            final String code = sample.group(1).replaceAll("(?m)^ \\*", "");
+            examples.addAll(examples(
+                    type, "<!-- given: QuorateClient client; -->\n```java\n" + code + "\n```\n", examples.size()));
+        }
+
         assertEquals(List.of(), problems(examples));
     }
 
