@@ -1,7 +1,7 @@
 package io.quorate.quorum;
 
 /**
- * A name that release 1b7e5a47 made public by mistake. The API has never given out an instance.
+ * A name that release 3 made public by mistake. The API has never given out an instance.
  *
  * @deprecated choose how gets ask by {@link ReadFanOut}
  */

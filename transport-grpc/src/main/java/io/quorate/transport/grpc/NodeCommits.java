@@ -2,6 +2,7 @@ package io.quorate.transport.grpc;
 
 import io.grpc.ManagedChannel;
 import io.quorate.internal.files.BuildCommit;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.proto.kvstore.KVStoreGrpc;
 import io.quorate.proto.kvstore.RingStateRequest;
 import io.quorate.proto.kvstore.RingStateResponse;
@@ -14,13 +15,26 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Asks nodes which commit their program was built from. Any client that may connect may ask.
+ * Asks nodes which release they run, and which commit their program was built from. Any client that may connect may ask.
  *
  * <p><b>Threads.</b> Thread-safe; blocks. <b>Ownership.</b> The caller closes the transport.
  */
 public final class NodeCommits {
+
+    /**
+     * What a node runs.
+     *
+     * @param commit the full hash; null if the node names none
+     * @param release the release's number; 0 if it is unknown
+     */
+    public record Build(@Nullable String commit, int release) {
+
+        /** Of a node that does not answer. */
+        public static final Build UNKNOWN = new Build(null, ReleaseNumber.UNKNOWN);
+    }
 
     private NodeCommits() {}
 
@@ -36,6 +50,27 @@ public final class NodeCommits {
     public static Map<String, String> ask(
             final GrpcTransport transport, final List<NodeDescriptor> nodes, final Duration timeout)
             throws InterruptedException {
+        final Map<String, String> commits = new LinkedHashMap<>();
+        askBuilds(transport, nodes, timeout).forEach((name, build) -> {
+            if (build.commit() != null) {
+                commits.put(name, build.commit());
+            }
+        });
+        return commits;
+    }
+
+    /**
+     * Asks all nodes at once, for their releases too.
+     *
+     * @param transport how to reach the nodes
+     * @param nodes the nodes
+     * @param timeout the longest wait for an answer
+     * @return the build of each node, by member name
+     * @throws InterruptedException if the thread is interrupted while it waits
+     */
+    public static Map<String, Build> askBuilds(
+            final GrpcTransport transport, final List<NodeDescriptor> nodes, final Duration timeout)
+            throws InterruptedException {
         final List<ManagedChannel> channels = new ArrayList<>();
         try {
             final List<Future<RingStateResponse>> answers = new ArrayList<>();
@@ -46,25 +81,25 @@ public final class NodeCommits {
                         .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
                         .getRingState(RingStateRequest.getDefaultInstance()));
             }
-            final Map<String, String> commits = new LinkedHashMap<>();
+            final Map<String, Build> builds = new LinkedHashMap<>();
             for (int i = 0; i < nodes.size(); i++) {
-                final String commit = commitIn(answers.get(i));
-                // A peer's text ends up on a terminal.
-                if (BuildCommit.isHash(commit)) {
-                    commits.put(nodes.get(i).name(), commit);
-                }
+                builds.put(nodes.get(i).name(), buildIn(answers.get(i)));
             }
-            return commits;
+            return builds;
         } finally {
             channels.forEach(ManagedChannel::shutdownNow);
         }
     }
 
-    private static String commitIn(final Future<RingStateResponse> answer) throws InterruptedException {
+    private static Build buildIn(final Future<RingStateResponse> answer) throws InterruptedException {
         try {
-            return answer.get().getCommit();
+            final RingStateResponse told = answer.get();
+            final String commit = told.getCommit();
+            // A peer's text ends up on a terminal.
+            return new Build(
+                    BuildCommit.isHash(commit) ? commit : null, ReleaseNumber.ofNode(told.getRelease(), commit));
         } catch (final ExecutionException e) {
-            return "";
+            return Build.UNKNOWN;
         }
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.engine.NodeStatus;
 import io.quorate.engine.RingHealth;
 import io.quorate.error.ConnectionFailedException;
 import io.quorate.internal.files.BuildCommit;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.load.cli.option.ConnectionOptions;
 import io.quorate.load.cli.option.Durations;
 import io.quorate.load.cli.option.NodeStatuses;
@@ -16,6 +17,7 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.transport.grpc.GrpcTransport;
 import io.quorate.transport.grpc.NodeCommits;
+import io.quorate.transport.grpc.NodeCommits.Build;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -49,8 +51,8 @@ import picocli.CommandLine.Spec;
             "The lines 'space' show how full each node is, and 'purge' what keeps it from purging dead atomic keys."
                     + " A full node counts as healthy: see docs/capacity.md.",
             "",
-            "The last lines show the commit that each node was built from. It is unknown for a node that is down, is"
-                    + " embedded in an application, or runs release 1b7e5a47 or an older one."
+            "The last lines show each node's release, and the commit that it was built from. Both are unknown for a node"
+                    + " that is down, or runs release 3 or an older one. A node inside an application has no commit."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RingCommand implements Callable<Integer> {
@@ -110,7 +112,7 @@ public final class RingCommand implements Callable<Integer> {
             }
             final PrintWriter out = spec.commandLine().getOut();
             if (isJson) {
-                out.println(RingJson.of(client, commitsOf(client.nodes()), bytes));
+                out.println(RingJson.of(client, buildsOf(client.nodes()), bytes));
             } else {
                 print(out, client, bytes);
             }
@@ -148,13 +150,25 @@ public final class RingCommand implements Callable<Integer> {
         // Last, so that the other lines stay where scripts expect them.
         if (reach.transportKind() != TransportKind.REDIS) {
             SpaceLines.print(out, nodes);
-            final Map<String, String> commits = commitsOf(nodes);
-            nodes.forEach(node ->
-                    out.println("commit   " + node.name() + "  " + BuildCommit.abbreviated(commits.get(node.name()))));
+            printBuilds(out, nodes, buildsOf(nodes));
         }
     }
 
-    private Map<String, String> commitsOf(final List<NodeStatus> nodes) throws InterruptedException {
+    private static void printBuilds(
+            final PrintWriter out, final List<NodeStatus> nodes, final Map<String, Build> builds) {
+        for (final NodeStatus node : nodes) {
+            final int release = builds.getOrDefault(node.name(), Build.UNKNOWN).release();
+            out.println("release  " + node.name() + "  "
+                    + (release == ReleaseNumber.UNKNOWN ? "unknown" : Integer.toString(release)));
+        }
+        for (final NodeStatus node : nodes) {
+            final String commit =
+                    builds.getOrDefault(node.name(), Build.UNKNOWN).commit();
+            out.println("commit   " + node.name() + "  " + BuildCommit.abbreviated(commit));
+        }
+    }
+
+    private Map<String, Build> buildsOf(final List<NodeStatus> nodes) throws InterruptedException {
         if (reach.transportKind() == TransportKind.REDIS) {
             return Map.of();
         }
@@ -163,7 +177,7 @@ public final class RingCommand implements Callable<Integer> {
                 .map(node -> new NodeDescriptor(node.name(), node.address(), 1, ""))
                 .toList();
         try (GrpcTransport transport = reach.grpcTransport()) {
-            return NodeCommits.ask(transport, asked, reach.dialTimeout());
+            return NodeCommits.askBuilds(transport, asked, reach.dialTimeout());
         }
     }
 

@@ -6,9 +6,11 @@ import io.quorate.QuorateClient;
 import io.quorate.engine.Explanation;
 import io.quorate.engine.NodeStatus;
 import io.quorate.engine.RingHealth;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.load.cli.data.ItemJson;
 import io.quorate.load.cli.option.NodeStatuses;
 import io.quorate.ring.NodeSpace;
+import io.quorate.transport.grpc.NodeCommits.Build;
 import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class RingJson {
     private RingJson() {}
 
-    static JsonObject of(final QuorateClient client, final Map<String, String> commits, final byte @Nullable [] key) {
+    static JsonObject of(final QuorateClient client, final Map<String, Build> builds, final byte @Nullable [] key) {
         final RingHealth health = client.ringHealth();
         final JsonObject ring = new JsonObject();
         ring.addProperty("epoch", health.epoch());
@@ -25,7 +27,8 @@ final class RingJson {
         ring.addProperty("problem", health.problem());
         ring.addProperty("warning", health.warning());
         final JsonArray members = new JsonArray();
-        NodeStatuses.sorted(client.nodes()).forEach(node -> members.add(memberOf(node, commits.get(node.name()))));
+        NodeStatuses.sorted(client.nodes())
+                .forEach(node -> members.add(memberOf(node, builds.getOrDefault(node.name(), Build.UNKNOWN))));
         ring.add("members", members);
         if (key != null) {
             final Explanation placed = client.explain(key);
@@ -39,14 +42,15 @@ final class RingJson {
         return ring;
     }
 
-    private static JsonObject memberOf(final NodeStatus node, final @Nullable String commit) {
+    private static JsonObject memberOf(final NodeStatus node, final Build build) {
         final JsonObject member = new JsonObject();
         member.addProperty("name", node.name());
         member.addProperty("address", node.address());
         member.addProperty("up", node.connected());
         member.addProperty("votes", node.connected() && node.lastProblem() == null && node.noVote() == null);
         member.addProperty("problem", node.lastProblem() == null ? node.noVote() : node.lastProblem());
-        member.addProperty("commit", commit);
+        member.addProperty("release", build.release() == ReleaseNumber.UNKNOWN ? null : build.release());
+        member.addProperty("commit", build.commit());
         final NodeSpace space = node.space();
         member.add("space", space == null ? null : spaceOf(space));
         return member;

@@ -162,7 +162,7 @@ final class DeadRecords {
             }
             // Each release runs its own scripts. Those of earlier releases ignore the floor, and accept any ballot.
             if (member.marker().markCount() != member.marker().ledger().marks()) {
-                return "release 1b7e5a47 or an earlier one has used " + member.address() + ", and needs them: when"
+                return "release 3 or an earlier one has used " + member.address() + ", and needs them: when"
                         + " all clients and tools are upgraded, run quorate redis sweep --all-upgraded once";
             }
         }

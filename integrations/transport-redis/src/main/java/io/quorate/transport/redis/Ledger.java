@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What scripts count on a server: these numbers, then what the last look for evictions saw: the counts of evictions, commands and
  * CONFIG SETs, and the process. Each is a big-endian i64. The first letter of the eviction policy follows.
- * Releases up to 1b7e5a47 neither read nor write it.
+ * Releases up to 3 neither read nor write it.
  *
  * @param floor the server refuses ballots up to this timestamp, because records of that age may have been deleted
  * @param marks how many of the store's marks are from programs that respect the floor

@@ -54,7 +54,7 @@ public final class RedisSweep {
     }
 
     /**
-     * Declares that no client or tool of release 1b7e5a47 or earlier is in use any more. Once one has used the servers, sweeps delete no record
+     * Declares that no client or tool of release 3 or earlier is in use any more. Once one has used the servers, sweeps delete no record
      * without this, because its late write could bring a deleted value back. The servers remember it.
      *
      * @return a sweep that records this first

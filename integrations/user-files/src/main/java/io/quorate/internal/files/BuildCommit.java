@@ -49,7 +49,7 @@ public final class BuildCommit {
     }
 
     /**
-     * {@return the hash cut to the length of a release's name, or "unknown" for null}
+     * {@return the first eight digits of the hash, or "unknown" for null}
      *
      * @param commit a full hash
      */

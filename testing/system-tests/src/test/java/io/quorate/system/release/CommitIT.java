@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.internal.files.BuildCommit;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.internal.net.FreePorts;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
@@ -34,6 +35,8 @@ class CommitIT {
                     Program.run(temp, "--version").out().lines().toList();
             assertEquals("commit " + Objects.requireNonNullElse(commit, "unknown"), version.get(2));
 
+            assertEquals("release " + ReleaseNumber.CURRENT, version.get(3));
+
             node.awaitOut("listening on ");
             for (final String transport : List.of("grpc", "direct")) {
                 final String ring = Commands.expect(
@@ -41,6 +44,7 @@ class CommitIT {
                                 "ring --dial-timeout 60s --transport " + transport + " "
                                         + Commands.ringOptions(address))
                         .out();
+                assertTrue(ring.contains("\nrelease  " + address + "  " + ReleaseNumber.CURRENT + "\n"), ring);
                 assertTrue(ring.endsWith("\ncommit   " + address + "  " + abbreviated + "\n"), ring);
             }
 

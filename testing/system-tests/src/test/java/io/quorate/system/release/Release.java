@@ -35,7 +35,7 @@ record Release(String name) {
         return all.subList(1, all.size());
     }
 
-    /** From 1b7e5a47 on, which brought atomic keys, traces and YCSB's own distributions. */
+    /** From release 3 on, which brought atomic keys, traces and YCSB's own distributions. */
     static List<Release> sinceAtomicKeys() {
         final List<Release> all = all();
         return all.subList(all.indexOf(new Release("1b7e5a47")), all.size());

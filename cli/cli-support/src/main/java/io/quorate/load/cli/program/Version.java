@@ -1,6 +1,7 @@
 package io.quorate.load.cli.program;
 
 import io.quorate.internal.files.BuildCommit;
+import io.quorate.internal.files.ReleaseNumber;
 import java.util.Objects;
 import picocli.CommandLine.IVersionProvider;
 
@@ -12,7 +13,8 @@ public final class Version implements IVersionProvider {
         return new String[] {
             "quorate " + number(),
             "Java " + Runtime.version() + ", " + System.getProperty("os.name") + " " + System.getProperty("os.arch"),
-            "commit " + Objects.requireNonNullElse(BuildCommit.ofThisProgram(), "unknown")
+            "commit " + Objects.requireNonNullElse(BuildCommit.ofThisProgram(), "unknown"),
+            "release " + ReleaseNumber.CURRENT
         };
     }
 

@@ -37,9 +37,8 @@ public final class SweepCommand implements Callable<Integer> {
 
     @Option(
             names = "--all-upgraded",
-            description =
-                    "Declares that no client or tool of release 1b7e5a47 or earlier is in use any more. If one has used"
-                            + " the servers, sweeps delete no records until this is given once.")
+            description = "Declares that no client or tool of release 3 or earlier is in use any more. If one has used"
+                    + " the servers, sweeps delete no records until this is given once.")
     private boolean isAllUpgraded;
 
     @Option(

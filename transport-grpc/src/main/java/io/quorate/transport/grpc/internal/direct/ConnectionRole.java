@@ -42,7 +42,7 @@ final class ConnectionRole {
     }
 
     /**
-     * Clients of d53313d4 tell no role. But only their optional connections begin with a request for the ring that has
+     * Clients of release 4 tell no role. But only their optional connections begin with a request for the ring that has
      * no flags. Those stay until their place is needed, since such a client would dial again every second.
      */
     void onPacket(final PacketReader packet) {

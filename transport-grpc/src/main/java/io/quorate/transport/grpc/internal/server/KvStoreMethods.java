@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ServerServiceDefinition;
 import io.quorate.internal.files.BuildCommit;
+import io.quorate.internal.files.ReleaseNumber;
 import io.quorate.node.NodeReply;
 import io.quorate.node.NodeRequest;
 import io.quorate.proto.kvstore.GetRequest;
@@ -185,6 +186,7 @@ public final class KvStoreMethods {
                     .setRing(ring)
                     .setNodeWallMs(reply.nodeWallMs())
                     .setCommit(Objects.requireNonNullElse(BuildCommit.ofThisProgram(), ""))
+                    .setRelease(ReleaseNumber.CURRENT)
                     .setCapabilities(Capabilities.QUORATE_NODE);
             for (final RingMember member : state.members()) {
                 out.putNodes(member.node().name(), member.active());
