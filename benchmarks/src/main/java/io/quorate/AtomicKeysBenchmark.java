@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.transport.inprocess.EmbeddedCluster;
 import io.quorate.version.Version;
@@ -20,7 +21,7 @@ import org.openjdk.jmh.annotations.TearDown;
  *
  * <p>Measured: the blocking API on 2^8 keys of 16 bytes with values of 100 bytes, against three memory engines in this JVM.
  * {@code repeatedWrite} is one round trip. In {@code firstWrite} the client has not written the key lately, so it prepares
- * first: its keys are more than a client remembers. The baselines are plain operations. Not measured: syncs and
+ * first: it cycles through more keys than a client remembers. The baselines are plain operations. Not measured: syncs and
  * contention; see {@code benchmarks/figures atomic}.
  */
 @State(Scope.Thread)
@@ -93,7 +94,7 @@ public class AtomicKeysBenchmark extends ShortOperation {
     }
 
     private int oneOfFew() {
-        return next++ & (FEW_KEYS - 1);
+        return RandomOrder.at(next++) & (FEW_KEYS - 1);
     }
 
     private AtomicResult replace(final int key) {

@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.call.internal.ViewCopy;
 import io.quorate.engine.OperationView;
@@ -152,13 +153,13 @@ public class InProcessQuorumBenchmark extends ShortOperation {
     /** A get by the blocking API, three memory engines asked. */
     @Benchmark
     public GetResult getBlocking(final Cursor cursor, final Embedded embedded) {
-        return embedded.client.get(embedded.exactKeys[cursor.next++ & (KEY_COUNT - 1)]);
+        return embedded.client.get(embedded.exactKeys[RandomOrder.at(cursor.next++) & (KEY_COUNT - 1)]);
     }
 
     /** A put by the blocking API, three memory engines overwritten. */
     @Benchmark
     public PutResult putBlocking(final Cursor cursor, final Embedded embedded) {
-        return embedded.client.put(embedded.exactKeys[cursor.next++ & (KEY_COUNT - 1)], value);
+        return embedded.client.put(embedded.exactKeys[RandomOrder.at(cursor.next++) & (KEY_COUNT - 1)], value);
     }
 
     /** The result of a get, made of an operation that is decided. */
@@ -188,19 +189,24 @@ public class InProcessQuorumBenchmark extends ShortOperation {
     /** Three map look-ups, the newest taken. */
     @Benchmark
     public ThreeMaps.@Nullable Stored baselineThreeMapsGet(final Cursor cursor, final Maps maps) {
-        return maps.maps.get(maps.exactKeys[cursor.next++ & (KEY_COUNT - 1)]);
+        return maps.maps.get(maps.exactKeys[RandomOrder.at(cursor.next++) & (KEY_COUNT - 1)]);
     }
 
     /** Three map merges. */
     @Benchmark
     public void baselineThreeMapsPut(final Cursor cursor, final Maps maps) {
-        final int i = cursor.next++;
+        final int i = RandomOrder.at(cursor.next++);
         maps.maps.put(maps.exactKeys[i & (KEY_COUNT - 1)], new ThreeMaps.Stored(i, 1, value));
     }
 
     private long get(final QuorateClient client, final Cursor cursor) {
         client.callbacks()
-                .get(keys.bytes(), keys.offset(cursor.next++), KEY_BYTES, CallOptions.DEFAULT, cursor.decision);
+                .get(
+                        keys.bytes(),
+                        keys.offset(RandomOrder.at(cursor.next++)),
+                        KEY_BYTES,
+                        CallOptions.DEFAULT,
+                        cursor.decision);
         return cursor.decision.take();
     }
 
@@ -208,7 +214,7 @@ public class InProcessQuorumBenchmark extends ShortOperation {
         client.callbacks()
                 .put(
                         keys.bytes(),
-                        keys.offset(cursor.next++),
+                        keys.offset(RandomOrder.at(cursor.next++)),
                         KEY_BYTES,
                         value,
                         0,

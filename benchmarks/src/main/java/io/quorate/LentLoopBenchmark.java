@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.engine.OperationView;
 import java.time.Duration;
@@ -92,7 +93,8 @@ public class LentLoopBenchmark extends ShortOperation {
     }
 
     private void get() {
-        client.callbacks().get(keys.bytes(), keys.offset(next++), KEY_BYTES, CallOptions.DEFAULT, callback);
+        client.callbacks()
+                .get(keys.bytes(), keys.offset(RandomOrder.at(next++)), KEY_BYTES, CallOptions.DEFAULT, callback);
     }
 
     private void onDecided(final OperationView view) {

@@ -5,6 +5,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
+import io.quorate.bench.RandomOrder;
 import io.quorate.metrics.ClientListener;
 import io.quorate.micrometer.QuorateMetrics;
 import io.quorate.opentelemetry.QuorateTracing;
@@ -113,7 +114,12 @@ public class ObservedClientBenchmark {
     @Benchmark
     public long get(final Cursor cursor) {
         client.callbacks()
-                .get(keys.bytes(), keys.offset(cursor.next++), KEY_BYTES, CallOptions.DEFAULT, cursor.decision);
+                .get(
+                        keys.bytes(),
+                        keys.offset(RandomOrder.at(cursor.next++)),
+                        KEY_BYTES,
+                        CallOptions.DEFAULT,
+                        cursor.decision);
         return cursor.decision.take();
     }
 }

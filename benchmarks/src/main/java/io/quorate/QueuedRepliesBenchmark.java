@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.quorum.ReadFanOut;
 import java.util.Arrays;
@@ -92,7 +93,7 @@ public class QueuedRepliesBenchmark extends ShortOperation {
                     .callbacks()
                     .put(
                             keys.bytes(),
-                            keys.offset(next++),
+                            keys.offset(RandomOrder.at(next++)),
                             KEY_BYTES,
                             value,
                             0,
@@ -105,7 +106,8 @@ public class QueuedRepliesBenchmark extends ShortOperation {
 
     private int gets(final QuorateClient client, final InstantTransport transport) {
         for (int i = 0; i < IN_FLIGHT; i++) {
-            client.callbacks().get(keys.bytes(), keys.offset(next++), KEY_BYTES, CallOptions.DEFAULT, callback);
+            client.callbacks()
+                    .get(keys.bytes(), keys.offset(RandomOrder.at(next++)), KEY_BYTES, CallOptions.DEFAULT, callback);
         }
         return deliver(transport);
     }

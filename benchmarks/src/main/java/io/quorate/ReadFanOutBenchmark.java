@@ -2,6 +2,7 @@ package io.quorate;
 
 import io.quorate.bench.Clients;
 import io.quorate.bench.Keys;
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.engine.OperationView;
 import io.quorate.quorum.ReadFanOut;
@@ -74,7 +75,8 @@ public class ReadFanOutBenchmark extends ShortOperation {
     @Benchmark
     public int get() {
         found = UNDECIDED;
-        client.callbacks().get(keys.bytes(), keys.offset(next++), KEY_BYTES, CallOptions.DEFAULT, callback);
+        client.callbacks()
+                .get(keys.bytes(), keys.offset(RandomOrder.at(next++)), KEY_BYTES, CallOptions.DEFAULT, callback);
         // If this thread was held up, the timer's may have hedged. It decides by the get's deadline.
         while (found == UNDECIDED) {
             Thread.onSpinWait();

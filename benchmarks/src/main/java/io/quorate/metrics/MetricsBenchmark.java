@@ -1,5 +1,6 @@
 package io.quorate.metrics;
 
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Recorder;
@@ -24,7 +25,6 @@ public class MetricsBenchmark extends ShortOperation {
 
     private static final long LOWEST_NS = 1_000;
     private static final long SPREAD_MASK = (1 << 21) - 1;
-    private static final long STEP_NS = 104_729;
     private static final byte GET = OperationKind.GET.code();
 
     private final ClientMetrics metrics = new ClientMetrics(new NoGauges());
@@ -37,11 +37,10 @@ public class MetricsBenchmark extends ShortOperation {
     @State(Scope.Thread)
     public static class Latencies {
 
-        private long next = System.identityHashCode(this);
+        private int next = System.identityHashCode(this);
 
         long nextNs() {
-            next += STEP_NS;
-            return LOWEST_NS + (next & SPREAD_MASK);
+            return LOWEST_NS + (RandomOrder.at(next++) & SPREAD_MASK);
         }
     }
 

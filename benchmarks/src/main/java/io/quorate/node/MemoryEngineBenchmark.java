@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.bench.Keys;
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.ring.NodeDescriptor;
 import io.quorate.time.SystemEnv;
@@ -58,7 +59,7 @@ public class MemoryEngineBenchmark extends ShortOperation {
         caller.start(this, 0, 1);
         for (int i = 0; i < KEY_COUNT; i++) {
             caller.version = 0;
-            store(caller);
+            storeKey(caller, i);
             final Stored stored = new Stored(0, 1, value);
             hashMap.put(ByteBuffer.wrap(keys.copy(i)), stored);
             skipList.put(ByteBuffer.wrap(keys.copy(i)), stored);
@@ -73,6 +74,7 @@ public class MemoryEngineBenchmark extends ShortOperation {
         private final NodeReply reply = new NodeReply();
         private ByteBuffer key = NO_VALUE;
         private int next;
+        private int first;
         private int step;
         private long version;
 
@@ -84,16 +86,14 @@ public class MemoryEngineBenchmark extends ShortOperation {
 
         void start(final MemoryEngineBenchmark bench, final int index, final int count) {
             key = ByteBuffer.wrap(bench.keys.bytes());
-            next = index;
+            first = index;
             step = count;
             // Above what the keys were filled with.
             version = 1;
         }
 
         private int advance() {
-            final int at = next;
-            next += step;
-            return at;
+            return first + RandomOrder.at(next++) * step;
         }
 
         @Override
@@ -113,17 +113,21 @@ public class MemoryEngineBenchmark extends ShortOperation {
     @Benchmark
     public long read(final Caller caller) {
         caller.request.begin(ReplicaRequest.READ);
-        return handle(caller, NO_VALUE);
+        return handle(caller, caller.advance(), NO_VALUE);
     }
 
     /** A store over something older. */
     @Benchmark
     public long store(final Caller caller) {
+        return storeKey(caller, caller.advance());
+    }
+
+    private long storeKey(final Caller caller, final int number) {
         caller.request
                 .begin(ReplicaRequest.STORE)
                 .flags(ReplicaRequest.FLAG_WANT_PREVIOUS)
                 .version(++caller.version, 1);
-        return handle(caller, valueView);
+        return handle(caller, number, valueView);
     }
 
     /** A look-up in a concurrent hash map. */
@@ -144,8 +148,8 @@ public class MemoryEngineBenchmark extends ShortOperation {
         return skipList.get(key(caller.advance()));
     }
 
-    private long handle(final Caller caller, final ByteBuffer newValue) {
-        final int offset = keys.offset(caller.advance());
+    private long handle(final Caller caller, final int number, final ByteBuffer newValue) {
+        final int offset = keys.offset(number);
         caller.key.limit(offset + KEY_BYTES).position(offset);
         caller.request.keyAndValue(caller.key, newValue);
         node.handle(caller.request, caller.reply, caller);

@@ -1,6 +1,7 @@
 package io.quorate.quorum;
 
 import io.quorate.bench.FixedReply;
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.quorum.internal.Decision;
 import io.quorate.quorum.internal.Effects;
@@ -24,7 +25,7 @@ import org.openjdk.jmh.annotations.State;
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar quorum.ConflictResolutionBenchmark -foe true -prof gc</pre>
  *
- * <p>Measured: {@code newest} is the comparison that a get makes, reply by reply, over 256 sets of replies; each reply holds the newest version or,
+ * <p>Measured: {@code newest} is the comparison that a get makes, reply by reply, over 256 sets of replies in random order; each reply holds the newest version or,
  * as likely, an older one, so that no branch is always taken. {@code wholeGet} is the whole state machine of a get whose replicas agree:
  * begin, all replies, the copy of a 100-byte value, decision, retirement. Not measured: how replies come in; that is
  * {@code InProcessQuorumBenchmark}.
@@ -77,13 +78,13 @@ public class ConflictResolutionBenchmark extends ShortOperation {
     /** The library's way: keep the best so far, compare versions as bare numbers. */
     @Benchmark
     public int newest() {
-        return newest(conflicting[next++ & (SETS - 1)]);
+        return newest(conflicting[RandomOrder.at(next++) & (SETS - 1)]);
     }
 
     /** The state machine of a get, from its begin to its retirement. */
     @Benchmark
     public long wholeGet() {
-        final ReplicaReply[] set = agreeing[next++ & (SETS - 1)];
+        final ReplicaReply[] set = agreeing[RandomOrder.at(next++) & (SETS - 1)];
         final int majority = set.length / 2 + 1;
         outcome.decision = Decision.NONE;
         operation.reset(set.length, majority, majority, false, next);
@@ -105,13 +106,13 @@ public class ConflictResolutionBenchmark extends ShortOperation {
     /** The usual way: a list of records, sorted. */
     @Benchmark
     public int baselineSort() {
-        return SortedReplies.newest(conflicting[next++ & (SETS - 1)]);
+        return SortedReplies.newest(conflicting[RandomOrder.at(next++) & (SETS - 1)]);
     }
 
     /** A loop over the bare versions, for replies that all have one. */
     @Benchmark
     public int baselineLoop() {
-        return newestVersion(conflicting[next++ & (SETS - 1)]);
+        return newestVersion(conflicting[RandomOrder.at(next++) & (SETS - 1)]);
     }
 
     static int newestVersion(final ReplicaReply[] set) {

@@ -1,6 +1,7 @@
 package io.quorate.rocksdb;
 
 import io.quorate.bench.Keys;
+import io.quorate.bench.RandomOrder;
 import io.quorate.node.DiskOptions;
 import io.quorate.node.MemoryEngine;
 import io.quorate.node.NodeConfig;
@@ -104,7 +105,7 @@ public class StorageEngineBenchmark {
         node = new StorageNode(config, storage, env);
         all = Caller.create(FILLERS);
         for (int i = 0; i < KEY_COUNT; i++) {
-            store(new Commits());
+            storeKey(i);
         }
         awaitAll();
         turn = 0;
@@ -150,15 +151,19 @@ public class StorageEngineBenchmark {
     public void read(final Commits commits) {
         final Caller caller = takeCaller();
         caller.request.begin(ReplicaRequest.READ);
-        send(caller, NO_VALUE);
+        send(caller, RandomOrder.at(next++), NO_VALUE);
     }
 
     /** A store over something older. */
     @Benchmark
     public void store(final Commits commits) {
+        storeKey(RandomOrder.at(next++));
+    }
+
+    private void storeKey(final int number) {
         final Caller caller = takeCaller();
         caller.request.begin(ReplicaRequest.STORE).version(++version, 1);
-        send(caller, value);
+        send(caller, number, value);
     }
 
     /** The one that has waited longest, which is answered first. Spins, because to be woken for each answer takes longer than a store. */
@@ -182,8 +187,8 @@ public class StorageEngineBenchmark {
         }
     }
 
-    private void send(final Caller caller, final ByteBuffer newValue) {
-        final int offset = keys.offset(next++);
+    private void send(final Caller caller, final int number, final ByteBuffer newValue) {
+        final int offset = keys.offset(number);
         key.limit(offset + KEY_BYTES).position(offset);
         caller.request.keyAndValue(key, newValue);
         node.handle(caller.request, caller.reply, caller);

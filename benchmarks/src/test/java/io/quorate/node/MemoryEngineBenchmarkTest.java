@@ -15,14 +15,11 @@ class MemoryEngineBenchmarkTest {
         bench.fill();
         final MemoryEngineBenchmark.Caller first = caller(bench, 0);
         final MemoryEngineBenchmark.Caller second = caller(bench, 1);
-        final int rounds = 1_000;
-        for (int i = 0; i < rounds; i++) {
+        final MemoryEngineBenchmark.Caller reader = caller(bench, 0);
+        for (int i = 0; i < 1_000; i++) {
             // A store answers with the version that is held now.
             assertEquals(2 + i, bench.store(first));
             assertEquals(2 + i, bench.store(second));
-        }
-        final MemoryEngineBenchmark.Caller reader = caller(bench, 0);
-        for (int i = 0; i < rounds; i++) {
             assertEquals(2 + i, bench.read(reader));
         }
     }

@@ -7,6 +7,7 @@ import io.quorate.Lease;
 import io.quorate.QuorateClient;
 import io.quorate.bench.Clients;
 import io.quorate.bench.Logs;
+import io.quorate.bench.RandomOrder;
 import io.quorate.bench.ShortOperation;
 import io.quorate.transport.direct.DirectTransport;
 import java.io.IOException;
@@ -89,6 +90,6 @@ public class ExpiringKeysBenchmark extends ShortOperation {
     }
 
     private int nextKey() {
-        return next++ & (KEYS - 1);
+        return RandomOrder.at(next++) & (KEYS - 1);
     }
 }
