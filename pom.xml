@@ -133,6 +133,7 @@
     <zstd-jni.version>1.5.7-9</zstd-jni.version>
     <uplot.version>1.6.30</uplot.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
+    <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <netty.version>4.2.21.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
@@ -726,7 +727,7 @@
             <detectLinks>false</detectLinks>
             <!-- Otherwise it starts another Maven for each module that has no Javadoc yet. -->
             <detectOfflineLinks>false</detectOfflineLinks>
-            <excludePackageNames>io.quorate.call.internal,io.quorate.engine.internal,io.quorate.engine.internal.*,io.quorate.quorum.internal,io.quorate.quorum.internal.*,io.quorate.transport.internal,io.quorate.transport.internal.*,io.quorate.node.internal.*,io.quorate.transport.grpc.internal.*</excludePackageNames>
+            <excludePackageNames>io.quorate.call.internal,io.quorate.engine.internal,io.quorate.engine.internal.*,io.quorate.quorum.internal,io.quorate.quorum.internal.*,io.quorate.transport.internal,io.quorate.transport.internal.*,io.quorate.node.internal.*,io.quorate.transport.grpc.internal.*,io.quorate.url.internal,io.quorate.thread.internal,io.quorate.error.internal,io.quorate.transport.direct.internal,io.quorate.transport.direct.internal.*</excludePackageNames>
             <detectJavaApiLink>false</detectJavaApiLink>
             <sourcepath>${project.basedir}/src/main/java</sourcepath>
           </configuration>

@@ -115,7 +115,6 @@ public final class AtomicComparison {
 
     private void planCounter(final List<AsyncAtomicKeys> quorate, final List<EtcdCallers> etcd) {
         planCounter(QUORATE, quorate, (client, key) -> several(CALLERS, () -> QuorateCallers.ofCounter(client, key)));
-        planCounter(ETCD, etcd, (client, key) -> several(CALLERS, () -> client.ofCounter(key)));
         planCounter(ETCD_SHARED, etcd, (client, key) -> Collections.nCopies(CALLERS, client.ofSharedCounter(key)));
         planCounter(ETCD_VERSION, etcd, (client, key) -> several(CALLERS, () -> client.ofVersionCounter(key)));
     }

@@ -44,12 +44,6 @@ final class EtcdCallers {
         return end -> register.replace(VALUE, 0, end);
     }
 
-    /** Replaces the number that it saw last by the next one. */
-    Caller ofCounter(final byte[] key) {
-        final Register register = new Register(key);
-        return end -> register.add(1, end);
-    }
-
     /** A caller for any number of threads. Those that wait share the next transaction, as in Quorate's client. */
     Caller ofSharedCounter(final byte[] key) {
         return new SharedCounter(new Register(key));

@@ -8,16 +8,15 @@ import java.util.List;
 /** What results need before the docs may show them. */
 final class Evidence {
 
-    private static final List<String> SECTIONS = List.of("peers", "throughput", "writes", "counter", "steps");
+    private static final List<String> SECTIONS = List.of("jobs", "peers", "throughput", "writes", "counter", "steps");
 
     private Evidence() {}
 
     /** Throws unless every side was steady, and was measured long and often enough without a failure. */
     static void check(final Part part, final Row results) throws IOException {
-        final double seconds = results.row("about").number("seconds");
         for (final String section : SECTIONS) {
             for (final Row row : results.rows(section)) {
-                final String flaw = flaw(row, seconds);
+                final String flaw = flaw(row, results.row("about").number("seconds"));
                 if (!flaw.isEmpty()) {
                     throw new IOException("no table is written of " + part + ", because " + row.text("side") + " "
                             + flaw + ": run benchmarks/figures " + part + " on an idle machine");

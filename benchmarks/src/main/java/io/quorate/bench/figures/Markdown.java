@@ -13,7 +13,6 @@ final class Markdown {
 
     private static final int COLUMNS = 120;
     private static final MathContext THREE_DIGITS = new MathContext(3);
-    private static final int PERCENT = 100;
 
     /** A column of a table whose rows are of type T. */
     record Column<T>(String title, Function<T, String> cell) {}
@@ -70,10 +69,7 @@ final class Markdown {
         return rounded(spread.median()) + unit + " (" + rounded(spread.min()) + " to " + rounded(spread.max()) + ")";
     }
 
-    /** Judges the range as it is printed, so that no ratio stands beside a bound of 1.00. */
     static String ratio(final Spread ratio) {
-        return Math.round(ratio.min() * PERCENT) <= PERCENT && Math.round(ratio.max() * PERCENT) >= PERCENT
-                ? "no difference"
-                : range(ratio, " ×");
+        return ratio.includesOne() ? "no difference" : range(ratio, " ×");
     }
 }

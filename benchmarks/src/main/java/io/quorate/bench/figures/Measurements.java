@@ -3,6 +3,8 @@ package io.quorate.bench.figures;
 import io.quorate.bench.Rounds;
 import io.quorate.bench.TemporaryFolder;
 import io.quorate.bench.atomic.AtomicComparison;
+import io.quorate.bench.jobs.JobComparison;
+import io.quorate.bench.jobs.MemoryPerKey;
 import io.quorate.bench.peers.NewProcesses;
 import io.quorate.bench.peers.PeerComparison;
 import io.quorate.bench.peers.Program;
@@ -34,7 +36,10 @@ final class Measurements implements AutoCloseable {
 
     Results measure(final Part part) throws IOException, InterruptedException {
         return switch (part) {
-            case HEADLINE -> new PeerComparison(program(), rounds).headline();
+            case HEADLINE -> new JobComparison(program(), rounds).throughput();
+            case TRIPS -> new JobComparison(program(), rounds).roundTrips();
+            case MEMORY -> new MemoryPerKey(program(), rounds.equals(Rounds.SMOKE) ? 10_000 : 1_000_000).measure();
+            case CLUSTERS -> new PeerComparison(program(), rounds).clusters();
             case DELAY -> new PeerComparison(program(), rounds).delayed();
             case PEERS -> new PeerComparison(program(), rounds).withAll(root.resolve(CASSANDRA));
             case YCSB -> new PeerComparison(program(), rounds).withYcsb(root.resolve("integrations/ycsb/target/quick"));

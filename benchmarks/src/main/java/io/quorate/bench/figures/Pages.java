@@ -16,11 +16,18 @@ final class Pages {
 
     private static final String README = "README.md";
     private static final String PERFORMANCE = "docs/performance.md";
+    private static final String CHART = "docs/plots/headline.svg";
+    private static final String CHART_TEXT = "The throughput of each job, relative to Redis Cluster";
     private static final String END = "<!-- end of figures -->";
 
     private static final List<Block> BLOCKS = List.of(
-            new Block(README, Part.HEADLINE, Tables::headline),
-            new Block(PERFORMANCE, Part.HEADLINE, Tables::headline),
+            new Block(README, Part.HEADLINE, results -> "![" + CHART_TEXT + "](" + CHART + ")"),
+            new Block(README, "kills", Part.CLUSTERS, Tables::kills),
+            new Block(PERFORMANCE, Part.HEADLINE, JobFigures::throughput),
+            new Block(PERFORMANCE, Part.TRIPS, JobFigures::roundTrips),
+            new Block(PERFORMANCE, Part.MEMORY, JobFigures::memory),
+            new Block(PERFORMANCE, "kills", Part.CLUSTERS, Tables::kills),
+            new Block(PERFORMANCE, Part.CLUSTERS, Tables::clusters),
             new Block(PERFORMANCE, Part.DELAY, Tables::delay),
             new Block(PERFORMANCE, Part.TRANSPORTS, Tables::transports),
             new Block(PERFORMANCE, Part.BLOCKING, Tables::blocking),
@@ -31,7 +38,12 @@ final class Pages {
             new Block("docs/ycsb.md", Part.YCSB, Tables::ycsb),
             new Block(PERFORMANCE, Part.STEPS, Steps::table));
 
-    private record Block(String page, Part part, Function<Row, String> figures) {}
+    private record Block(String page, String name, Part part, Function<Row, String> figures) {
+
+        Block(final String page, final Part part, final Function<Row, String> figures) {
+            this(page, part.toString(), part, figures);
+        }
+    }
 
     private Pages() {}
 
@@ -41,7 +53,7 @@ final class Pages {
     }
 
     /**
-     * Returns the text of all pages, by their path below the root. The figures of a part without stored results
+     * Returns the text of all pages and of the chart, by their path below the root. The figures of a part without stored results
      * stay as they are.
      */
     static Map<String, String> generate(final Path root, final Path results) throws IOException {
@@ -50,7 +62,7 @@ final class Pages {
             final String page = files.containsKey(block.page())
                     ? files.get(block.page())
                     : Files.readString(root.resolve(block.page()));
-            final String marker = "<!-- figures: " + block.part() + " -->";
+            final String marker = "<!-- figures: " + block.name() + " -->";
             final int begin = page.indexOf(marker);
             final int end = page.indexOf(END, begin);
             if (begin < 0 || end < 0) {
@@ -63,6 +75,9 @@ final class Pages {
                             ? page.substring(0, begin + marker.length()) + "\n\n" + figures(block, Row.read(file))
                                     + "\n\n" + page.substring(end)
                             : page);
+        }
+        if (Files.exists(Part.HEADLINE.file(results))) {
+            files.put(CHART, JobFigures.chart(Row.read(Part.HEADLINE.file(results))));
         }
         return files;
     }

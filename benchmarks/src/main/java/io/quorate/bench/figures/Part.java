@@ -11,6 +11,9 @@ import java.util.Locale;
  */
 enum Part {
     HEADLINE(""),
+    TRIPS(""),
+    MEMORY(""),
+    CLUSTERS(""),
     DELAY(""),
     YCSB(""),
     START(""),
@@ -27,7 +30,6 @@ enum Part {
     REDIS("--sides quorate-redis,lettuce-fan-out --in-flight 1,128"),
     ATOMIC(""),
     STEPS(""),
-    MEMORY("--memory 30000,300000"),
     UNARY("--sides quorate-stream,quorate-unary,tuned-unary"),
     PEERS("");
 

@@ -19,9 +19,10 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** The JMH figures of the docs. A round is an iteration of a benchmark's one fork. */
+/** The JMH figures of the docs. A round is an iteration. Each benchmark runs in three forks, since the JIT compiler settles differently in each. */
 final class Steps {
 
+    private static final int FORKS = 3;
     private static final int WARM_UP_ITERATIONS = 3;
 
     private static final List<Step> STEPS = List.of(
@@ -65,7 +66,7 @@ final class Steps {
                             .param("keyLength", "16")
                             .param("nodes", "100")
                             .param("replies", "3")
-                            .forks(1)
+                            .forks(rounds.equals(Rounds.SMOKE) ? 1 : FORKS)
                             .warmupIterations(WARM_UP_ITERATIONS)
                             .warmupTime(TimeValue.milliseconds(rounds.length().toMillis() / WARM_UP_ITERATIONS))
                             .measurementIterations(rounds.count())

@@ -37,8 +37,8 @@ final class Tables {
 
     private Tables() {}
 
-    static String headline(final Row results) {
-        return kills(results) + "\n\n" + against(results, "peers", "Quorate", DIRECT, REDIS_CLUSTER, "hazelcast");
+    static String clusters(final Row results) {
+        return against(results, "peers", "Quorate", DIRECT, REDIS_CLUSTER, "hazelcast");
     }
 
     static String delay(final Row results) {
@@ -76,12 +76,11 @@ final class Tables {
                         "counter",
                         "Quorate",
                         AtomicComparison.QUORATE,
-                        AtomicComparison.ETCD,
                         AtomicComparison.ETCD_SHARED,
                         AtomicComparison.ETCD_VERSION);
     }
 
-    private static String kills(final Row results) {
+    static String kills(final Row results) {
         final List<Row> clusters = results.rows("clusters");
         return Markdown.table(
                 clusters,
@@ -97,9 +96,9 @@ final class Tables {
                                 cluster -> Markdown.whole(
                                         ofKills(results, cluster, "failed").sum())),
                         new Column<>(
-                                "time without service",
+                                "time until every key is served",
                                 cluster -> Markdown.range(
-                                        Spread.of(ofKills(results, cluster, "withoutServiceMs")
+                                        Spread.of(ofKills(results, cluster, "untilAllServedMs")
                                                 .toArray()),
                                         " ms"))));
     }

@@ -11,10 +11,10 @@ import java.util.List;
  * @param side the cluster
  * @param lostWrites acknowledged writes that were gone afterwards
  * @param failed operations that did not succeed
- * @param withoutServiceMs from the first failed get to the last, or the slowest success if that is longer: some clients
+ * @param untilAllServedMs until every key is served: from the first failed get to the last, or the slowest success if that is longer. Some clients
  *     fail while a key has no server, and others wait. Failed writes do not count: single ones may hang until their timeout
  */
-record Kill(String side, long lostWrites, long failed, double withoutServiceMs) {
+record Kill(String side, long lostWrites, long failed, double untilAllServedMs) {
 
     private static final double NS_PER_MS = 1e6;
 

@@ -4,6 +4,7 @@ import io.quorate.testkit.contract.target.ServerProcess;
 import io.quorate.testkit.contract.target.TargetServer;
 import io.quorate.testkit.server.ServerGroup;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +72,10 @@ public final class NodeGroup {
             group.close();
             throw e;
         }
+    }
+
+    static int portOf(final TargetServer server) {
+        return URI.create("tcp://" + server.addresses().get(0)).getPort();
     }
 
     private static Path log(final Path folder, final int port) {

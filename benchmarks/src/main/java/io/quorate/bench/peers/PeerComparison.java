@@ -19,7 +19,7 @@ public final class PeerComparison {
 
     static final Loads ALL = new Loads(List.of("ycsb-a", "ycsb-b", "ycsb-c"), List.of(1, 16, 128), SMALL_VALUES);
 
-    private static final Loads HEADLINE = new Loads(List.of("ycsb-a", "ycsb-c"), ALL.inFlight(), List.of());
+    private static final Loads CLUSTERS = new Loads(List.of("ycsb-a", "ycsb-c"), ALL.inFlight(), List.of());
     private static final Loads DELAYED = new Loads(List.of("ycsb-a"), ALL.inFlight(), List.of());
     private static final Duration WARM_UP_STEP = Duration.ofMillis(1_500);
 
@@ -36,9 +36,9 @@ public final class PeerComparison {
     }
 
     /** {@return the throughput of Quorate, Redis Cluster and Hazelcast, and what the kill of a server costs each} */
-    public Results headline() throws IOException, InterruptedException {
-        try (PeerServers servers = PeerServers.headline(program)) {
-            final Results results = printed(run(servers, HEADLINE, System.out::println));
+    public Results clusters() throws IOException, InterruptedException {
+        try (PeerServers servers = PeerServers.clusters(program)) {
+            final Results results = printed(run(servers, CLUSTERS, System.out::println));
             final List<Kill> kills = new ArrayList<>();
             for (int round = 1; round <= rounds.count(); round++) {
                 for (final PeerClient client : servers.clients()) {

@@ -10,7 +10,6 @@ import io.quorate.testkit.server.RedisCluster;
 import io.quorate.testkit.server.RedisServers;
 import io.quorate.testkit.server.ServerGroup;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +58,7 @@ final class PeerServers implements AutoCloseable {
         return start(program, started -> started.startQuorate(port -> port, DIRECT));
     }
 
-    static PeerServers headline(final Program program) throws IOException, InterruptedException {
+    static PeerServers clusters(final Program program) throws IOException, InterruptedException {
         return start(program, started -> {
             started.startQuorate(port -> port, DIRECT);
             started.startRedisCluster(port -> port);
@@ -141,15 +140,9 @@ final class PeerServers implements AutoCloseable {
 
     private void startQuorate(final IntUnaryOperator advertised, final String... sides)
             throws IOException, InterruptedException {
-        final List<String> names = new ArrayList<>();
-        final ServerGroup nodes = NodeGroup.start(program, COPIES, folder, port -> List.of(), port -> {
-            final int reached = advertised.applyAsInt(port);
-            names.add("127.0.0.1:" + reached);
-            return reached;
-        });
+        final QuorateNodes nodes = QuorateNodes.start(program, folder, advertised);
         closer.register(nodes::close);
-        seeds = String.join(",", names);
-        awaitHealthy();
+        seeds = nodes.seeds();
         for (final String side : sides) {
             peers.add(new Peer(
                     side,
@@ -157,34 +150,17 @@ final class PeerServers implements AutoCloseable {
                     List.of("--target=" + seeds, "--transport=" + (side.equals(DIRECT) ? "direct" : "grpc")),
                     "memory of 2 of 3 nodes",
                     "the newest put, and nothing older than an earlier get"));
-            victims.put(side, new Kill.Victim(() -> (ServerProcess) nodes.member(0), node -> awaitHealthy()));
+            victims.put(side, new Kill.Victim(() -> nodes.node(0), node -> nodes.awaitHealthy()));
         }
-    }
-
-    private void awaitHealthy() throws IOException, InterruptedException {
-        program.require(List.of("ring", "--target=quorate://" + seeds, "--wait-healthy=2m"));
     }
 
     private void startRedisCluster(final IntUnaryOperator advertised) throws IOException, InterruptedException {
-        if (!RedisServers.isInstalled()) {
-            throw new IOException(RedisServers.MISSING);
-        }
-        // With the default of 15 s, its failover would look far slower than it has to be.
-        final RedisCluster cluster = RedisCluster.start(folder, COPIES, COPIES, "--cluster-node-timeout", "2000");
-        closer.register(cluster::close);
-        final List<String> names = new ArrayList<>();
-        for (int i = 0; i < 2 * COPIES; i++) {
-            final int port = advertised.applyAsInt(portOf(cluster.node(i)));
-            RedisServers.call(cluster.node(i), "CONFIG SET cluster-announce-port " + port);
-            names.add("127.0.0.1:" + port);
-        }
-        for (int i = 0; i < 2 * COPIES; i++) {
-            RedisCluster.await(
-                    cluster.node(i), "CLUSTER NODES", view -> names.stream().allMatch(view::contains));
-        }
+        final RedisShards shards = RedisShards.start(folder, advertised);
+        closer.register(shards::close);
+        final RedisCluster cluster = shards.cluster();
         peers.add(Peer.at(
                 REDIS_CLUSTER,
-                "redis-cluster://" + names.get(1),
+                "redis-cluster://" + shards.seed(),
                 "memory of 1 of 6 servers",
                 "the newest put, unless a failover has lost it"));
         victims.put(
@@ -194,13 +170,9 @@ final class PeerServers implements AutoCloseable {
                                 RedisServers.call(cluster.node(0), "INFO replication")
                                                 .contains("role:master")
                                         ? 0
-                                        : COPIES),
+                                        : RedisShards.PRIMARIES),
                         replica -> RedisCluster.await(
                                 replica, "INFO replication", info -> info.contains("master_link_status:up"))));
-    }
-
-    private static int portOf(final TargetServer server) {
-        return URI.create("tcp://" + server.addresses().get(0)).getPort();
     }
 
     private void startRedis() throws IOException, InterruptedException {
@@ -244,7 +216,7 @@ final class PeerServers implements AutoCloseable {
                 new Kill.Victim(
                         () -> (ServerProcess) members.member(0),
                         member -> NodeGroup.awaitLine(
-                                folder.resolve("hazelcast-" + portOf(member) + ".log"), " is STARTED")));
+                                folder.resolve("hazelcast-" + NodeGroup.portOf(member) + ".log"), " is STARTED")));
         peers.add(Peer.at(
                 "hazelcast",
                 "hazelcast://" + keep(members) + "?backups=1&cluster=" + CLUSTER,

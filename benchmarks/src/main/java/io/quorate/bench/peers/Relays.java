@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** TCP relays on the loopback interface that hold all bytes back for a time, in each direction. */
 @SuppressWarnings("FutureReturnValueIgnored") // closing a socket is what ends each task
-final class Relays implements AutoCloseable {
+public final class Relays implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 256 << 10;
 
@@ -32,12 +32,13 @@ final class Relays implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Chunk(byte[] bytes, long dueNs) {}
 
-    Relays(final Duration delay) {
+    /** Starts nothing yet. */
+    public Relays(final Duration delay) {
         this.delayNs = delay.toNanos();
     }
 
     /** Starts a relay to a port, and returns its own. */
-    int to(final int port) {
+    public int to(final int port) {
         try {
             final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
             listeners.add(listener);

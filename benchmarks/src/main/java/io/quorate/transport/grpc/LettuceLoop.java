@@ -1,23 +1,14 @@
 package io.quorate.transport.grpc;
 
-import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
-
-import io.lettuce.core.ClientOptions;
-import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
-import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
-import io.lettuce.core.resource.DefaultEventLoopGroupProvider;
-import io.lettuce.core.resource.NettyCustomizer;
-import io.netty.channel.Channel;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.quorate.bench.ClosedLoop;
 import io.quorate.bench.Keys;
+import io.quorate.bench.TunedLettuce;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -31,28 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LettuceLoop extends ClosedLoop {
 
-    /** Without all that costs time for each command: its timer, and what it takes to send it again on a new connection. */
-    private static final ClientOptions FASTEST = ClientOptions.builder()
-            .timeoutOptions(TimeoutOptions.builder().timeoutCommands(false).build())
-            .autoReconnect(false)
-            .useHashIndexQueue(false)
-            .maintNotificationsConfig(MaintNotificationsConfig.disabled())
-            .protocolVersion(ProtocolVersion.RESP2)
-            .build();
-
-    /** One event loop, as the other sides have. With more, callbacks would wake other threads to send. */
-    private final ClientResources resources = ClientResources.builder()
-            .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(1))
-            .nettyCustomizer(new NettyCustomizer() {
-                @Override
-                public void afterChannelInitialized(final Channel channel) {
-                    // By default Lettuce flushes each command by itself, which costs it most of its throughput.
-                    channel.pipeline()
-                            .addFirst(new FlushConsolidationHandler(DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
-                }
-            })
-            .build();
-
+    private final ClientResources resources = TunedLettuce.resources();
     private final RedisClient client = RedisClient.create(resources);
     private final List<RedisAsyncCommands<byte[], byte[]>> servers = new ArrayList<>();
     private final Keys keys;
@@ -72,7 +42,7 @@ final class LettuceLoop extends ClosedLoop {
         this.value = value;
         this.puts = puts;
         this.quorum = addresses.size() / 2 + 1;
-        client.setOptions(FASTEST);
+        client.setOptions(TunedLettuce.OPTIONS);
         for (final String address : addresses) {
             servers.add(client.connect(ByteArrayCodec.INSTANCE, RedisURI.create("redis://" + address))
                     .async());

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,23 @@ class PagesTest {
     void shouldShowNoDifferenceWhenTheRangeIncludesOne() throws IOException {
         assertRow("| get | 16 | 4,000 | no difference |", 50, 8_000, 10_000);
         assertRow("| get | 16 | 4,000 | no difference |", 50, 3_990, 10_000);
+    }
+
+    @Test
+    void shouldCompareWithTheFasterRedisClientWhenAJobIsShown() throws IOException {
+        final List<Map<String, Object>> rows = new ArrayList<>();
+        Map.of("Quorate", 100.0, "Jedis", 50.0, "Lettuce", 200.0).forEach((side, rate) -> {
+            final Map<String, Object> row = new TreeMap<>(row(side, true, 0, rate, rate, rate));
+            row.put("op", "LOCK");
+            rows.add(row);
+        });
+        results(3, List.of()).section("jobs", rows, true).write(Part.HEADLINE.file(folder));
+
+        final Map<String, String> pages = Pages.generate(ROOT, folder);
+
+        assertTrue(pages.get("docs/performance.md")
+                .contains("| lock and unlock | 16 | 100 | 0.50 × (0.50 to 0.50) | Lettuce |"));
+        assertTrue(pages.get("docs/plots/headline.svg").contains(">0.50<"));
     }
 
     @Test

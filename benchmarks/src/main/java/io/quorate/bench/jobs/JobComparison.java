@@ -1,0 +1,115 @@
+package io.quorate.bench.jobs;
+
+import com.google.common.io.Closer;
+import io.quorate.bench.Cell;
+import io.quorate.bench.Rounds;
+import io.quorate.bench.peers.Program;
+import io.quorate.bench.peers.QuorateNodes;
+import io.quorate.bench.peers.RedisShards;
+import io.quorate.bench.peers.Relays;
+import io.quorate.bench.results.Results;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/** Measures the jobs on Quorate and on Redis Cluster, in turn. One thread uses it. */
+public final class JobComparison {
+
+    /** The section of the results. */
+    public static final String SECTION = "jobs";
+
+    /** The threads of a busy application. */
+    public static final int MANY_THREADS = 32;
+
+    /** What the relays add to each round trip. It is so long that the time for the work hardly counts. */
+    public static final Duration ROUND_TRIP = Duration.ofMillis(20);
+
+    private static final int CALLBACKS_IN_FLIGHT = 128;
+    private static final int KEYS = 100_000;
+    private static final int FEW_KEYS = 1_000;
+    private static final Duration WARM_UP_STEP = Duration.ofMillis(500);
+
+    private final Program program;
+    private final Rounds rounds;
+
+    /** Starts nothing yet. */
+    public JobComparison(final Program program, final Rounds rounds) {
+        this.program = program;
+        this.rounds = rounds;
+    }
+
+    /** {@return the throughput of every job, with one thread and with many} */
+    public Results throughput() throws IOException, InterruptedException {
+        try (Closer closer = Closer.create()) {
+            final List<ClientJvm> clients = start(closer, port -> port, KEYS);
+            final List<Cell<?>> onKnownKeys = new ArrayList<>();
+            final List<Cell<?>> onNewKeys = new ArrayList<>();
+            for (final Job job : Job.values()) {
+                for (final int lanes :
+                        job == Job.CALLBACK_GET ? List.of(CALLBACKS_IN_FLIGHT) : List.of(1, MANY_THREADS)) {
+                    (job == Job.NEW_KEY ? onNewKeys : onKnownKeys).addAll(cells(clients, job, lanes));
+                }
+            }
+            // New keys come last, so that the other jobs all find stores of the same size.
+            return measure(List.of(onKnownKeys, onNewKeys));
+        }
+    }
+
+    /** {@return the rate of one thread, if each round trip takes {@link #ROUND_TRIP}} */
+    public Results roundTrips() throws IOException, InterruptedException {
+        try (Closer closer = Closer.create()) {
+            final Relays relays = new Relays(ROUND_TRIP.dividedBy(2));
+            closer.register(relays::close);
+            final List<ClientJvm> clients = start(closer, relays::to, FEW_KEYS);
+            final List<Cell<?>> cells = new ArrayList<>();
+            for (final Job job : List.of(Job.GET, Job.PUT, Job.BATCH, Job.PUT_WITH_TTL, Job.RATE_LIMIT, Job.LOCK)) {
+                cells.addAll(cells(clients, job, 1));
+            }
+            return measure(List.of(cells));
+        }
+    }
+
+    private List<ClientJvm> start(final Closer closer, final IntUnaryOperator advertised, final int keyCount)
+            throws IOException, InterruptedException {
+        final Path folder = Files.createDirectory(program.newPath("servers"));
+        final QuorateNodes nodes = QuorateNodes.start(program, folder, advertised);
+        closer.register(nodes::close);
+        final RedisShards shards = RedisShards.start(folder, advertised);
+        closer.register(shards::close);
+        final List<ClientJvm> clients = new ArrayList<>();
+        for (final Client client : Client.values()) {
+            final ClientJvm jvm =
+                    new ClientJvm(client, client == Client.QUORATE ? nodes.url() : shards.seed(), keyCount);
+            closer.register(jvm::close);
+            clients.add(jvm);
+        }
+        return clients;
+    }
+
+    private static List<Cell<ClientJvm.Sample>> cells(final List<ClientJvm> clients, final Job job, final int lanes) {
+        return clients.stream()
+                .filter(jvm -> jvm.client().canDo(job))
+                .map(jvm -> jvm.cell(job, lanes))
+                .toList();
+    }
+
+    private Results measure(final List<List<Cell<?>>> groups) throws IOException, InterruptedException {
+        final List<Cell<?>> all = new ArrayList<>();
+        for (final List<Cell<?>> cells : groups) {
+            System.out.println(rounds.warmUp(cells, WARM_UP_STEP));
+            rounds.measure(cells, round -> System.out.println("round " + round));
+            all.addAll(cells);
+        }
+        return new Results()
+                .about("rounds", rounds.count())
+                .about("seconds", rounds.seconds())
+                .section(
+                        SECTION,
+                        all.stream().map(Cell::row).toList(),
+                        all.stream().noneMatch(Cell::hasFailed));
+    }
+}

@@ -1,0 +1,98 @@
+package io.quorate.bench.jobs;
+
+import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.SetArgs;
+import io.lettuce.core.cluster.ClusterClientOptions;
+import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.api.async.RedisAdvancedClusterAsyncCommands;
+import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
+import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.resource.ClientResources;
+import io.quorate.bench.TunedLettuce;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A tuned Lettuce on Redis Cluster. All threads share one connection to each server. */
+@SuppressWarnings("FutureReturnValueIgnored") // the callback sees every outcome, and nothing waits for the shutdown
+final class LettuceStore implements Store {
+
+    private static final int FIRST_KEYS = 32;
+    private static final SetArgs SESSION = SetArgs.Builder.ex(SESSION_TTL);
+    private static final SetArgs LOCK = SetArgs.Builder.nx().ex(SHORT_TTL);
+
+    private final ClientResources resources = TunedLettuce.resources();
+    private final RedisClusterClient client;
+    private final RedisAdvancedClusterCommands<String, String> redis;
+    private final RedisAdvancedClusterAsyncCommands<byte[], byte[]> async;
+    private final String countCall;
+    private final String unlock;
+
+    LettuceStore(final String seed) {
+        client = RedisClusterClient.create(resources, "redis://" + seed);
+        client.setOptions(ClusterClientOptions.builder(TunedLettuce.OPTIONS).build());
+        redis = client.connect().sync();
+        async = client.connect(ByteArrayCodec.INSTANCE).async();
+        countCall = redis.scriptLoad(RedisScripts.COUNT_CALL);
+        unlock = redis.scriptLoad(RedisScripts.UNLOCK);
+        // Lettuce dials each server for its first key. Without its queue for reconnects, it refuses other calls
+        // meanwhile.
+        for (int i = 0; i < FIRST_KEYS; i++) {
+            redis.get("first/" + i);
+            async.getStatefulConnection().sync().get(("first/" + i).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    @Override
+    public @Nullable String get(final String key) {
+        return redis.get(key);
+    }
+
+    @Override
+    public List<@Nullable String> getAll(final List<String> keys) {
+        final List<@Nullable String> values = new ArrayList<>(keys.size());
+        redis.mget(keys.toArray(String[]::new)).forEach(pair -> values.add(pair.getValueOrElse(null)));
+        return values;
+    }
+
+    @Override
+    public void put(final String key, final String value) {
+        redis.set(key, value);
+    }
+
+    @Override
+    public void putWithTtl(final String key, final String value) {
+        redis.set(key, value, SESSION);
+    }
+
+    @Override
+    public long countCall(final String key) {
+        return redis.<Long>evalsha(countCall, ScriptOutputType.INTEGER, key);
+    }
+
+    @Override
+    public boolean lockAndUnlock(final String key) {
+        final String owner = RedisScripts.newOwner();
+        return redis.set(key, owner, LOCK) != null
+                && redis.<Long>evalsha(unlock, ScriptOutputType.INTEGER, new String[] {key}, owner) == 1;
+    }
+
+    @Override
+    public Consumer<byte[]> asyncGet(final IntConsumer callback) {
+        final BiConsumer<byte @Nullable [], @Nullable Throwable> reused =
+                (value, error) -> callback.accept(value == null ? -1 : value.length);
+        return key -> async.get(key).whenComplete(reused);
+    }
+
+    @Override
+    public void close() {
+        redis.getStatefulConnection().close();
+        async.getStatefulConnection().close();
+        client.shutdown();
+        resources.shutdown();
+    }
+}
