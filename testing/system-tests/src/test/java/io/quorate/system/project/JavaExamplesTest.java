@@ -27,12 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compiles every Java block of every page. A block is a type, or statements, with or without imports. A comment on the
  * line before it can say {@code given: Type name; ...} for variables that it takes from the reader, or {@code package:
- * name} for the package whose types it uses.
+ * name} for the package whose types it uses. {@code file: name} marks a whole program.
  */
 class JavaExamplesTest {
 
     private static final Pattern BLOCK =
-            Pattern.compile("(?ms)^(?: *<!-- (given|package): ([^\\n]*?) -->\\n)? *```java\\n(.*?)^ *```$");
+            Pattern.compile("(?ms)^(?: *<!-- (given|package|file): ([^\\n]*?) -->\\n)? *```java\\n(.*?)^ *```$");
     private static final Pattern JAVADOC_SAMPLE = Pattern.compile("(?s)<pre>\\{@code\\n(.*?)}</pre>");
     private static final Pattern IMPORT = Pattern.compile("(?m)^ *import .*;$");
     private static final Pattern TYPE = Pattern.compile("(?m)^(public )?(final )?(class|record|interface) ");
@@ -101,7 +101,7 @@ class JavaExamplesTest {
                     .map(found -> found.group())
                     .collect(Collectors.joining(" "));
             final String code = IMPORT.matcher(block.group(3)).replaceAll("");
-            final String members = TYPE.matcher(code).find() && namesPackage
+            final String members = (TYPE.matcher(code).find() && namesPackage) || "file".equals(block.group(1))
                     ? code
                     : hint + " void run() throws Exception {\n" + code + "}";
             final String source = "package " + (namesPackage ? hint : "examples") + "; " + USUAL_IMPORTS + imports

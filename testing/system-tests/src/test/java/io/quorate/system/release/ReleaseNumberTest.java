@@ -1,0 +1,49 @@
+package io.quorate.system.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.internal.files.ReleaseNumber;
+import io.quorate.system.Project;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReleaseNumberTest {
+
+    private final List<Release> releases = Release.all();
+
+    @Test
+    void shouldBeTheNextNumberWhenAReleaseIsAdded() {
+        assertEquals(releases.size() + 1, ReleaseNumber.CURRENT);
+    }
+
+    @Test
+    void shouldKnowReleaseFourWhenANodeTellsOnlyItsCommit() throws IOException {
+        final String commit = Files.readAllLines(Project.file("config/releases")).stream()
+                .filter(line -> line.startsWith(releases.get(3).name()))
+                .findFirst()
+                .orElseThrow()
+                .split(" ", -1)[1];
+
+        assertEquals(4, ReleaseNumber.ofNode(0, commit));
+        assertEquals(ReleaseNumber.UNKNOWN, ReleaseNumber.ofNode(0, "0".repeat(commit.length())));
+        assertEquals(6, ReleaseNumber.ofNode(6, ""));
+    }
+
+    @Test
+    void shouldNameACommitOnlyInTheTableWhenAPageSpeaksOfARelease() throws IOException {
+        final String upgrading = Files.readString(Project.file("docs/upgrading.md"));
+        for (int i = 0; i < releases.size(); i++) {
+            final String commit = releases.get(i).name();
+            final String row = "| " + (i + 1) + " | " + commit + " |";
+            assertTrue(upgrading.contains(row), row);
+            for (final Path page : Project.filesEndingIn(".md")) {
+                assertFalse(Files.readString(page).replace(row, "").contains(commit), page + " names " + commit);
+            }
+        }
+    }
+}
