@@ -133,6 +133,10 @@ class TutorialIT {
     }
 
     private static Pattern shapeOf(final String line) {
+        // A version and a verdict differ from run to run as a whole.
+        if (line.matches("(put version|verdict:) .*")) {
+            return Pattern.compile(line.replaceFirst("(?<=version |verdict: )[^,]+", ".+"));
+        }
         return Pattern.compile(Stream.of(line.strip().split(VARYING, -1))
                 .map(text -> Stream.of(text.split(" +", -1)).map(Pattern::quote).collect(Collectors.joining(" +")))
                 .collect(Collectors.joining("~?[\\d.,]+(?: [KMG]iB)?")));
