@@ -26,10 +26,10 @@ public final class TunedLettuce {
 
     private TunedLettuce() {}
 
-    /** {@return one event loop, for the caller to shut down. With more, callbacks would wake other threads to send} */
-    public static ClientResources resources() {
+    /** {@return so many event loops, for the caller to shut down} */
+    public static ClientResources resources(final int loops) {
         return ClientResources.builder()
-                .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(1))
+                .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(loops))
                 .nettyCustomizer(new NettyCustomizer() {
                     @Override
                     public void afterChannelInitialized(final Channel channel) {

@@ -9,7 +9,6 @@ import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.resource.ClientResources;
 import io.quorate.bench.TunedLettuce;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -21,11 +20,14 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // the callback sees every outcome, and nothing waits for the shutdown
 final class LettuceStore implements Store {
 
-    private static final int FIRST_KEYS = 32;
+    /** As many as Quorate's client has by default. */
+    private static final int LOOPS =
+            Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
+
     private static final SetArgs SESSION = SetArgs.Builder.ex(SESSION_TTL);
     private static final SetArgs LOCK = SetArgs.Builder.nx().ex(SHORT_TTL);
 
-    private final ClientResources resources = TunedLettuce.resources();
+    private final ClientResources resources = TunedLettuce.resources(LOOPS);
     private final RedisClusterClient client;
     private final RedisAdvancedClusterCommands<String, String> redis;
     private final RedisAdvancedClusterAsyncCommands<byte[], byte[]> async;
@@ -34,17 +36,14 @@ final class LettuceStore implements Store {
 
     LettuceStore(final String seed) {
         client = RedisClusterClient.create(resources, "redis://" + seed);
-        client.setOptions(ClusterClientOptions.builder(TunedLettuce.OPTIONS).build());
+        // Without reconnects, it refuses calls while it dials a server for the first time.
+        client.setOptions(ClusterClientOptions.builder(TunedLettuce.OPTIONS)
+                .autoReconnect(true)
+                .build());
         redis = client.connect().sync();
         async = client.connect(ByteArrayCodec.INSTANCE).async();
         countCall = redis.scriptLoad(RedisScripts.COUNT_CALL);
         unlock = redis.scriptLoad(RedisScripts.UNLOCK);
-        // Lettuce dials each server for its first key. Without its queue for reconnects, it refuses other calls
-        // meanwhile.
-        for (int i = 0; i < FIRST_KEYS; i++) {
-            redis.get("first/" + i);
-            async.getStatefulConnection().sync().get(("first/" + i).getBytes(StandardCharsets.UTF_8));
-        }
     }
 
     @Override

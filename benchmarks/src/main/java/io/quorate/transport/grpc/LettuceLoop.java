@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LettuceLoop extends ClosedLoop {
 
-    private final ClientResources resources = TunedLettuce.resources();
+    /** One event loop, as the other sides have. With more, callbacks would wake other threads to send. */
+    private final ClientResources resources = TunedLettuce.resources(1);
+
     private final RedisClient client = RedisClient.create(resources);
     private final List<RedisAsyncCommands<byte[], byte[]>> servers = new ArrayList<>();
     private final Keys keys;
