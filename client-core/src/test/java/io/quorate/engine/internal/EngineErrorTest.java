@@ -234,7 +234,7 @@ class EngineErrorTest {
         second.next().fail(ReplicaListener.OVERLOADED, ReplicaListener.CODE_OVERLOADED, "queue full");
         final OverloadedException error = outcome.failure(OverloadedException.class);
         assertTrue(error.retryable());
-        assertTrue(error.getMessage().contains("met overloaded nodes"), error.getMessage());
+        assertTrue(error.getMessage().contains("met full or overloaded nodes"), error.getMessage());
         assertEquals(NodeAnswer.Kind.OVERLOADED, error.answers().get(0).kind());
         assertEquals(1, rig.count(Counter.FAILED_OVERLOADED));
         assertEquals(0, rig.count(Counter.OVERLOADED), "it was not this client that was full");

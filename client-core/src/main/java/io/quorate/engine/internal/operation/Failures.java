@@ -179,7 +179,7 @@ final class Failures {
                     permanent);
         }
         if (overloaded > 0 && overloaded == failed) {
-            return new OverloadedException(what + " met overloaded nodes" + list(details.answers()), details);
+            return new OverloadedException(what + " met full or overloaded nodes" + list(details.answers()), details);
         }
         return quorumNotMet(facts, state, what, isDenied ? permanent : details);
     }
