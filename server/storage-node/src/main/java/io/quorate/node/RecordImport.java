@@ -32,6 +32,8 @@ public final class RecordImport {
      */
     public record Refusal(String reason, boolean isRetryable) {}
 
+    private static final Refusal OUT_OF_MEMORY = new Refusal("it is out of memory", true);
+
     private final StorageNode node;
 
     /**
@@ -128,18 +130,7 @@ public final class RecordImport {
         }
         // Before the floor is read, as for a client's write.
         final InFlight.Group inFlight = node.store().ballots().beginWrite();
-        final boolean mayRevive;
-        final List<PeerEntry> marked;
-        try {
-            mayRevive = records.stream().anyMatch(isDoubtful);
-            marked = records.stream().map(this::markedIfForgotten).toList();
-        } catch (final OutOfMemoryError e) {
-            // A write that never ends would hold up every purge.
-            inFlight.leave();
-            callback.accept(new Refusal("it is out of memory", true));
-            return;
-        }
-        if (mayRevive) {
+        if (records.stream().anyMatch(isDoubtful)) {
             inFlight.leave();
             callback.accept(new Refusal("it has purged atomic keys since the backups were checked", false));
             return;
@@ -152,7 +143,14 @@ public final class RecordImport {
             // Check again: a change of members that began meanwhile may have moved these keys without the records.
             callback.accept(failed == null ? check(epoch, fingerprint) : failed);
         });
-        marked.forEach(record -> node.store().put(record, tally));
+        for (final PeerEntry record : records) {
+            try {
+                node.store().put(markedIfForgotten(record), tally);
+            } catch (final OutOfMemoryError e) {
+                // Both steps copy the value. A write that never ends would hold up every purge.
+                tally.failed(OUT_OF_MEMORY);
+            }
+        }
         tally.ended();
     }
 
@@ -237,8 +235,11 @@ public final class RecordImport {
 
         @Override
         public void onFailure(final NodeReply reply, final int fate, final int code, final @Nullable String detail) {
-            failure.compareAndSet(
-                    null, new Refusal(detail == null ? "a store failed" : detail, fate != ReplicaListener.REFUSED));
+            failed(new Refusal(detail == null ? "a store failed" : detail, fate != ReplicaListener.REFUSED));
+        }
+
+        void failed(final Refusal refusal) {
+            failure.compareAndSet(null, refusal);
             ended();
         }
 

@@ -71,6 +71,8 @@ public final class RedisNames {
             final int replicas = Placement.replicaCount(ring);
             final int needed = ring.nodes().size() - replicas + sourcesNeeded(replicas, facts);
             requireQuorum(voters.size(), needed, problems);
+            // Of no server, so this only checks a prefix that is recorded. A wrong one is no lack of a quorum.
+            Survey.keyPrefix(facts, List.of(), options, env);
             int usable = voters.size();
             for (int next = 0, scanned = 0; scanned < needed; next++) {
                 final Server server = voters.get(next);

@@ -253,13 +253,14 @@ final class RunningCluster {
 
         private RestoreCalls.Page readWithVote(final byte[] start) throws IOException {
             final long endNs = System.nanoTime() + timeout.toNanos();
-            do {
+            // After a restart, even a node that votes needs a second try.
+            for (int tries = 0; tries < 2 || System.nanoTime() - endNs < 0; tries++) {
                 final RestoreCalls.Page read = calls.scan(start, 0);
                 if (vote.hasVotedSinceLastLook(calls.ring().roster())) {
                     return read;
                 }
                 LockSupport.parkNanos(VOTE_POLL_NS);
-            } while (System.nanoTime() - endNs < 0);
+            }
             throw new IOException("it has lost its vote");
         }
 
