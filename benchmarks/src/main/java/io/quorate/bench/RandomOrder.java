@@ -19,6 +19,6 @@ public final class RandomOrder {
      */
     public static int at(final int call) {
         final long bits = call * MULTIPLIER;
-        return (int) ((bits ^ (bits >>> Integer.SIZE)) * MULTIPLIER >>> Integer.SIZE);
+        return (int) (((bits ^ (bits >>> Integer.SIZE)) * MULTIPLIER) >>> Integer.SIZE);
     }
 }

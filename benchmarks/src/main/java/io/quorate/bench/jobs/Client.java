@@ -2,8 +2,11 @@ package io.quorate.bench.jobs;
 
 /** The client libraries that are compared. */
 public enum Client {
+    /** On three nodes. */
     QUORATE("Quorate"),
+    /** On Redis Cluster, with a pool of connections. */
     JEDIS("Jedis"),
+    /** On Redis Cluster, with shared connections. */
     LETTUCE("Lettuce");
 
     private final String title;

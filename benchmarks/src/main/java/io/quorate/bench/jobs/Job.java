@@ -2,12 +2,19 @@ package io.quorate.bench.jobs;
 
 /** One thing that an application does with a store. The docs show the jobs in this order. */
 public enum Job {
+    /** Reads a plain key that exists. */
     GET("get"),
+    /** Replaces the value of a plain key. */
     PUT("put"),
+    /** Makes the store grow. */
     NEW_KEY("put of a new key"),
+    /** Reads many plain keys in one call. */
     BATCH("get of " + JobInputs.BATCH_KEYS + " keys"),
+    /** Saves a session. */
     PUT_WITH_TTL("put with a TTL"),
+    /** Counts a call in a window that expires. */
     RATE_LIMIT("rate limit"),
+    /** Takes a free lock, and releases it. */
     LOCK("lock and unlock"),
     /** The only one that does not block. */
     CALLBACK_GET("get by callbacks");

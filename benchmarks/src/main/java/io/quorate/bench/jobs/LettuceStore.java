@@ -4,6 +4,7 @@ import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.async.RedisAdvancedClusterAsyncCommands;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
@@ -29,6 +30,8 @@ final class LettuceStore implements Store {
 
     private final ClientResources resources = TunedLettuce.resources(LOOPS);
     private final RedisClusterClient client;
+    private final StatefulRedisClusterConnection<String, String> ofText;
+    private final StatefulRedisClusterConnection<byte[], byte[]> ofBytes;
     private final RedisAdvancedClusterCommands<String, String> redis;
     private final RedisAdvancedClusterAsyncCommands<byte[], byte[]> async;
     private final String countCall;
@@ -40,8 +43,10 @@ final class LettuceStore implements Store {
         client.setOptions(ClusterClientOptions.builder(TunedLettuce.OPTIONS)
                 .autoReconnect(true)
                 .build());
-        redis = client.connect().sync();
-        async = client.connect(ByteArrayCodec.INSTANCE).async();
+        ofText = client.connect();
+        ofBytes = client.connect(ByteArrayCodec.INSTANCE);
+        redis = ofText.sync();
+        async = ofBytes.async();
         countCall = redis.scriptLoad(RedisScripts.COUNT_CALL);
         unlock = redis.scriptLoad(RedisScripts.UNLOCK);
     }
@@ -89,8 +94,8 @@ final class LettuceStore implements Store {
 
     @Override
     public void close() {
-        redis.getStatefulConnection().close();
-        async.getStatefulConnection().close();
+        ofText.close();
+        ofBytes.close();
         client.shutdown();
         resources.shutdown();
     }

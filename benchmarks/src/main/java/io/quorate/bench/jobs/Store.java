@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** One client of a cluster, used as its manual advises. All threads share it. A call that fails throws. */
 interface Store extends AutoCloseable {
 
+    /** So long that no session expires during a measurement. */
     Duration SESSION_TTL = Duration.ofMinutes(30);
 
     /** The window of a rate limit, and the TTL of a lock. */
