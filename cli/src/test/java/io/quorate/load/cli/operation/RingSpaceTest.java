@@ -41,7 +41,9 @@ class RingSpaceTest {
 
             assertEquals(0, ring.exitCode(), ring.toString());
             assertTrue(
-                    ring.out().matches("epoch    1\nmembers  3\n(  \\S+  up\n){3}(space .*\n){3}(commit .*\n){3}"),
+                    ring.out()
+                            .matches(
+                                    "epoch    1\nmembers  3\n(  \\S+  up\n){3}(space .*\n){3}(release .*\n){3}(commit .*\n){3}"),
                     ring.out());
             assertTrue(
                     ring.out()
