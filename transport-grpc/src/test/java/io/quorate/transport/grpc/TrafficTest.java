@@ -55,8 +55,11 @@ class TrafficTest {
                     node,
                     GrpcNodeServerOptions.builder().listen(member.address()).build()));
         }
+        // A cold node on a busy machine can miss the default attempt timeout. The client then probes it, which would be counted too.
         client = QuorateClient.builder()
                 .dialTimeout(Wire.PATIENCE)
+                .requestTimeout(Wire.PATIENCE)
+                .attemptTimeout(Wire.PATIENCE)
                 .seeds(members.stream().map(NodeDescriptor::address).toList())
                 .transport(transport)
                 .batchConcurrency(256)
