@@ -55,7 +55,8 @@ class TrafficTest {
                     node,
                     GrpcNodeServerOptions.builder().listen(member.address()).build()));
         }
-        // A cold node on a busy machine can miss the default attempt timeout. The client then probes it, which would be counted too.
+        // A cold node on a busy machine can miss the default attempt timeout. The client then probes it, which would be
+        // counted too.
         client = QuorateClient.builder()
                 .dialTimeout(Wire.PATIENCE)
                 .requestTimeout(Wire.PATIENCE)
