@@ -126,4 +126,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The slow tests simulate and merge for minutes, for which the second compiler pays. Each JVM compiles anew, so there are few. -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>quorate.thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <test.compiler.level>4</test.compiler.level>
+        <test.forks>1</test.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>
