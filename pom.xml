@@ -97,7 +97,9 @@
     <quorate.soak.seconds>10</quorate.soak.seconds>
     <quorate.crash.cycles>5</quorate.crash.cycles>
     <!-- Options of the JVMs that run tests, unless a caller gives others. Several share the processors, so each collects its garbage with one thread. -->
-    <argLine>-XX:+UseSerialGC</argLine>
+    <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
+    <!-- Only for JaCoCo's agent. Surefire takes it from the model, so -DargLine has no effect. -->
+    <argLine />
 
     <!-- What we depend on. -->
     <agrona.version>2.4.1</agrona.version>
@@ -562,13 +564,14 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>@{argLine} -XX:TieredStopAtLevel=${test.compiler.level}</argLine>
+            <argLine>@{argLine} ${test.jvm.options} -XX:TieredStopAtLevel=${test.compiler.level}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${test.output.to.file}</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
+              <test.jvm.options>${test.jvm.options}</test.jvm.options>
             </systemPropertyVariables>
             <properties>
               <configurationParameters>${test.parameters}</configurationParameters>
@@ -580,13 +583,14 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>@{argLine}</argLine>
+            <argLine>@{argLine} ${test.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${test.output.to.file}</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
+              <test.jvm.options>${test.jvm.options}</test.jvm.options>
             </systemPropertyVariables>
             <properties>
               <configurationParameters>${test.parameters}</configurationParameters>

@@ -87,7 +87,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Lincheck rewrites classes of the JDK while they run. -->
-          <argLine>@{argLine} -Xmx2g -XX:+IgnoreUnrecognizedVMOptions -XX:+EnableDynamicAgentLoading --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/java.util=ALL-UNNAMED --add-exports java.base/jdk.internal.util=ALL-UNNAMED --add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/sun.security.action=ALL-UNNAMED</argLine>
+          <argLine>@{argLine} ${test.jvm.options} -Xmx2g -XX:+IgnoreUnrecognizedVMOptions -XX:+EnableDynamicAgentLoading --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/java.util=ALL-UNNAMED --add-exports java.base/jdk.internal.util=ALL-UNNAMED --add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/sun.security.action=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>

@@ -33,7 +33,9 @@ class CiTest {
         final String ci = Files.readString(Project.file(".ci/run"));
 
         assertTrue(Pattern.compile("STAGES=\\(.*\\bloops\\b").matcher(ci).find());
-        assertTrue(ci.contains("-XX:ActiveProcessorCount=8"));
+        assertTrue(Pattern.compile("'-Dtest\\.jvm\\.options=[^']*-XX:ActiveProcessorCount=8")
+                .matcher(ci)
+                .find());
     }
 
     @Test
