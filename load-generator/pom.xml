@@ -128,7 +128,7 @@
   </build>
 
   <profiles>
-    <!-- The slow tests simulate and merge for minutes, for which the second compiler pays. Each JVM compiles anew, so there are few. -->
+    <!-- The slow tests simulate and merge for minutes, for which the second compiler pays. -->
     <profile>
       <id>thorough</id>
       <activation>
@@ -138,7 +138,6 @@
       </activation>
       <properties>
         <test.compiler.level>4</test.compiler.level>
-        <test.forks>1</test.forks>
       </properties>
     </profile>
   </profiles>
