@@ -25,6 +25,7 @@ public final class Program implements AutoCloseable {
 
     private static final long LONG_S = 120;
     private static final int SIGINT = 2;
+    private static final String LITTLE_INLINING = "-XX:C1MaxInlineSize=8";
     private static final int FIRST_JDK_THAT_WARNS_OF_UNSAFE = 23;
     private static final List<String> QUIET = Runtime.version().feature() >= FIRST_JDK_THAT_WARNS_OF_UNSAFE
             ? List.of("--sun-misc-unsafe-memory-access=allow")
@@ -47,23 +48,7 @@ public final class Program implements AutoCloseable {
     /** With more in its environment. */
     public static Program start(final Path folder, final Map<String, String> environment, final String... args)
             throws IOException {
-        // Not every JVM can share classes.
-        final String classes = System.getProperty("java.vm.info").contains("sharing") && !OS.WINDOWS.isCurrentOs()
-                ? "-XX:SharedArchiveFile=" + ClassArchive.of(Path.of(System.getProperty("quorate.jar")))
-                : "-Xshare:auto";
-        return startJar(folder, environment, classes, args);
-    }
-
-    private static Program startJar(
-            final Path folder, final Map<String, String> environment, final String jvmOption, final String... args)
-            throws IOException {
-        final List<String> command = java();
-        command.add(jvmOption);
-        // Most of these programs end within a second, which the better of the two compilers would use for itself.
-        command.add(Jvm.SHORT_LIVED);
-        command.add("-jar");
-        command.add(System.getProperty("quorate.jar"));
-        command.addAll(List.of(args));
+        final List<String> command = commandOf(todaysJar(), args);
         if (args[0].equals("node")
                 && command.stream().anyMatch(arg -> arg.startsWith("--listen"))
                 && command.stream().noneMatch(arg -> arg.startsWith("--warmup"))) {
@@ -74,21 +59,23 @@ public final class Program implements AutoCloseable {
 
     /** The program of another jar, such as that of a release. */
     public static Program startOther(final Path jar, final Path folder, final String... args) throws IOException {
-        if (jar.equals(Path.of(System.getProperty("quorate.jar")))) {
-            return start(folder, args);
-        }
-        final List<String> command = java();
-        command.addAll(List.of(Jvm.SHORT_LIVED, "-jar", jar.toString()));
-        command.addAll(List.of(args));
-        return start(folder, args[0], command, Map.of());
+        return jar.equals(todaysJar()) ? start(folder, args) : start(folder, args[0], commandOf(jar, args), Map.of());
     }
 
-    /** Another main class of a jar. */
-    static Program startClassOf(final Path jar, final Path folder, final Class<?> program, final String argument)
-            throws IOException {
-        final List<String> command = java();
-        command.addAll(List.of("-cp", jar.toString(), program.getName(), argument));
-        return start(folder, program.getSimpleName(), command, Map.of());
+    private static Path todaysJar() {
+        return Path.of(System.getProperty("quorate.jar"));
+    }
+
+    private static List<String> commandOf(final Path jar, final String... args) throws IOException {
+        final List<String> command = Jvm.command(QUIET.toArray(String[]::new));
+        // Not every JVM can share classes.
+        if (System.getProperty("java.vm.info").contains("sharing") && !OS.WINDOWS.isCurrentOs()) {
+            command.add("-XX:SharedArchiveFile=" + ClassArchive.of(jar, todaysJar()));
+        }
+        // Most of these programs end within seconds, before better compiled code would pay.
+        command.addAll(List.of(Jvm.SHORT_LIVED, LITTLE_INLINING, "-jar", jar.toString()));
+        command.addAll(List.of(args));
+        return command;
     }
 
     /** Another program, from the classes of the tests. */
@@ -109,10 +96,6 @@ public final class Program implements AutoCloseable {
         final List<String> command = Jvm.command(QUIET, program, args);
         command.add(1, jvmOption);
         return start(folder, program.getSimpleName(), command, environment);
-    }
-
-    private static List<String> java() {
-        return Jvm.command(QUIET.toArray(String[]::new));
     }
 
     /** Any command line. */
