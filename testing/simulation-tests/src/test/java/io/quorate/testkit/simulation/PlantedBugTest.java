@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.quorate.testkit.check.Violation;
 import io.quorate.testkit.check.Violation.Rule;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,19 @@ class PlantedBugTest {
 
     private static final int SEEDS = 200;
 
+    /** Where the search for a rare bug begins. If that seed no longer finds it, all the others are still tried. */
+    private static final Map<PlantedBug, Integer> FIRST_SEEDS = Map.of(
+            PlantedBug.NO_FENCE, 53,
+            PlantedBug.FENCE_AFTER_PULL, 28,
+            PlantedBug.OLD_ACKS_COUNT, 14,
+            PlantedBug.EPOCH_NOT_FENCED, 106,
+            PlantedBug.MOVE_NOT_AWAITED, 21,
+            PlantedBug.DRIVERS_UNCHECKED, 33,
+            PlantedBug.PURGE_UNCONFIRMED, 23,
+            PlantedBug.UNCONFIRMED_GETS, 26,
+            PlantedBug.JOIN_BY_OLD_RING, 26,
+            PlantedBug.UNASKED_REPLICA_CONFIRMS, 15);
+
     /** The rules that prove a history wrong, as opposed to replicas that merely have not converged. */
     private static final Set<Rule> OF_HISTORIES = EnumSet.of(
             Rule.NOT_LINEARIZABLE, Rule.VERSION_ORDER, Rule.LOST_WRITE, Rule.PHANTOM_READ, Rule.VERSION_MISMATCH);
@@ -31,7 +45,8 @@ class PlantedBugTest {
     @ParameterizedTest
     @EnumSource(value = PlantedBug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void shouldFindBug(final PlantedBug bug) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (int tried = 0; tried < SEEDS; tried++) {
+            final long seed = (FIRST_SEEDS.getOrDefault(bug, 0) + tried) % SEEDS;
             final Set<Rule> rules = rulesBroken(seed, bug);
             final Set<Rule> expected =
                     switch (bug) {
@@ -42,7 +57,7 @@ class PlantedBugTest {
                     };
             if (rules.stream().anyMatch(expected::contains)) {
                 System.out.println(
-                        bug + ": found by seed " + seed + ", the " + (seed + 1) + ". that was tried, as " + rules);
+                        bug + ": found by seed " + seed + ", the " + (tried + 1) + ". that was tried, as " + rules);
                 return;
             }
         }
