@@ -2,6 +2,7 @@ package io.quorate.target.hazelcast;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.quorate.target.Target;
+import io.quorate.testkit.internal.Jvm;
 import io.quorate.testkit.server.HazelcastServers;
 import io.quorate.testkit.server.ServerGroup;
 import io.quorate.testkit.server.TargetConfigs;
@@ -22,7 +23,7 @@ final class Members {
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        return HazelcastServers.start(count, jar, CLUSTER, folder);
+        return HazelcastServers.start(count, jar, CLUSTER, folder, List.of(Jvm.SHORT_LIVED));
     }
 
     static Target target(final List<String> servers, final Map<String, String> options) {
