@@ -169,6 +169,8 @@
     <large.module.forks>2</large.module.forks>
     <!-- Most tests end before the second compiler would pay. -->
     <test.compiler.level>1</test.compiler.level>
+    <!-- The same for integration tests. Those that judge times or look for races need the JVM that users have. -->
+    <it.compiler.level>4</it.compiler.level>
     <!-- The classes that take longest must not begin last. By their names, that is this order in most modules. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
@@ -583,7 +585,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>@{argLine} ${test.jvm.options}</argLine>
+            <argLine>@{argLine} ${test.jvm.options} -XX:TieredStopAtLevel=${it.compiler.level}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${test.output.to.file}</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
@@ -727,6 +729,8 @@
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
+            <!-- It ends before the second compiler would pay. -->
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             <notimestamp>true</notimestamp>
             <detectLinks>false</detectLinks>
             <!-- Otherwise it starts another Maven for each module that has no Javadoc yet. -->
