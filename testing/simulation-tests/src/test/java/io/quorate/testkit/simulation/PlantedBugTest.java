@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.quorate.testkit.check.Violation;
 import io.quorate.testkit.check.Violation.Rule;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,6 +39,9 @@ class PlantedBugTest {
             PlantedBug.JOIN_BY_OLD_RING, 26,
             PlantedBug.UNASKED_REPLICA_CONFIRMS, 15);
 
+    /** Many bugs have the same setup, and equal options give equal runs. */
+    private static final Set<SimulationOptions> PASSED = new HashSet<>();
+
     /** The rules that prove a history wrong, as opposed to replicas that merely have not converged. */
     private static final Set<Rule> OF_HISTORIES = EnumSet.of(
             Rule.NOT_LINEARIZABLE, Rule.VERSION_ORDER, Rule.LOST_WRITE, Rule.PHANTOM_READ, Rule.VERSION_MISMATCH);
@@ -45,7 +49,7 @@ class PlantedBugTest {
     @ParameterizedTest
     @EnumSource(value = PlantedBug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void shouldFindBug(final PlantedBug bug) {
-        for (int tried = 0; tried < SEEDS; tried++) {
+        for (long tried = 0; tried < SEEDS; tried++) {
             final long seed = (FIRST_SEEDS.getOrDefault(bug, 0) + tried) % SEEDS;
             final Set<Rule> rules = rulesBroken(seed, bug);
             final Set<Rule> expected =
@@ -80,10 +84,13 @@ class PlantedBugTest {
                     .consistency(with.consistency())
                     .maxSkewMs(with.maxSkewMs())
                     .faults(with.faults());
-            final SimulationReport report =
-                    Simulation.run((with.endsTombstones() ? without.endsTombstones() : without).build());
+            final SimulationOptions options = (with.endsTombstones() ? without.endsTombstones() : without).build();
+            if (!PASSED.contains(options)) {
+                final SimulationReport report = Simulation.run(options);
 
-            assertTrue(report.passed(), report::describe);
+                assertTrue(report.passed(), report::describe);
+                PASSED.add(options);
+            }
         }
     }
 
