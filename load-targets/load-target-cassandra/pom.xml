@@ -117,20 +117,6 @@
           </exclusions>
         </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <environmentVariables>
-                <!-- The server inherits this. It ends before the second compiler would pay. -->
-                <JAVA_TOOL_OPTIONS>-XX:TieredStopAtLevel=${it.compiler.level}</JAVA_TOOL_OPTIONS>
-              </environmentVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>
