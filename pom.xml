@@ -169,7 +169,7 @@
     <large.module.forks>2</large.module.forks>
     <!-- Most tests end before the second compiler would pay. -->
     <test.compiler.level>1</test.compiler.level>
-    <!-- The same for integration tests. Those that judge times or look for races need the JVM that users have. -->
+    <!-- For the JVMs of integration tests. CI lowers it for the slow ones, whose work is mostly in the processes that they start. -->
     <it.compiler.level>4</it.compiler.level>
     <!-- The classes that take longest must not begin last. By their names, that is this order in most modules. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
