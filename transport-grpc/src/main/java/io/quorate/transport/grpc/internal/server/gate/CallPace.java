@@ -86,7 +86,8 @@ final class CallPace extends ChannelDuplexHandler {
     }
 
     private void onResume(final ChannelHandlerContext context) {
-        if (context.isRemoved()) {
+        // A closed connection keeps its handlers until a later task, but gRPC's server may have terminated with it.
+        if (context.isRemoved() || !context.channel().isActive()) {
             return;
         }
         passOn(context);

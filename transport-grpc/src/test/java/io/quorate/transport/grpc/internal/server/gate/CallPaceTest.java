@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2CodecUtil;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes;
 import io.quorate.serving.internal.requests.ServerLoop;
 import io.quorate.serving.internal.requests.ServerLoops;
 import io.quorate.serving.internal.requests.Share;
@@ -90,5 +91,38 @@ class CallPaceTest {
         assertArrayEquals(all, ByteBufUtil.getBytes(received));
         assertEquals(expectedEnds, ends);
         assertTrue(loop.executor().submit(() -> channel.config().isAutoRead()).get(30, TimeUnit.SECONDS));
+    }
+
+    /** Netty removes the handlers of a closed connection in a later task. By then gRPC's server may have terminated. */
+    @Test
+    void shouldPassNoMoreCallsWhenTheConnectionClosesWhileTheyWait() throws Exception {
+        final ByteBuf sent = Unpooled.buffer().writeBytes(Http2CodecUtil.connectionPrefaceBuf());
+        for (int call = 1; call <= CALLS; call++) {
+            sent.writeMedium(0).writeByte(Http2FrameTypes.HEADERS).writeByte(0).writeInt(call);
+        }
+        final List<Boolean> wasActive = new ArrayList<>();
+        final CompletableFuture<EmbeddedChannel> resumed = new CompletableFuture<>();
+        final ServerLoop loop = new ServerLoops(threads.group()).next();
+
+        loop.executor().execute(() -> {
+            final EmbeddedChannel channel =
+                    new EmbeddedChannel(new CallPace(new Share(loop)), new ChannelInboundHandlerAdapter() {
+                        @Override
+                        public void channelRead(final ChannelHandlerContext context, final Object bytes) {
+                            wasActive.add(context.channel().isActive());
+                            ((ByteBuf) bytes).release();
+                        }
+                    });
+            channel.pipeline().fireChannelRead(sent);
+            channel.unsafe().closeForcibly();
+            final Share nextInLine = new Share(loop);
+            nextInLine.spend(Share.SLICE_BYTES);
+            nextInLine.defer(() -> resumed.complete(channel));
+        });
+
+        final EmbeddedChannel channel = resumed.get(30, TimeUnit.SECONDS);
+        loop.executor().submit(channel.pipeline()::removeFirst).get(30, TimeUnit.SECONDS);
+        assertEquals(List.of(true), wasActive);
+        assertEquals(0, sent.refCnt());
     }
 }
