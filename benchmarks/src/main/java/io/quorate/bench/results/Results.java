@@ -2,6 +2,9 @@ package io.quorate.bench.results;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +19,16 @@ import java.util.regex.Pattern;
 /** What a comparison has measured, and where: the object {@code about}, then sections of rows. {@link Row} reads it. */
 public final class Results {
 
-    private static final Gson GSON =
-            new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+    /** JSON has no infinity and no NaN. Such a figure is left out, so that it does not cost all the others. */
+    private static final JsonSerializer<Double> FINITE =
+            (number, type, context) -> Double.isFinite(number) ? new JsonPrimitive(number) : JsonNull.INSTANCE;
+
+    private static final Gson GSON = new GsonBuilder()
+            .setPrettyPrinting()
+            .disableHtmlEscaping()
+            .registerTypeAdapter(Double.class, FINITE)
+            .registerTypeAdapter(double.class, FINITE)
+            .create();
 
     /** An object or array without others in it. */
     private static final Pattern INNERMOST = Pattern.compile("[{\\[][^{}\\[\\]]*[}\\]]");

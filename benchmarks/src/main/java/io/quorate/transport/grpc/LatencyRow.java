@@ -7,8 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ final class LatencyRow {
     static final double P99 = 99;
 
     private static final String LINE = "%-4s %-40s %10s %10s %10s %10s %10s  %-24s %8s %10s %8s %8s %8s%n";
+    private static final String NO_FIGURE = "-";
     private static final double[] PERCENTILES = {50, 75, 90, 95, 99, 99.5, 99.9, 99.95, 99.99, 100};
     private static final double P50 = 50;
     private static final double P999 = 99.9;
@@ -79,7 +82,7 @@ final class LatencyRow {
                 us(all, P99),
                 us(all, P999),
                 us(all, ALL),
-                ratio(reference),
+                ratio(reference).map(Spread::toString).orElse(NO_FIGURE),
                 sum(OpenLoop.Result::lateCount),
                 us(delays, P99),
                 sum(OpenLoop.Result::failedCount),
@@ -101,25 +104,32 @@ final class LatencyRow {
         final Histogram all = all();
         map.put("count", all.getTotalCount());
         final List<Object> percentiles = new ArrayList<>();
-        for (final double percentile : PERCENTILES) {
-            percentiles.add(Map.of("percentile", percentile, "us", usOf(all, percentile)));
+        if (hasTimes(all)) {
+            for (final double percentile : PERCENTILES) {
+                percentiles.add(Map.of("percentile", percentile, "us", usOf(all, percentile)));
+            }
         }
         map.put("percentiles", percentiles);
         if (reference != null) {
-            final Spread ratio = ratio(reference);
-            map.put("p99Ratio", ratio.median());
-            map.put("p99RatioMin", ratio.min());
-            map.put("p99RatioMax", ratio.max());
+            ratio(reference).ifPresent(ratio -> {
+                map.put("p99Ratio", ratio.median());
+                map.put("p99RatioMin", ratio.min());
+                map.put("p99RatioMax", ratio.max());
+            });
         }
         final List<Object> samples = new ArrayList<>();
         for (final OpenLoop.Result result : rounds) {
             final Map<String, Object> sample = new LinkedHashMap<>();
-            sample.put("p50Us", result.responseUs(P50));
-            sample.put("p99Us", result.responseUs(P99));
-            sample.put("p999Us", result.responseUs(P999));
+            if (hasTimes(result.response())) {
+                sample.put("p50Us", result.responseUs(P50));
+                sample.put("p99Us", result.responseUs(P99));
+                sample.put("p999Us", result.responseUs(P999));
+            }
             sample.put("started", result.startedCount());
             sample.put("lateStarts", result.lateCount());
-            sample.put("lateP99Us", usOf(result.delay(), P99));
+            if (hasTimes(result.delay())) {
+                sample.put("lateP99Us", usOf(result.delay(), P99));
+            }
             sample.put("failed", result.failedCount());
             sample.put("unfinished", result.unfinishedCount());
             sample.put("skipped", result.skippedCount());
@@ -129,12 +139,20 @@ final class LatencyRow {
         return map;
     }
 
-    private Spread ratio(final LatencyRow reference) {
-        return Spread.ofRatios(p99s(), reference.p99s());
+    /** Of the rounds in which both have times. */
+    private Optional<Spread> ratio(final LatencyRow reference) {
+        final double[] ratios = IntStream.range(0, rounds.size())
+                .filter(round -> hasTimes(rounds.get(round).response())
+                        && hasTimes(reference.rounds.get(round).response()))
+                .mapToDouble(round -> rounds.get(round).responseUs(P99)
+                        / reference.rounds.get(round).responseUs(P99))
+                .toArray();
+        return ratios.length == 0 ? Optional.empty() : Optional.of(Spread.of(ratios));
     }
 
-    private double[] p99s() {
-        return rounds.stream().mapToDouble(result -> result.responseUs(P99)).toArray();
+    /** A stall can take up a whole round. An empty histogram gives 0 for every percentile, which is no response time. */
+    private static boolean hasTimes(final Histogram histogram) {
+        return histogram.getTotalCount() > 0;
     }
 
     private long sum(final ToLongFunction<OpenLoop.Result> what) {
@@ -158,6 +176,6 @@ final class LatencyRow {
     }
 
     private static String us(final Histogram histogram, final double percentile) {
-        return String.format(Locale.ROOT, "%,.0f", usOf(histogram, percentile));
+        return hasTimes(histogram) ? String.format(Locale.ROOT, "%,.0f", usOf(histogram, percentile)) : NO_FIGURE;
     }
 }

@@ -59,12 +59,12 @@ class CompareTest {
         assertTrue(rows.stream().allMatch(row -> row.containsKey("median")), rows::toString);
     }
 
-    @Tag("slow")
+    @Tag("timed") // an open loop fails if it stalls for as long as its round
     @Test
     void shouldReportPercentilesWhenTheLoopIsOpen() throws Exception {
         final List<Map<String, Object>> rows = run(
                 "latency",
-                "--rounds 1 --warm-up-rounds 1 --seconds 0.1 --ops get --open-loop 200"
+                "--rounds 1 --warm-up-rounds 1 --seconds 1 --ops get --open-loop 200"
                         + " --sides quorate-stream,tuned-unary,minimal-tcp");
         assertEquals(3, rows.size());
         for (final Map<String, Object> row : rows) {
@@ -74,12 +74,12 @@ class CompareTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("timed") // an open loop fails if it stalls for as long as its round
     @Test
     void shouldReportBothWhenLargePutsAreMixedIn() throws Exception {
         final List<Map<String, Object>> rows = run(
                 "mixedLarge",
-                "--mixed-large --rounds 1 --warm-up-rounds 0 --seconds 0.3 --ops get --rate 200"
+                "--mixed-large --rounds 1 --warm-up-rounds 0 --seconds 2 --ops get --rate 200"
                         + " --sides quorate-stream,quorate-unary");
         assertEquals(
                 List.of(
