@@ -850,6 +850,8 @@
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
+                <!-- Only .ci/run provides this class. Without it, javac uses its own loader. -->
+                <arg>-XDprocloader=SharedProcessorLoader</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
