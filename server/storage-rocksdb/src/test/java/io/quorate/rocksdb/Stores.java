@@ -15,14 +15,18 @@ import io.quorate.ring.NodeDescriptor;
 import io.quorate.testkit.FakeEnv;
 import io.quorate.testkit.TestReply;
 import io.quorate.testkit.TestRequest;
+import io.quorate.testkit.internal.Poll;
 import io.quorate.version.Version;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -149,12 +153,40 @@ final class Stores implements AutoCloseable {
 
     /** What a killed process leaves: everything that it gave to the operating system. */
     static Path crashed(final Path folder, final Path copy) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (final Path file : files.toList()) {
-                Files.copy(file, copy.resolve(folder.relativize(file).toString()));
-            }
-        }
+        Files.createDirectory(copy);
+        Poll.until("the files stand still while they are copied", () -> isCopiedAtRest(folder, copy));
         return copy;
+    }
+
+    /** An open store flushes and compacts in the background. A copy made meanwhile is a state that no crash leaves. */
+    private static boolean isCopiedAtRest(final Path folder, final Path copy) {
+        try {
+            for (final Path left : sizesIn(copy).descendingKeySet()) {
+                Files.delete(copy.resolve(left));
+            }
+            final Map<Path, Long> before = sizesIn(folder);
+            for (final Path file : before.keySet()) {
+                Files.copy(folder.resolve(file), copy.resolve(file));
+            }
+            return before.equals(sizesIn(folder));
+        } catch (final NoSuchFileException e) {
+            return false;
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** By relative path, so a folder comes before its files. */
+    private static NavigableMap<Path, Long> sizesIn(final Path folder) throws IOException {
+        final NavigableMap<Path, Long> sizes = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (final Path file : files.skip(1).toList()) {
+                sizes.put(folder.relativize(file), Files.size(file));
+            }
+        } catch (final UncheckedIOException e) {
+            throw e.getCause();
+        }
+        return sizes;
     }
 
     /** All files with their content. */
