@@ -169,8 +169,6 @@
     <large.module.forks>2</large.module.forks>
     <!-- Most tests end before the second compiler would pay. -->
     <test.compiler.level>1</test.compiler.level>
-    <!-- For the JVMs of integration tests. CI lowers it for the slow ones, whose work is mostly in the processes that they start. -->
-    <it.compiler.level>4</it.compiler.level>
     <!-- The classes that take longest must not begin last. By their names, that is this order in most modules. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
@@ -585,7 +583,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>@{argLine} ${test.jvm.options} -XX:TieredStopAtLevel=${it.compiler.level}</argLine>
+            <argLine>@{argLine} ${test.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${test.output.to.file}</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
