@@ -24,6 +24,7 @@ class CompareTest {
 
     @Tag("slow")
     @Test
+    @Tag("long")
     void shouldMeasureEverySideWhenThroughputIsCompared() throws Exception {
         final List<Map<String, Object>> rows = run(
                 "throughput",

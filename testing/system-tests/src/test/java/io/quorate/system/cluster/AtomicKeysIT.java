@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients are behind a {@link DelayingRelay}.
  */
 @Tag("slow")
+@Tag("long")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
 final class AtomicKeysIT {

@@ -60,6 +60,7 @@ class ChangingClusterIT {
     }
 
     @Test
+    @Tag("long")
     void shouldStayLinearizableWhenMembersInEtcdChangeAndEtcdIsAwayMeanwhile() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup etcd = EtcdServers.start(1, temp, "http");

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code quorate.consistency.loops}, both lists with commas. They share {@code quorate.consistency.threads} callers.
  */
 @Tag("slow")
+@Tag("long")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class ConsistencyIT {
 

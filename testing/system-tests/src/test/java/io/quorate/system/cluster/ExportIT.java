@@ -249,6 +249,7 @@ class ExportIT {
     }
 
     @Test
+    @Tag("long")
     void shouldListEachKeyOnceWhenNodesAreStaleKilledAndChanged() throws Exception {
         final RingProcesses ring = opened(new RingProcesses(temp, Map.of()));
         ring.init(3, "--repair-every=0s");
@@ -375,6 +376,7 @@ class ExportIT {
 
     /** {@code testing/long-suite export} does this with a million. */
     @Test
+    @Tag("long")
     void shouldNeedASmallHeapAndDisturbNoLoadWhenManyKeysGoInAndOut() throws Exception {
         final String url = startNodes("nodes").replace(PATIENT, "?dial-timeout=30s");
         final Path file = temp.resolve("keys.jsonl");

@@ -184,6 +184,7 @@ class FailingDiskIT {
     @ParameterizedTest
     // With the longer interval, a sync follows on writes that were refused.
     @ValueSource(strings = {"always", "interval:50ms", "interval:300ms"})
+    @Tag("long")
     void shouldRefuseWritesWhileTheDiskIsFull(final String sync) throws Exception {
         final PowerLoss disk = new PowerLoss(temp);
         final String address;

@@ -147,6 +147,7 @@ class OperatorIT {
     }
 
     @Test
+    @Tag("long")
     void shouldGetEveryKeyBackWhenAllDisksAreLostAndTheOperatorFollowsTheAdvice() throws Exception {
         try (SlippingCluster cluster = new SlippingCluster(temp, Members.RING)) {
             cluster.found();

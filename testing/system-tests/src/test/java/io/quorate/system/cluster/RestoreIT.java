@@ -136,6 +136,7 @@ class RestoreIT {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepValuesVersionsAndExpiryWhenAtomicKeysGoIntoAnotherCluster() throws Exception {
         try (RingProcesses old = new RingProcesses(Files.createDirectory(temp.resolve("old")), Map.of());
                 RingProcesses next = new RingProcesses(Files.createDirectory(temp.resolve("new")), Map.of())) {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates that are replaced again and again, on nodes and client, while operations go on. */
 @Tag("slow")
+@Tag("long")
 @Timeout(600)
 class RotationIT {
     private static final int ROTATIONS = 20;

@@ -48,7 +48,10 @@ class CiTest {
             TAG.matcher(Files.readString(source))
                     .results()
                     .map(tag -> tag.group(1))
-                    .filter(tag -> !ci.contains("-Dgroups=" + tag + " ") && !longSuites.contains(classOf(source)))
+                    .filter(tag -> !Pattern.compile("-Dgroups=" + tag + "\\s")
+                                    .matcher(ci)
+                                    .find()
+                            && !longSuites.contains(classOf(source)))
                     .forEach(tag -> nowhere.add(classOf(source) + " " + tag));
         }
 

@@ -194,6 +194,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("long")
     void shouldNameTheStepAndThenServeAtomicKeysWhenAClusterIsUpgraded() throws Exception {
         final Path withoutAtomicKeys = second;
         try (MixedCluster cluster = new MixedCluster(temp)) {
@@ -234,6 +235,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("long")
     void shouldNameAKeyAndRefuseToHideItWhenItsNameIsNowReserved() throws Exception {
         final String[] alone = {"--replication-factor=1", "--data=data"};
         final String data = temp.resolve("data").toString();
@@ -339,6 +341,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("long")
     void shouldAdviseGrpcForAnOldNodeAndUseTheOthersWhenAClientIsDirect() throws Exception {
         final Path withoutDirect = second;
         try (MixedCluster cluster = new MixedCluster(temp)) {
@@ -451,6 +454,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("long")
     void shouldServeAClientOfTheFirstReleaseUntilAStoreIsReplacedAndThenTellItToUpgrade() throws Exception {
         try (MixedCluster cluster = new MixedCluster(temp)) {
             final String peers = "--peers=" + cluster.target();
