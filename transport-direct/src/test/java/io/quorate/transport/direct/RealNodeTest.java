@@ -129,6 +129,8 @@ class RealNodeTest {
         try (RealNode node = new RealNode(options -> options.maxMessageBytesInFlight(8 * MIB));
                 Caller caller = new Caller(node.address()).dial()) {
             caller.ask(Caller.store("large", new byte[MIB], 1));
+            // The store's memory is freed after its answer, but before the next request of its connection.
+            caller.ask(Caller.read("small"));
             try (RawPeer client = RawPeer.greet(node)) {
                 client.request(1, Collections.nCopies(4, Caller.read("large")));
                 client.await(Packets.LARGE);
