@@ -34,10 +34,10 @@
   <modules>
     <module>packaging/bom</module>
     <module>proto</module>
-    <module>integrations/user-files</module>
+    <module>support/user-files</module>
     <module>client-core</module>
     <module>load-targets/load-target-api</module>
-    <module>integrations/redis-client</module>
+    <module>support/redis-client</module>
     <module>server/storage-node</module>
     <module>testing/testkit</module>
     <module>server/node-requests</module>
@@ -56,14 +56,14 @@
     <module>integrations/spring-session</module>
     <module>server/node-metrics</module>
     <module>load-targets/load-target-redis</module>
-    <module>integrations/etcd-client</module>
+    <module>support/etcd-client</module>
     <module>server/ring-etcd</module>
     <module>load-targets/load-target-etcd</module>
     <module>load-targets/load-target-hazelcast</module>
     <module>load-targets/load-target-cassandra</module>
     <module>server/node-server</module>
     <module>integrations/ycsb</module>
-    <module>cli/cli-support</module>
+    <module>support/cli-support</module>
     <module>server/server-commands</module>
     <module>load-generator</module>
     <module>cli</module>

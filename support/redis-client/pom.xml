@@ -71,7 +71,7 @@
   <profiles>
     <!--
       Fuzzes the reader of replies with Jazzer for so many seconds, and runs no other test. A finding ends the build; it is in target.
-      mvn -Pfuzz -Dquick -pl integrations/redis-client test [-Dfuzz.seconds=N]
+      mvn -Pfuzz -Dquick -pl support/redis-client test [-Dfuzz.seconds=N]
     -->
     <profile>
       <id>fuzz</id>
