@@ -1,11 +1,10 @@
 package io.quorate.bench.atomic;
 
 import io.quorate.AsyncAtomicKeys;
-import io.quorate.CallOptions;
 import io.quorate.QuorateClient;
 import io.quorate.bench.Clients;
-import io.quorate.bench.peers.NodeGroup;
 import io.quorate.bench.peers.Program;
+import io.quorate.bench.peers.QuorateNodes;
 import io.quorate.etcd.EtcdClient;
 import io.quorate.etcd.EtcdException;
 import io.quorate.etcd.EtcdOptions;
@@ -42,13 +41,16 @@ final class Clusters implements AutoCloseable {
         }
         final Path folder = Files.createDirectory(program.newPath("servers"));
         // The load warms them, with the code that it needs.
-        nodes = NodeGroup.start(
-                program, MEMBERS, folder, port -> List.of("--data=" + folder.resolve("node-" + port), "--warmup=0s"));
+        nodes = QuorateNodes.start(
+                        program,
+                        folder,
+                        port -> port,
+                        port -> List.of("--data=" + folder.resolve("node-" + port), "--warmup=0s"))
+                .group();
         closers.push(nodes::close);
         // Otherwise it logs each request that it finds slow.
         etcd = EtcdServers.start(MEMBERS, folder, "http", "--logger=zap", "--log-level=error");
         closers.push(etcd::close);
-        awaitVotes();
     }
 
     ServerGroup nodes() {
@@ -63,13 +65,6 @@ final class Clusters implements AutoCloseable {
         final QuorateClient client = Clients.connect(nodes().addresses(), DirectTransport.create());
         closers.push(client::close);
         return client.atomic().async();
-    }
-
-    /** Returns when a write has succeeded. Nodes listen before they have bootstrapped their cluster. */
-    private void awaitVotes() {
-        try (QuorateClient client = Clients.connect(nodes().addresses(), DirectTransport.create())) {
-            client.atomic().with(CallOptions.DEFAULT.withTimeout(TIMEOUT)).put("ready", "yes");
-        }
     }
 
     EtcdClient newEtcdClient(final TargetServer members) throws IOException, InterruptedException {

@@ -215,8 +215,8 @@ final class PeerServers implements AutoCloseable {
                 "hazelcast",
                 new Kill.Victim(
                         () -> (ServerProcess) members.member(0),
-                        member -> NodeGroup.awaitLine(
-                                folder.resolve("hazelcast-" + NodeGroup.portOf(member) + ".log"), " is STARTED")));
+                        member -> Servers.awaitLine(
+                                folder.resolve("hazelcast-" + Servers.portOf(member) + ".log"), " is STARTED")));
         peers.add(Peer.at(
                 "hazelcast",
                 "hazelcast://" + keep(members) + "?backups=1&cluster=" + CLUSTER,

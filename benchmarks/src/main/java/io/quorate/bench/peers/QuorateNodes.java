@@ -1,14 +1,18 @@
 package io.quorate.bench.peers;
 
+import io.quorate.internal.net.FreePorts;
 import io.quorate.testkit.contract.target.ServerProcess;
+import io.quorate.testkit.contract.target.TargetServer;
 import io.quorate.testkit.server.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
-/** Three memory nodes with default options, as they are compared with other clusters. */
+/** The cluster of every comparison: three nodes that the launcher starts, so that they have the JVM options of users. */
 public final class QuorateNodes implements AutoCloseable {
 
     /** Each has a copy of every key. */
@@ -32,20 +36,51 @@ public final class QuorateNodes implements AutoCloseable {
      */
     public static QuorateNodes start(final Program program, final Path folder, final IntUnaryOperator advertised)
             throws IOException, InterruptedException {
-        final List<String> names = new ArrayList<>();
-        final ServerGroup group = NodeGroup.start(program, COUNT, folder, port -> List.of(), port -> {
-            final int reached = advertised.applyAsInt(port);
-            names.add("127.0.0.1:" + reached);
-            return reached;
-        });
+        return start(program, folder, advertised, port -> List.of());
+    }
+
+    /** The same, with further options for the node of each port. */
+    public static QuorateNodes start(
+            final Program program,
+            final Path folder,
+            final IntUnaryOperator advertised,
+            final IntFunction<List<String>> options)
+            throws IOException, InterruptedException {
+        final List<Integer> ports = FreePorts.find("127.0.0.1", COUNT);
+        final List<String> names = ports.stream()
+                .map(port -> "127.0.0.1:" + advertised.applyAsInt(port))
+                .toList();
+        final List<Callable<TargetServer>> starts = new ArrayList<>();
+        for (final int port : ports) {
+            final List<String> arguments = new ArrayList<>(List.of(
+                    "node",
+                    "--listen=127.0.0.1:" + port,
+                    "--advertise=" + names.get(ports.indexOf(port)),
+                    "--peers=" + String.join(",", names)));
+            arguments.addAll(options.apply(port));
+            starts.add(() -> ServerProcess.start(port, program.command(arguments), log(folder, port)));
+        }
+        final ServerGroup group = ServerGroup.start(starts);
         final QuorateNodes nodes = new QuorateNodes(program, group, String.join(",", names));
         try {
+            for (final int port : ports) {
+                Servers.awaitLine(log(folder, port), "listening on");
+            }
             nodes.awaitHealthy();
             return nodes;
         } catch (final IOException | InterruptedException | RuntimeException e) {
             nodes.close();
             throw e;
         }
+    }
+
+    private static Path log(final Path folder, final int port) {
+        return folder.resolve("quorate-" + port + ".log");
+    }
+
+    /** {@return their processes} */
+    public ServerGroup group() {
+        return group;
     }
 
     /** Their addresses, between commas. */

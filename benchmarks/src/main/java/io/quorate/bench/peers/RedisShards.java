@@ -50,7 +50,7 @@ public record RedisShards(RedisCluster cluster, String seed) implements AutoClos
             throws IOException, InterruptedException {
         final List<String> names = new ArrayList<>();
         for (int i = 0; i < 2 * PRIMARIES; i++) {
-            final int port = advertised.applyAsInt(NodeGroup.portOf(cluster.node(i)));
+            final int port = advertised.applyAsInt(Servers.portOf(cluster.node(i)));
             RedisServers.call(cluster.node(i), "CONFIG SET cluster-announce-port " + port);
             names.add("127.0.0.1:" + port);
         }
