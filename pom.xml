@@ -89,7 +89,7 @@
     <!-- For modules that others need, but whose API is not for users: repositories ask for Javadoc of every artifact. -->
     <internal.javadoc.skip>true</internal.javadoc.skip>
     <!-- CONTRIBUTING.md says what the tags mean, and what runs them. -->
-    <excludedGroups>slow,timed,idle,exhaustive</excludedGroups>
+    <excludedGroups>slow,timed,loops,idle,exhaustive</excludedGroups>
     <test.timeout.seconds>1800</test.timeout.seconds>
     <test.output.to.file>true</test.output.to.file>
     <!-- How long these tests run, unless testing/long-suite says otherwise. -->
@@ -1060,7 +1060,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups>timed,idle,exhaustive</excludedGroups>
+        <excludedGroups>timed,loops,idle,exhaustive</excludedGroups>
         <test.forks>2</test.forks>
         <large.module.forks>3</large.module.forks>
       </properties>

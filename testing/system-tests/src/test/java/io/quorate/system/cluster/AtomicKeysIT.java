@@ -2,8 +2,8 @@ package io.quorate.system.cluster;
 
 import io.quorate.QuorateClient;
 import io.quorate.quorum.Consistency;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
-import io.quorate.system.RingProcesses;
 import io.quorate.testkit.SeededRandom;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code quorate.atomic.seconds} repeats them for so long, and {@code quorate.atomic.seed} chooses them.
  * Clients are behind a {@link DelayingRelay}.
  */
-@Tag("slow")
-@Tag("long")
+@Tag("loops")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
 final class AtomicKeysIT {
@@ -38,7 +37,6 @@ final class AtomicKeysIT {
     private static final long SEED = Long.getLong("quorate.atomic.seed", System.nanoTime() & Integer.MAX_VALUE);
     private static final Logger OWN_LOG = Logger.getLogger("io.quorate");
     private static final String[] NODE = {"--repair-every=15s", "--tombstone-grace=1m", "--warmup=0s"};
-    private static final Map<String, String> LIGHT_JVM = Map.of("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
 
     private final SeededRandom random = new SeededRandom(SEED);
     private final List<Integer> members = new ArrayList<>(List.of(0, 1, 2));
@@ -50,7 +48,7 @@ final class AtomicKeysIT {
     @Test
     void shouldApplyEachChangeOnceWhenNodesFailAndMembersChange() throws Exception {
         OWN_LOG.setLevel(Level.OFF);
-        try (RingProcesses cluster = new RingProcesses(temp, LIGHT_JVM)) {
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, OptimizedNodes.ENVIRONMENT)) {
             cluster.init(3, NODE);
             try (QuorateClient grpc = connect(NodeTransport.GRPC, cluster, 2_000);
                     QuorateClient direct = connect(NodeTransport.DIRECT, cluster, 2_000);
@@ -78,10 +76,10 @@ final class AtomicKeysIT {
     }
 
     private static QuorateClient connect(
-            final NodeTransport transport, final RingProcesses cluster, final long timeoutMs) {
+            final NodeTransport transport, final NodeProcesses cluster, final long timeoutMs) {
         final Duration patient = Duration.ofSeconds(60);
         return QuorateClient.builder()
-                .target(cluster.name(0) + "," + cluster.name(1))
+                .target(cluster.address(0) + "," + cluster.address(1))
                 .transport(DelayingRelay.around(transport.create(patient, null, null), SEED))
                 .dialTimeout(patient)
                 .consistency(Consistency.LINEARIZABLE)
@@ -90,17 +88,17 @@ final class AtomicKeysIT {
                 .connect();
     }
 
-    private void replace(final RingProcesses cluster, final AtomicLoad load) throws Exception {
+    private void replace(final NodeProcesses cluster, final AtomicLoad load) throws Exception {
         final int leaving = members.remove(random.below(members.size()));
         members.add(3);
-        cluster.start(3, NODE);
-        cluster.succeed("replace", cluster.name(leaving), cluster.name(3));
+        cluster.launch(3, NODE);
+        cluster.succeed("replace", cluster.address(leaving), cluster.address(3));
         cluster.node(leaving).kill();
         ended("change of members", load);
     }
 
     /** With two paused, accepts reach only a minority, and so are in doubt. */
-    private void pause(final RingProcesses cluster, final AtomicLoad load, final int count) throws Exception {
+    private void pause(final NodeProcesses cluster, final AtomicLoad load, final int count) throws Exception {
         Collections.rotate(members, random.below(members.size()));
         try {
             for (final int number : members.subList(0, count)) {
@@ -115,23 +113,23 @@ final class AtomicKeysIT {
         ended("pause of " + count, load);
     }
 
-    private void kill(final RingProcesses cluster, final AtomicLoad load, final boolean wipes) throws Exception {
+    private void kill(final NodeProcesses cluster, final AtomicLoad load, final boolean wipes) throws Exception {
         final int number = members.get(random.below(members.size()));
         cluster.node(number).kill();
         if (wipes) {
             Files.move(cluster.data(number), temp.resolve("lost-" + random.next()));
         }
-        cluster.start(number, NODE);
+        cluster.launch(number, NODE);
         cluster.awaitVote(number);
         ended(wipes ? "wiped store" : "kill", load);
     }
 
-    private void killAll(final RingProcesses cluster, final AtomicLoad load) throws Exception {
+    private void killAll(final NodeProcesses cluster, final AtomicLoad load) throws Exception {
         for (final int number : members) {
             cluster.node(number).kill();
         }
         for (final int number : members) {
-            cluster.start(number, NODE);
+            cluster.launch(number, NODE);
         }
         for (final int number : members) {
             cluster.awaitVote(number);

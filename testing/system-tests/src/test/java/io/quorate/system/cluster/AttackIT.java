@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * One attack in each protocol runs at once, unless {@code quorate.attack.seconds} asks for the times of each.
  */
 @Tag("slow")
-@Tag("long")
 @Timeout(300)
 class AttackIT {
 

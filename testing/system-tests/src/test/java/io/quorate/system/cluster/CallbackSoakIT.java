@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * half an hour with {@code testing/long-suite soak}; {@code quorate.soak.seconds} and {@code quorate.soak.seed} say otherwise.
  */
 @Tag("slow")
-@Tag("long")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class CallbackSoakIT {
 

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
-import io.quorate.system.RingProcesses;
 import io.quorate.testkit.check.History;
 import io.quorate.testkit.check.Operation;
 import io.quorate.testkit.check.Operation.End;
@@ -53,25 +53,24 @@ class ChangingClusterIT {
 
     @Test
     void shouldStayLinearizableWhenMembersInAFileChange() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, Map.of())) {
             change(cluster, null);
         }
         judge("members-file");
     }
 
     @Test
-    @Tag("long")
     void shouldStayLinearizableWhenMembersInEtcdChangeAndEtcdIsAwayMeanwhile() throws Exception {
         assumeTrue(EtcdServers.isInstalled(), EtcdServers.MISSING);
         try (ServerGroup etcd = EtcdServers.start(1, temp, "http");
-                RingProcesses cluster = new RingProcesses(
+                NodeProcesses cluster = NodeProcesses.withRing(
                         temp, Map.of(), "etcd://" + etcd.addresses().get(0) + "/it")) {
             change(cluster, etcd);
         }
         judge("members-etcd");
     }
 
-    private void change(final RingProcesses cluster, final @Nullable ServerGroup etcd) throws Exception {
+    private void change(final NodeProcesses cluster, final @Nullable ServerGroup etcd) throws Exception {
         cluster.init(3, NODE);
         try (QuorateClient client = cluster.client().connect();
                 QuorateClient paused = cluster.client()
@@ -85,8 +84,8 @@ class ChangingClusterIT {
                 awaitWork(working);
                 addWithDriversThatDie(cluster, 3);
 
-                cluster.start(4, NODE);
-                final Program adding = cluster.begin("add", cluster.name(4));
+                cluster.launch(4, NODE);
+                final Program adding = cluster.begin("add", cluster.address(4));
                 if (etcd != null) {
                     cluster.node(4).awaitOut("listening on ");
                     etcd.kill();
@@ -97,7 +96,7 @@ class ChangingClusterIT {
                     awaitWork(working);
                     etcd.restart();
                 }
-                RingProcesses.succeed(adding);
+                NodeProcesses.succeed(adding);
 
                 assertEquals(1, paused.explain("any").epoch(), "it has not heard of either change");
                 assertEquals(
@@ -105,15 +104,15 @@ class ChangingClusterIT {
                         new RecordingClient(paused, CALLERS, history, 1)
                                 .call(Kind.PUT, RecordingClient.lastingKeys().get(0)));
 
-                cluster.succeed("reweight", cluster.name(3), "2");
+                cluster.succeed("reweight", cluster.address(3), "2");
                 for (int number = 0; number < 2; number++) {
-                    cluster.succeed("remove", cluster.name(number));
+                    cluster.succeed("remove", cluster.address(number));
                     cluster.node(number).kill();
                     awaitWork(working);
                 }
                 cluster.node(2).kill();
-                cluster.start(5, NODE);
-                cluster.succeed("replace", "--stopped", cluster.name(2), cluster.name(5));
+                cluster.launch(5, NODE);
+                cluster.succeed("replace", "--stopped", cluster.address(2), cluster.address(5));
                 awaitWork(working);
             }
             // None of the first members is left.
@@ -124,25 +123,25 @@ class ChangingClusterIT {
     }
 
     /** One is killed while it waits for the fence, one while keys move, and one when the last ring is out. That one has a twin. */
-    private static void addWithDriversThatDie(final RingProcesses cluster, final int number) throws Exception {
-        final String name = cluster.name(number);
+    private static void addWithDriversThatDie(final NodeProcesses cluster, final int number) throws Exception {
+        final String name = cluster.address(number);
         final Program fencing = cluster.begin("add", name);
         fencing.awaitOut(name + " does not answer");
         fencing.kill();
 
-        cluster.start(number, "--repair-every=0s", "--pull-rate=1");
+        cluster.launch(number, "--repair-every=0s", "--pull-rate=1");
         final Program moving = cluster.begin("resume");
         moving.awaitOut(name + " has pulled");
         moving.kill();
         cluster.node(number).kill();
 
-        cluster.start(number, NODE);
+        cluster.launch(number, NODE);
         cluster.awaitVote(number);
         final Program ending = cluster.begin("add", name);
         final Program twin = cluster.begin("add", name);
         assertTrue(Poll.withinSeconds(PATIENCE_S, () -> cluster.node(0).metric("quorate_node_ring_epoch") == 3));
         ending.kill();
-        RingProcesses.succeed(twin);
+        NodeProcesses.succeed(twin);
     }
 
     /** Every caller goes on. */

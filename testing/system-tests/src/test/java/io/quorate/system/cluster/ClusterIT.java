@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Node processes, and what becomes of the cluster when some of them die. */
 @Timeout(300)
+@Tag("slow")
 class ClusterIT {
 
     @TempDir
@@ -60,7 +61,6 @@ class ClusterIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldLoseNothingWhenANodeIsKilledUnderLoad() throws Exception {
         final int keys = 200;
         final double rate = 200;
@@ -128,7 +128,6 @@ class ClusterIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldFailFastWithoutAQuorumAndRecoverWhenNodesAreBack() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(
                         temp, "--data", temp.resolve("data-").toString() + NodeProcesses.NUMBER);
@@ -181,21 +180,19 @@ class ClusterIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldEndNodesInOrder() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp)) {
-            nodes.program(0).signal("TERM");
-            assertEquals(0, nodes.program(0).end().exitCode());
+            nodes.node(0).signal("TERM");
+            assertEquals(0, nodes.node(0).end().exitCode());
             Program.assumeInterruptsAreHeard();
-            nodes.program(1).signal("INT");
-            final Cli.Result interrupted = nodes.program(1).end();
+            nodes.node(1).signal("INT");
+            final Cli.Result interrupted = nodes.node(1).end();
             assertEquals(ExitCode.INTERRUPTED, interrupted.exitCode(), interrupted.toString());
             assertFalse(interrupted.err().contains("warning"), interrupted.err());
         }
     }
 
     @Test
-    @Tag("slow")
     void shouldTellItsOperatorWhenItWaitsForAnotherMember() throws Exception {
         final String absent = "127.0.0.1:" + ServerProcess.freePort();
         try (Program node = Program.start(temp, "node", "--listen", "127.0.0.1:0", "--peers", absent)) {
@@ -204,14 +201,13 @@ class ClusterIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldListenOnAnyFreePort() throws Exception {
         try (Program node = Program.start(temp, "node", "--listen", "127.0.0.1:0")) {
             final var ready = node.awaitOut(
                     "listening on (127\\.0\\.0\\.1:[0-9]+) as \\1, epoch 1, 1 member, data in memory: keeps nothing when it stops\\R");
             final String address = ready.group(1);
             final Cli.Result put =
-                    Program.run(temp, with(address, "put", "--write-quorum=1", "--read-quorum=1", "user/1", "Ada"));
+                    Cli.run(with(address, "put", "--write-quorum=1", "--read-quorum=1", "user/1", "Ada"));
             assertEquals(0, put.exitCode(), put.toString());
         }
     }
@@ -220,8 +216,8 @@ class ClusterIT {
         return NodeProcesses.client(target).connect();
     }
 
-    private Cli.Result ring(final String target) throws Exception {
-        return Program.run(temp, "ring", "user/1", "--target=" + target, "--dial-timeout=60s");
+    private static Cli.Result ring(final String target) throws Exception {
+        return Cli.run("ring", "user/1", "--target=" + target, "--dial-timeout=60s");
     }
 
     private static String[] with(final String target, final String command, final String... args) {

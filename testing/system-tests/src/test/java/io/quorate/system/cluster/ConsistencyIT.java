@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
+import io.quorate.load.cli.Program;
 import io.quorate.quorum.Consistency;
 import io.quorate.quorum.ReadFanOut;
 import io.quorate.system.NodeProcesses;
@@ -40,8 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code quorate.consistency.seed} say otherwise. There are clients for each of {@code quorate.consistency.transports} with each of
  * {@code quorate.consistency.loops}, both lists with commas. They share {@code quorate.consistency.threads} callers.
  */
-@Tag("slow")
-@Tag("long")
+@Tag("loops")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class ConsistencyIT {
 
@@ -71,7 +71,8 @@ class ConsistencyIT {
         OWN_LOG.setLevel(Level.OFF);
         System.out.println("seed " + SEED + ", " + SECONDS + " s, " + TRANSPORTS + " with " + LOOPS + " loops, "
                 + THREADS + " threads");
-        try (NodeProcesses nodes = NodeProcesses.start(temp, "--linearizable-puts", "--stop-with-input")) {
+        try (NodeProcesses nodes =
+                NodeProcesses.start(temp, OptimizedNodes.ENVIRONMENT, "--linearizable-puts", "--stop-with-input")) {
             nodes.awaitVotes();
             try {
                 final SeededRandom skews = new SeededRandom(SEED).split("skew");
@@ -90,6 +91,8 @@ class ConsistencyIT {
                 }
                 assertReadableAndWritable();
                 judge(nemesis.faults());
+                OptimizedNodes.assertMemoryStoreIsOptimized(
+                        nodes.node(Program.isAlive(nodes.node(0).pid()) ? 0 : 1), temp);
             } finally {
                 clients.forEach(client -> client.close(Duration.ZERO));
                 OWN_LOG.setLevel(null);

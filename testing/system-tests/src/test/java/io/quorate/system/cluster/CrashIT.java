@@ -60,7 +60,6 @@ class CrashIT {
     private Path temp;
 
     @Test
-    @Tag("long")
     void shouldLoseNothingWhenProcessesAreKilled() throws Exception {
         assertEquals(0, violations(null, "always", CYCLES), () -> "seed " + SEED);
     }
@@ -72,7 +71,6 @@ class CrashIT {
 
     /** Otherwise the other tests would say nothing. */
     @Test
-    @Tag("long")
     void shouldNoticeLossesWhenNothingIsSynced() throws Exception {
         allAtOnce = 1;
         assertTrue(violations(new PowerLoss(temp), "none", 2) > 0, () -> "seed " + SEED);
@@ -81,6 +79,7 @@ class CrashIT {
     private int violations(final @Nullable PowerLoss power, final String sync, final int cycles) throws Exception {
         OWN_LOG.setLevel(Level.OFF);
         final Map<String, String> environment = new HashMap<>(power == null ? Map.of() : power.environment());
+        environment.putAll(OptimizedNodes.ENVIRONMENT);
         environment.put(JVM_OPTIONS, "-XX:+UseSerialGC");
         final String data = temp.resolve("data-").toString() + NodeProcesses.NUMBER;
         try (NodeProcesses nodes = NodeProcesses.start(
@@ -130,7 +129,7 @@ class CrashIT {
         kill(nodes, victims, power);
         while (random.chance(IN_RECOVERY)) {
             for (final int node : victims) {
-                nodes.beginRestart(node);
+                nodes.launch(node);
             }
             TimeUnit.MILLISECONDS.sleep(random.between(0, LONGEST_START_MS));
             killedInRecovery++;
@@ -138,10 +137,10 @@ class CrashIT {
         }
         final long fromNs = System.nanoTime();
         for (final int node : victims) {
-            nodes.beginRestart(node);
+            nodes.launch(node);
         }
         for (final int node : victims) {
-            nodes.program(node).awaitOut("listening on ");
+            nodes.node(node).awaitOut("listening on ");
         }
         startsMs.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
     }
@@ -150,7 +149,7 @@ class CrashIT {
     private void kill(final NodeProcesses nodes, final List<Integer> victims, final @Nullable PowerLoss power)
             throws Exception {
         final List<String> command = new ArrayList<>(List.of("kill", "-KILL"));
-        victims.forEach(node -> command.add(Long.toString(nodes.program(node).pid())));
+        victims.forEach(node -> command.add(Long.toString(nodes.node(node).pid())));
         assertEquals(0, new ProcessBuilder(command).inheritIO().start().waitFor());
         for (final int node : victims) {
             nodes.kill(node);

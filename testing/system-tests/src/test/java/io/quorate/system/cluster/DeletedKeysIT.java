@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
-import io.quorate.system.RingProcesses;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class DeletedKeysIT {
 
     @Test
     void shouldFreeTheirSpaceAndBringNoneBackWhenTheNodeHasReturned() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, Map.of())) {
             cluster.init(3, WITHOUT_GRACE);
             final long fullBytes;
             try (QuorateClient past = cluster.client()
@@ -43,16 +43,16 @@ class DeletedKeysIT {
             }
             for (int number = 0; number < 2; number++) {
                 cluster.node(number).kill();
-                cluster.start(number);
+                cluster.launch(number);
                 cluster.awaitVote(number);
             }
             assertEquals(ExitCode.FAILED, cluster.begin("repair").end(600).exitCode(), "one is away");
             assertEquals(KEYS, cluster.keyCount(0));
 
             final long backNs = System.nanoTime();
-            cluster.start(2);
+            cluster.launch(2);
             cluster.awaitVote(2);
-            cluster.succeed("repair", cluster.name(2));
+            cluster.succeed("repair", cluster.address(2));
             int repairs = 0;
             do {
                 // A node that pulls keeps its tombstones until the next time.
@@ -61,7 +61,7 @@ class DeletedKeysIT {
             } while (!Poll.withinSeconds(
                     20 + KEYS / 2_500, () -> IntStream.range(0, 3).allMatch(number -> cluster.keyCount(number) == 0)));
             assertTrue(
-                    Poll.withinSeconds(60, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + RingProcesses.EMPTY_BYTES),
+                    Poll.withinSeconds(60, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + NodeProcesses.EMPTY_BYTES),
                     () -> cluster.bytesOnDisk(3) + " of " + fullBytes + " bytes stay");
             System.out.println(KEYS + " keys: " + fullBytes + " bytes on three disks, " + cluster.bytesOnDisk(3)
                     + " after " + repairs + " repairs and " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - backNs)

@@ -9,9 +9,9 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.quorum.Consistency;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
 import io.quorate.system.NumberedKeys;
-import io.quorate.system.RingProcesses;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +45,7 @@ final class ExpiredKeysIT {
 
     @Test
     void shouldFreeTheirSpaceAndBringNoneBackWhenTheNodeHasReturned() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, Map.of())) {
             // Without repairs nodes keep tombstones for ever, and so take old ballots.
             cluster.init(3, "--repair-every=0s");
             try (QuorateClient past = client(cluster)
@@ -61,7 +61,7 @@ final class ExpiredKeysIT {
             final long fullBytes = cluster.bytesOnDisk(3);
             for (int number = 0; number < 2; number++) {
                 cluster.node(number).kill();
-                cluster.start(number, FAST);
+                cluster.launch(number, FAST);
                 cluster.awaitVote(number);
             }
             assertEquals(ExitCode.FAILED, cluster.begin("repair").end(1_200).exitCode(), "one is away");
@@ -72,9 +72,9 @@ final class ExpiredKeysIT {
                 assertEquals(2L * KEYS, cluster.keyCount(number), "a tombstone and a promise each");
             }
 
-            cluster.start(2, FAST);
+            cluster.launch(2, FAST);
             cluster.awaitVote(2);
-            cluster.succeed("repair", cluster.name(2));
+            cluster.succeed("repair", cluster.address(2));
             int repairs = 0;
             while (!awaitNoKeys(cluster)) {
                 // A node that pulls keeps its tombstones until the next time.
@@ -83,7 +83,7 @@ final class ExpiredKeysIT {
             }
 
             assertTrue(
-                    Poll.withinSeconds(180, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + RingProcesses.EMPTY_BYTES),
+                    Poll.withinSeconds(180, () -> cluster.bytesOnDisk(3) < fullBytes / 10 + NodeProcesses.EMPTY_BYTES),
                     () -> cluster.bytesOnDisk(3) + " of " + fullBytes + " bytes stay");
             System.out.println(KEYS + " keys: " + fullBytes + " bytes on three disks, " + cluster.bytesOnDisk(3)
                     + " after " + repairs + " more repairs");
@@ -97,15 +97,15 @@ final class ExpiredKeysIT {
         }
     }
 
-    private static QuorateClientBuilder client(final RingProcesses cluster) {
+    private static QuorateClientBuilder client(final NodeProcesses cluster) {
         return NodeTransport.DIRECT
-                .client(cluster.name(1))
+                .client(cluster.address(1))
                 .consistency(Consistency.LINEARIZABLE)
                 .requestTimeout(Duration.ofSeconds(60));
     }
 
     /** Waits as long as the nodes go on purging. */
-    private static boolean awaitNoKeys(final RingProcesses cluster) throws InterruptedException {
+    private static boolean awaitNoKeys(final NodeProcesses cluster) throws InterruptedException {
         for (long left = recordCount(cluster); left > 0; left = recordCount(cluster)) {
             final long before = left;
             if (!Poll.withinSeconds(10 + KEYS / 25_000, () -> recordCount(cluster) < before - before / 20)) {
@@ -116,7 +116,7 @@ final class ExpiredKeysIT {
     }
 
     /** Slowly, since each node writes all its metrics for it. */
-    private static long recordCount(final RingProcesses cluster) {
+    private static long recordCount(final NodeProcesses cluster) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(KEYS / 1_000));
         return IntStream.range(0, 3).mapToLong(cluster::keyCount).sum();
     }

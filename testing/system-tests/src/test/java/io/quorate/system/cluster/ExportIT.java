@@ -17,7 +17,6 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
-import io.quorate.system.RingProcesses;
 import io.quorate.testkit.internal.Poll;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -249,34 +248,33 @@ class ExportIT {
     }
 
     @Test
-    @Tag("long")
     void shouldListEachKeyOnceWhenNodesAreStaleKilledAndChanged() throws Exception {
-        final RingProcesses ring = opened(new RingProcesses(temp, Map.of()));
+        final NodeProcesses ring = opened(NodeProcesses.withRing(temp, Map.of()));
         ring.init(3, "--repair-every=0s");
-        final String url = "quorate://" + ring.name(0) + PATIENT;
+        final String url = "quorate://" + ring.address(0) + PATIENT;
         final QuorateClient client = opened(QuorateClient.connect(url));
         write(client, 500, LISTED);
         ring.node(2).kill();
         change(client);
-        ring.start(2, "--repair-every=0s");
+        ring.launch(2, "--repair-every=0s");
         ring.awaitVote(2);
         Poll.until("the client uses all", () -> NodeStatuses.areHealthy(client));
 
         assertTrue(assertListsAll(client, url, () -> ring.node(1).kill()).contains("retrying"));
 
-        ring.start(1);
+        ring.launch(1);
         ring.awaitVote(1);
-        ring.start(3);
-        assertTrue(assertListsAll(client, url, () -> ring.succeed("add", ring.name(3)))
+        ring.launch(3);
+        assertTrue(assertListsAll(client, url, () -> ring.succeed("add", ring.address(3)))
                 .contains("have changed"));
         // They pull so slowly that the removal stays under way.
         for (int number = 0; number < 3; number++) {
             ring.node(number).kill();
-            ring.start(number, "--pull-rate=1k");
+            ring.launch(number, "--pull-rate=1k");
             ring.awaitVote(number);
         }
         final long epoch = client.ringHealth().epoch();
-        final Program removal = ring.begin("remove", ring.name(3));
+        final Program removal = ring.begin("remove", ring.address(3));
         Poll.until(
                 "the removal has begun", () -> client.ringHealth().epoch() > epoch && NodeStatuses.areHealthy(client));
         assertListsAll(client, url, () -> {});
@@ -376,7 +374,6 @@ class ExportIT {
 
     /** {@code testing/long-suite export} does this with a million. */
     @Test
-    @Tag("long")
     void shouldNeedASmallHeapAndDisturbNoLoadWhenManyKeysGoInAndOut() throws Exception {
         final String url = startNodes("nodes").replace(PATIENT, "?dial-timeout=30s");
         final Path file = temp.resolve("keys.jsonl");

@@ -109,13 +109,10 @@ class FailingDiskIT {
             nodes.restart(0, disk.environment(FAILING_SYNC));
             nodes.awaitVotes();
             int written = 0;
-            for (;
-                    written < 4 * FAILING_SYNC
-                            || Program.isAlive(nodes.program(0).pid());
-                    written++) {
+            for (; written < 4 * FAILING_SYNC || Program.isAlive(nodes.node(0).pid()); written++) {
                 client.put(NumberedKeys.key(written), NumberedKeys.value(written));
             }
-            assertEquals(ExitCode.DISK_FAILED, nodes.program(0).end().exitCode());
+            assertEquals(ExitCode.DISK_FAILED, nodes.node(0).end().exitCode());
 
             nodes.restart(0);
             nodes.awaitVotes();
@@ -184,7 +181,6 @@ class FailingDiskIT {
     @ParameterizedTest
     // With the longer interval, a sync follows on writes that were refused.
     @ValueSource(strings = {"always", "interval:50ms", "interval:300ms"})
-    @Tag("long")
     void shouldRefuseWritesWhileTheDiskIsFull(final String sync) throws Exception {
         final PowerLoss disk = new PowerLoss(temp);
         final String address;

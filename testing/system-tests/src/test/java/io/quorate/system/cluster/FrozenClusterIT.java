@@ -155,7 +155,7 @@ class FrozenClusterIT {
 
     private static void signal(final NodeProcesses nodes, final String name) throws Exception {
         for (int i = 0; i < NodeProcesses.COUNT; i++) {
-            Program.signal(nodes.program(i).pid(), name);
+            Program.signal(nodes.node(i).pid(), name);
         }
     }
 

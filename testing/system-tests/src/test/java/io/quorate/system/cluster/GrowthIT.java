@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
-import io.quorate.system.RingProcesses;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,13 +52,13 @@ class GrowthIT {
     private Map<String, Double> measure(final String store, final int keys) throws Throwable {
         final Map<String, Double> costs = new LinkedHashMap<>();
         final Path folder = Files.createDirectory(temp.resolve(store + keys));
-        try (RingProcesses cluster =
-                new RingProcesses(folder, Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4 -Xmx4g"))) {
+        try (NodeProcesses cluster =
+                NodeProcesses.withRing(folder, Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4 -Xmx4g"))) {
             if (store.equals("memory")) {
                 cluster.keepDataInMemory();
             }
             cluster.init(3, OPTIONS);
-            try (QuorateClient client = QuorateClient.connect("quorate://" + cluster.name(0) + "?timeout=30s")) {
+            try (QuorateClient client = QuorateClient.connect("quorate://" + cluster.address(0) + "?timeout=30s")) {
                 costs.put("load", microsEach(keys, () -> {
                     NumberedKeys.put(client, keys);
                     awaitCompactions(cluster);
@@ -75,13 +75,13 @@ class GrowthIT {
                                                     found -> assertEquals(NumberedKeys.value(number), found.text()));
                                 })));
             }
-            costs.put("repair", microsEach(keys, () -> cluster.succeed("repair", cluster.name(2))));
+            costs.put("repair", microsEach(keys, () -> cluster.succeed("repair", cluster.address(2))));
             cluster.node(2).kill();
             if (Files.exists(cluster.data(2))) {
                 Files.move(cluster.data(2), folder.resolve("lost"));
             }
             costs.put("rebuild", microsEach(keys, () -> {
-                cluster.start(2, OPTIONS);
+                cluster.launch(2, OPTIONS);
                 cluster.awaitVote(2);
             }));
             assertEquals(keys, cluster.keyCount(2));
@@ -90,7 +90,7 @@ class GrowthIT {
     }
 
     /** The compactions that a load leaves behind are its own cost, not that of the gets. */
-    private static void awaitCompactions(final RingProcesses cluster) {
+    private static void awaitCompactions(final NodeProcesses cluster) {
         final long[] window = {System.nanoTime(), cpuNs(cluster)};
         assertTrue(
                 Poll.withinSeconds(600, () -> {
@@ -106,7 +106,7 @@ class GrowthIT {
                 "the nodes do not come to rest");
     }
 
-    private static long cpuNs(final RingProcesses cluster) {
+    private static long cpuNs(final NodeProcesses cluster) {
         return IntStream.range(0, 3)
                 .mapToLong(number -> ProcessHandle.of(cluster.node(number).pid())
                         .flatMap(node -> node.info().totalCpuDuration())

@@ -48,7 +48,7 @@ class MixedCallersIT {
 
     @Test
     void shouldMatchTheModelWhenNodesAreReachedDirectlyAndByGrpc(@TempDir final Path temp) throws Exception {
-        try (NodeProcesses nodes = NodeProcesses.start(temp, "--stop-with-input")) {
+        try (NodeProcesses nodes = NodeProcesses.start(temp, OptimizedNodes.ENVIRONMENT, "--stop-with-input")) {
             nodes.awaitVotes();
             for (final NodeTransport transport : NodeTransport.values()) {
                 for (final int loops : LOOPS) {

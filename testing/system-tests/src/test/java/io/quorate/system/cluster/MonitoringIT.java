@@ -74,11 +74,11 @@ class MonitoringIT {
             new QuorateMetrics(client).bindTo(registry);
             final List<String> scraped = new ArrayList<>();
             for (int i = 0; i < NodeProcesses.COUNT; i++) {
-                scraped.add(nodes.program(i)
+                scraped.add(nodes.node(i)
                         .awaitOut("metrics at http://(\\S+)/metrics")
                         .group(1));
                 // Nodes under so little load collect no garbage by themselves.
-                assertSucceeds(Jvm.tool("jcmd"), Long.toString(nodes.program(i).pid()), "GC.run");
+                assertSucceeds(Jvm.tool("jcmd"), Long.toString(nodes.node(i).pid()), "GC.run");
             }
             client.put("k", "v");
             assertEquals("", lint(scraped.get(0)));

@@ -71,7 +71,7 @@ final class Nemesis {
     /** By a process of its own, which lets the node go on even if this one dies meanwhile. */
     private void pause(final int node, final long forMs, final boolean quorumIsLeft)
             throws IOException, InterruptedException {
-        final long pid = nodes.program(node).pid();
+        final long pid = nodes.node(node).pid();
         final long fromNs = System.nanoTime();
         final Process pause = new ProcessBuilder(
                         "sh",

@@ -147,7 +147,6 @@ class OperatorIT {
     }
 
     @Test
-    @Tag("long")
     void shouldGetEveryKeyBackWhenAllDisksAreLostAndTheOperatorFollowsTheAdvice() throws Exception {
         try (SlippingCluster cluster = new SlippingCluster(temp, Members.RING)) {
             cluster.found();

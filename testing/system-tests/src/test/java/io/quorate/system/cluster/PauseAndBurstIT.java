@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients with default options, and real servers that are healthy apart from one pause. */
-@Tag("timed")
+@Tag("loops")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
 class PauseAndBurstIT {
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
-import io.quorate.system.RingProcesses;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -26,7 +26,7 @@ class RepairIT {
 
     @Test
     void shouldBringANodeWhatItHasMissed() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, Map.of())) {
             cluster.init(3, ONLY_BY_HAND);
             // So that the others have connections to it, which then end unseen.
             cluster.succeed("repair");
@@ -38,15 +38,15 @@ class RepairIT {
                         .filter(i -> client.explain(NumberedKeys.key(i)).hash() >= 0)
                         .count();
             }
-            cluster.start(2, ONLY_BY_HAND);
+            cluster.launch(2, ONLY_BY_HAND);
             cluster.awaitVote(2);
 
-            cluster.succeed("repair", "--range=0-7", "--all", cluster.name(2));
+            cluster.succeed("repair", "--range=0-7", "--all", cluster.address(2));
             assertEquals(inFirstHalf, cluster.keyCount(2));
             final String rest = cluster.succeed("repair");
 
-            assertTrue(rest.contains(cluster.name(2) + " had missed " + (KEYS - inFirstHalf) + " writes"), rest);
-            assertTrue(rest.contains(cluster.name(1) + " had missed 0 writes"), rest);
+            assertTrue(rest.contains(cluster.address(2) + " had missed " + (KEYS - inFirstHalf) + " writes"), rest);
+            assertTrue(rest.contains(cluster.address(1) + " had missed 0 writes"), rest);
             assertEquals(KEYS, cluster.node(2).metric("quorate_node_pulled_writes_total"));
         }
     }

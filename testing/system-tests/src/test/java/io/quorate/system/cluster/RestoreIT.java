@@ -11,8 +11,8 @@ import io.quorate.QuorateClient;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.Program;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
-import io.quorate.system.RingProcesses;
 import io.quorate.version.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,11 +48,11 @@ class RestoreIT {
         return temp.resolve("backup-" + number).toString();
     }
 
-    private Cli.Result backUp(final RingProcesses cluster, final int number) {
+    private Cli.Result backUp(final NodeProcesses cluster, final int number) {
         return Cli.run("node", "backup", "--data=" + cluster.data(number), backup(number));
     }
 
-    private void assertBacksUp(final RingProcesses cluster, final int number) {
+    private void assertBacksUp(final NodeProcesses cluster, final int number) {
         final Cli.Result made = backUp(cluster, number);
         assertEquals(ExitCode.OK, made.exitCode(), made::toString);
         assertTrue(made.err().contains("epoch 1, 3 members, complete"), made::toString);
@@ -60,11 +60,11 @@ class RestoreIT {
 
     @Test
     void shouldHaveEveryKeyAndVersionAndNoDeletedKeyWhenThreeBackupsGoIntoFiveOtherNodes() throws Exception {
-        try (RingProcesses old = new RingProcesses(Files.createDirectory(temp.resolve("old")), Map.of());
-                RingProcesses next = new RingProcesses(Files.createDirectory(temp.resolve("new")), Map.of())) {
+        try (NodeProcesses old = NodeProcesses.withRing(Files.createDirectory(temp.resolve("old")), Map.of());
+                NodeProcesses next = NodeProcesses.withRing(Files.createDirectory(temp.resolve("new")), Map.of())) {
             makeBackups(old);
             next.init(5);
-            final String target = "--target=" + next.name(4);
+            final String target = "--target=" + next.address(4);
             final String checkpoint = "--checkpoint=" + temp.resolve("new/quorate-restore.checkpoint");
 
             final Cli.Result gaps = Cli.run("cluster", "restore", target, backup(0));
@@ -101,7 +101,7 @@ class RestoreIT {
     }
 
     /** The backup of node 0 is from before the deletes. Node 2 loses its folder, and is backed up once it has its keys again. */
-    private void makeBackups(final RingProcesses old) throws Exception {
+    private void makeBackups(final NodeProcesses old) throws Exception {
         old.init(3, ONLY_BY_HAND);
         try (QuorateClient client = old.client().connect()) {
             NumberedKeys.forEach(KEYS, number -> client.async()
@@ -118,13 +118,13 @@ class RestoreIT {
 
         old.node(1).kill();
         assertBacksUp(old, 1);
-        old.start(2, ONLY_BY_HAND);
+        old.launch(2, ONLY_BY_HAND);
         old.node(2).awaitOut("listening on ");
         final Cli.Result joining = backUp(old, 2);
         assertEquals(ExitCode.USAGE, joining.exitCode(), joining::toString);
         assertTrue(joining.err().contains("repeat it when the node votes"), joining::toString);
 
-        old.start(1, ONLY_BY_HAND);
+        old.launch(1, ONLY_BY_HAND);
         old.awaitVote(2);
         assertBacksUp(old, 2);
         assertEquals(
@@ -136,10 +136,9 @@ class RestoreIT {
     }
 
     @Test
-    @Tag("long")
     void shouldKeepValuesVersionsAndExpiryWhenAtomicKeysGoIntoAnotherCluster() throws Exception {
-        try (RingProcesses old = new RingProcesses(Files.createDirectory(temp.resolve("old")), Map.of());
-                RingProcesses next = new RingProcesses(Files.createDirectory(temp.resolve("new")), Map.of())) {
+        try (NodeProcesses old = NodeProcesses.withRing(Files.createDirectory(temp.resolve("old")), Map.of());
+                NodeProcesses next = NodeProcesses.withRing(Files.createDirectory(temp.resolve("new")), Map.of())) {
             old.init(3, ONLY_BY_HAND);
             final AtomicValue counter;
             final AtomicValue session;
@@ -161,7 +160,7 @@ class RestoreIT {
             }
 
             next.init(4);
-            next.succeed("restore", backup(0), backup(1), backup(2));
+            next.succeed("restore", "--checkpoint=" + temp.resolve("checkpoint"), backup(0), backup(1), backup(2));
 
             try (QuorateClient client = next.client().connect()) {
                 final AtomicKeys keys = client.atomic();

@@ -70,8 +70,8 @@ class RingSourceIT {
                 node.awaitOut("listening on .*, epoch 1, 3 members");
             }
 
-            final Cli.Result put = Program.run(
-                    temp, "put", "--target", names.get(1), "--dial-timeout=60s", "--timeout=20s", "user/1", "Ada");
+            final Cli.Result put =
+                    Cli.run("put", "--target", names.get(1), "--dial-timeout=60s", "--timeout=20s", "user/1", "Ada");
             assertEquals(0, put.exitCode(), put.toString());
 
             try (RingSource source = RingSources.open(ring)) {

@@ -69,7 +69,7 @@ class RollingRestartIT {
         OWN_LOG.setLevel(Level.OFF);
         final List<String> all = new ArrayList<>(List.of(options));
         all.add("--linearizable-puts");
-        try (NodeProcesses nodes = NodeProcesses.start(temp, all.toArray(String[]::new));
+        try (NodeProcesses nodes = NodeProcesses.start(temp, OptimizedNodes.ENVIRONMENT, all.toArray(String[]::new));
                 QuorateClient client = NodeProcesses.client(nodes.target())
                         .consistency(Consistency.LINEARIZABLE)
                         .connect()) {
@@ -90,8 +90,8 @@ class RollingRestartIT {
                         nodes.kill(node);
                         delete(temp.resolve("data-" + node));
                     } else {
-                        nodes.program(node).signal("TERM");
-                        assertEquals(ExitCode.OK, nodes.program(node).end().exitCode());
+                        nodes.node(node).signal("TERM");
+                        assertEquals(ExitCode.OK, nodes.node(node).end().exitCode());
                     }
                     nodes.restart(node);
                     awaitHealthy(nodes);

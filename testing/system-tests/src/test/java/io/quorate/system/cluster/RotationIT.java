@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates that are replaced again and again, on nodes and client, while operations go on. */
 @Tag("slow")
-@Tag("long")
 @Timeout(600)
 class RotationIT {
     private static final int ROTATIONS = 20;
@@ -89,7 +88,7 @@ class RotationIT {
             for (int i = 1; i <= ROTATIONS; i++) {
                 use(certificates.get(i % 2), used);
                 for (int node = 0; node < NodeProcesses.COUNT; node++) {
-                    awaitValidDays(nodes.program(node), i % 2 == 0 ? 100 : 200);
+                    awaitValidDays(nodes.node(node), i % 2 == 0 ? 100 : 200);
                 }
             }
             isOver.set(true);

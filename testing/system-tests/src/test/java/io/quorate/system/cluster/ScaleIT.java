@@ -10,8 +10,8 @@ import io.quorate.load.cli.Program;
 import io.quorate.load.cli.option.Numbers;
 import io.quorate.proto.v1.ScanEntry;
 import io.quorate.proto.v1.ScanResponse;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NumberedKeys;
-import io.quorate.system.RingProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,9 +49,9 @@ class ScaleIT {
 
     @Test
     void shouldStayBelowOneGibibyteWhenANodeHasManyKeys() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, COMPILERS)) {
-            cluster.succeed("init", "--linearizable-puts", "--replication-factor=1", "--members=" + cluster.name(0));
-            cluster.start(0, "--replication-factor=1");
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, COMPILERS)) {
+            cluster.succeed("init", "--linearizable-puts", "--replication-factor=1", "--members=" + cluster.address(0));
+            cluster.launch(0, "--replication-factor=1");
             cluster.awaitVote(0);
             try (QuorateClient client = cluster.client()
                     .readQuorum(1)
@@ -70,17 +70,17 @@ class ScaleIT {
     @Test
     void shouldMoveOnlyItsShareWhenAnEleventhNodeIsAdded() throws Exception {
         final int keyCount = KEYS / 5;
-        try (RingProcesses cluster = new RingProcesses(temp, Map.of())) {
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, Map.of())) {
             cluster.init(10, ONLY_BY_HAND);
             try (QuorateClient client = cluster.client().connect()) {
                 NumberedKeys.put(client, keyCount);
             }
             // Without the command, whose questions are on the same wire.
-            final Program adding = cluster.begin("add", cluster.name(10));
+            final Program adding = cluster.begin("add", cluster.address(10));
             adding.awaitOut("waits");
             adding.kill();
             final long before = loopbackBytes();
-            cluster.start(10, ONLY_BY_HAND);
+            cluster.launch(10, ONLY_BY_HAND);
             cluster.awaitVote(10);
             final long bytes = loopbackBytes() - before;
             cluster.succeed("resume");
@@ -94,7 +94,7 @@ class ScaleIT {
 
     @Test
     void shouldServeOnWhenANodeIsRepairedAndRebuilt() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, COMPILERS)) {
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, COMPILERS)) {
             fill(cluster);
             repair(cluster);
             try (QuorateClient client = cluster.client().connect();
@@ -102,7 +102,7 @@ class ScaleIT {
                 measure("rebuild", cluster, 2, load, () -> {
                     cluster.node(2).kill();
                     Files.move(cluster.data(2), temp.resolve("lost"));
-                    cluster.start(2, ONLY_BY_HAND);
+                    cluster.launch(2, ONLY_BY_HAND);
                     Processors.holdBack(cluster.node(2));
                     cluster.awaitVote(2);
                 });
@@ -113,7 +113,7 @@ class ScaleIT {
 
     @Test
     void shouldServeOnWhenTwoNodesAreAdded() throws Exception {
-        try (RingProcesses cluster = new RingProcesses(temp, COMPILERS)) {
+        try (NodeProcesses cluster = NodeProcesses.withRing(temp, COMPILERS)) {
             fill(cluster);
             try (QuorateClient client = cluster.client().connect();
                     SteadyLoad load = warmLoad(client)) {
@@ -123,7 +123,7 @@ class ScaleIT {
         }
     }
 
-    private static void fill(final RingProcesses cluster) throws Exception {
+    private static void fill(final NodeProcesses cluster) throws Exception {
         cluster.init(3, ONLY_BY_HAND);
         try (QuorateClient client = cluster.client().connect()) {
             NumberedKeys.put(client, KEYS);
@@ -136,22 +136,22 @@ class ScaleIT {
         return new SteadyLoad(client, KEYS);
     }
 
-    private static void add(final String name, final RingProcesses cluster, final int node, final SteadyLoad load)
+    private static void add(final String name, final NodeProcesses cluster, final int node, final SteadyLoad load)
             throws Exception {
         measure(name, cluster, node, load, () -> {
-            cluster.start(node, ONLY_BY_HAND);
+            cluster.launch(node, ONLY_BY_HAND);
             Processors.holdBack(cluster.node(node));
             cluster.node(node).awaitErr("is not a member");
-            final Program adding = cluster.begin("add", cluster.name(node));
+            final Program adding = cluster.begin("add", cluster.address(node));
             Processors.holdBack(adding);
-            RingProcesses.succeed(adding);
+            NodeProcesses.succeed(adding);
         });
         assertEquals(3.0 * KEYS / (node + 1), (double) cluster.keyCount(node), 0.1 * KEYS);
     }
 
     private static void measure(
             final String name,
-            final RingProcesses cluster,
+            final NodeProcesses cluster,
             final int node,
             final SteadyLoad load,
             final Executable step)
@@ -170,7 +170,7 @@ class ScaleIT {
                 + (Processors.stolenMs() - stolenMs) + " ms");
     }
 
-    private static void repair(final RingProcesses cluster) throws Exception {
+    private static void repair(final NodeProcesses cluster) throws Exception {
         // The slowest node may have missed some of the load.
         cluster.succeed("repair");
         assertTrue(repairBytes(cluster, 0) <= DATA_BYTES / 1_000);
@@ -179,16 +179,16 @@ class ScaleIT {
         try (QuorateClient client = cluster.client().connect()) {
             NumberedKeys.put(client, MISSED);
         }
-        cluster.start(2, ONLY_BY_HAND, "--verbose");
+        cluster.launch(2, ONLY_BY_HAND, "--verbose");
         cluster.awaitVote(2);
         cluster.node(2).awaitErr("hash tree is complete");
         assertTrue(repairBytes(cluster, MISSED) <= DATA_BYTES / 100);
     }
 
-    private static long repairBytes(final RingProcesses cluster, final int missedCount) throws Exception {
+    private static long repairBytes(final NodeProcesses cluster, final int missedCount) throws Exception {
         final long beganNs = System.nanoTime();
         final long before = loopbackBytes();
-        final String said = cluster.succeed("repair", cluster.name(2)).strip();
+        final String said = cluster.succeed("repair", cluster.address(2)).strip();
         final long bytes = loopbackBytes() - before;
         System.out.println(said + "; " + bytes + " bytes on the wire, of " + DATA_BYTES + ", in "
                 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs) + " ms");

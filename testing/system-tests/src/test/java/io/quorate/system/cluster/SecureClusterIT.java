@@ -91,7 +91,6 @@ class SecureClusterIT {
     }
 
     @Test
-    @Tag("long")
     void shouldTakePkcs12FilesWhenTheirPasswordIsInAFileOrTheEnvironment() throws Exception {
         final Path password = Files.writeString(temp.resolve("password"), "secret\n");
         final Cli.Result made = Cli.run(
@@ -141,7 +140,6 @@ class SecureClusterIT {
     }
 
     @Test
-    @Tag("long")
     void shouldEncryptALoadWhenItStartsItsOwnNodes() throws Exception {
         final Cli.Result run = Program.run(
                 temp, "run", "--target=local", "--tls", "--rate=200", "--duration=2s", "--warmup=1s", "--out=out");

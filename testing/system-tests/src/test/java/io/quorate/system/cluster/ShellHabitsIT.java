@@ -55,7 +55,6 @@ class ShellHabitsIT {
     }
 
     @Test
-    @Tag("long")
     void shouldAnswerInALineWhenAUserAsksWhatIsStored() throws Exception {
         final String[] command = {"up", "--data=" + temp.resolve("data"), "--port=" + NodeProcesses.freePortsInARow()};
         try (Program up = Program.start(temp, command)) {

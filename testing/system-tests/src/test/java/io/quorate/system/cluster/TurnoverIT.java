@@ -118,7 +118,7 @@ class TurnoverIT {
             }
             if (second >= SECONDS * 2 / 3) {
                 records.add(IntStream.range(0, NodeProcesses.COUNT)
-                        .mapToDouble(number -> nodes.program(number).metric("quorate_node_keys"))
+                        .mapToDouble(number -> nodes.node(number).metric("quorate_node_keys"))
                         .sum());
             }
             if (second % 60 == 0) {
@@ -128,8 +128,8 @@ class TurnoverIT {
                         name,
                         second / 60,
                         visitCount.get(),
-                        nodes.program(0).metric("quorate_node_keys"),
-                        nodes.program(0).metric("quorate_node_used_bytes") / 1e6);
+                        nodes.node(0).metric("quorate_node_keys"),
+                        nodes.node(0).metric("quorate_node_used_bytes") / 1e6);
             }
         }
 

@@ -49,8 +49,7 @@ class UrlIT {
             final Cli.Result counted = Cli.run("atomic", "increment", "n", "--target=quorate+grpc://" + patient);
             final Cli.Result tooLong =
                     Cli.run("put", "--target=quorate://" + patient + "&max-value-bytes=2", "k", "abc");
-            final Cli.Result other =
-                    Program.run(temp, "ring", "--target=quorate://" + patient, "--replication-factor=3");
+            final Cli.Result other = Cli.run("ring", "--target=quorate://" + patient, "--replication-factor=3");
             final Cli.Result run = Cli.run("run", "--config", config.toString(), "--timeout=20s", "--print-config");
 
             assertEquals("Zoë", get.out().strip(), get.err());
@@ -73,7 +72,7 @@ class UrlIT {
         try (NodeProcesses nodes = NodeProcesses.start(temp, "--replication-factor=2")) {
             nodes.awaitVotes();
             nodes.kill(0);
-            nodes.program(1).signal("STOP");
+            nodes.node(1).signal("STOP");
             final String url = "quorate://" + nodes.address(0) + "," + nodes.address(1)
                     + "?connect-in-background&timeout=60s&dial-timeout=60s";
             try (QuorateClient client = QuorateClient.connect(url);
@@ -83,7 +82,7 @@ class UrlIT {
                 assertTrue(Poll.withinSeconds(60, () -> client.replication().readQuorum() == 1));
                 assertTrue(client.async().put("k", "v").isCompletedExceptionally(), "the stray takes no write");
 
-                nodes.program(1).signal("CONT");
+                nodes.node(1).signal("CONT");
 
                 assertTrue(
                         Poll.withinSeconds(100, () -> client.ringHealth().members() == 3),

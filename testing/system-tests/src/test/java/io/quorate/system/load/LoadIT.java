@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Loads of real nodes, cut off in the middle. */
 @Tag("slow")
-@Tag("long")
 @Timeout(300)
 class LoadIT {
 

@@ -55,7 +55,6 @@ class MeetIT {
     }
 
     @Test
-    @Tag("long")
     void shouldBeSuspectWhenAShardIsKilled() throws Exception {
         try (NodeProcesses nodes = NodeProcesses.start(temp)) {
             final List<Program> shards = start(nodes);

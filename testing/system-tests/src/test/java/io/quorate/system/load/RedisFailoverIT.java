@@ -152,7 +152,7 @@ class RedisFailoverIT {
                             first.addresses().get(0),
                             second.addresses().get(0),
                             third.addresses().get(0));
-            final Cli.Result init = Program.run(temp, "redis", "init", target, "--durability=forgetful");
+            final Cli.Result init = Cli.run("redis", "init", target, "--durability=forgetful");
             assertEquals(ExitCode.OK, init.exitCode(), init::toString);
             final List<String> args = new ArrayList<>(List.of(
                     "run",

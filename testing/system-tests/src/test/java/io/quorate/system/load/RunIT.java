@@ -33,6 +33,7 @@ class RunIT {
     private Path temp;
 
     @Test
+    @Tag("slow")
     void shouldRunAgainstNodesOfItsOwn() throws Exception {
         try (Program run = start("--rate=100", "--duration=2s", "--warmup=2s")) {
             final List<Long> nodes = nodes(run);

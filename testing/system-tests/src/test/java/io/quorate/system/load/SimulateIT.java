@@ -30,7 +30,6 @@ class SimulateIT {
     }
 
     @Test
-    @Tag("long")
     void shouldTellWhatWasCheckedWhenItIsInterrupted() throws Exception {
         Program.assumeInterruptsAreHeard();
         try (Program program = Program.start(temp, "simulate", "--seeds=100M", "--progress=plain")) {

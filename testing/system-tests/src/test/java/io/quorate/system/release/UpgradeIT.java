@@ -14,6 +14,7 @@ import io.quorate.load.cli.program.ExitCode;
 import io.quorate.quorum.Consistency;
 import io.quorate.redis.TestRedis;
 import io.quorate.ring.AtomicNames;
+import io.quorate.system.NodeProcesses;
 import io.quorate.system.NodeTransport;
 import io.quorate.testkit.check.Operation.End;
 import io.quorate.testkit.check.Operation.Kind;
@@ -70,17 +71,31 @@ class UpgradeIT {
     @TempDir
     private Path temp;
 
+    static List<Release> olderWithAtomicKeys() {
+        final List<Release> releases = Release.sinceAtomicKeys();
+        return releases.subList(0, releases.size() - 1);
+    }
+
+    @Test
+    void shouldKeepKeysCountersAndLeasesWhenNodesOfTheLastReleaseAreUpgradedAndGoBack() throws Exception {
+        assertUpgradeAndWayBack(last);
+    }
+
     @ParameterizedTest
-    @MethodSource("io.quorate.system.release.Release#sinceAtomicKeys")
+    @MethodSource("olderWithAtomicKeys")
+    @Tag("old-releases")
     void shouldKeepKeysCountersAndLeasesWhenNodesOfAReleaseAreUpgradedAndGoBack(final Release release)
             throws Exception {
-        final Path released = release.jar();
-        try (MixedCluster cluster = new MixedCluster(temp)) {
+        assertUpgradeAndWayBack(release.jar());
+    }
+
+    private void assertUpgradeAndWayBack(final Path released) throws Exception {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
             cluster.succeed(released, "cluster init " + RING + " --linearizable-puts --members=" + cluster.target());
-            for (int number = 0; number < MixedCluster.COUNT; number++) {
-                cluster.start(number, released, RING, COLD, "--data=data-" + number);
+            for (int number = 0; number < NodeProcesses.COUNT; number++) {
+                cluster.launch(number, released, RING, COLD, "--data=data-" + number);
             }
-            awaitVotes(cluster);
+            cluster.awaitVotes();
             final String url = "quorate://" + cluster.target() + "?timeout=60s&dial-timeout=60s";
             try (MixedLoad load = new MixedLoad(List.of(released, today), cluster.target(), false);
                     QuorateClient client = QuorateClient.connect(url);
@@ -90,9 +105,9 @@ class UpgradeIT {
                 load.start();
                 long count = client.atomic().increment("counter", 1).value().number();
                 for (final Path jar : List.of(today, released)) {
-                    for (int number = 0; number < MixedCluster.COUNT; number++) {
+                    for (int number = 0; number < NodeProcesses.COUNT; number++) {
                         cluster.stop(number);
-                        cluster.start(number, jar, RING, COLD, "--data=data-" + number)
+                        cluster.launch(number, jar, RING, COLD, "--data=data-" + number)
                                 .awaitErr(VOTES + "it has its data");
                         load.awaitProgress();
                         assertEquals(
@@ -111,14 +126,23 @@ class UpgradeIT {
         }
     }
 
+    @Test
+    void shouldExcludeEachOtherWhenClientsOfTheLastReleaseCompeteOnRedis() throws Exception {
+        assertExclusionOnRedis(last);
+    }
+
     @ParameterizedTest
-    @MethodSource("io.quorate.system.release.Release#sinceAtomicKeys")
+    @MethodSource("olderWithAtomicKeys")
+    @Tag("old-releases")
     void shouldExcludeEachOtherWhenClientsOfTwoReleasesCompeteOnRedis(final Release release) throws Exception {
-        final Path released = release.jar();
+        assertExclusionOnRedis(release.jar());
+    }
+
+    private void assertExclusionOnRedis(final Path released) throws Exception {
         try (TestRedis one = TestRedis.start(DURABLE);
                 TestRedis two = TestRedis.start(DURABLE);
                 TestRedis three = TestRedis.start(DURABLE);
-                MixedCluster commands = new MixedCluster(temp)) {
+                NodeProcesses commands = NodeProcesses.ofReleases(temp)) {
             final String target = String.join(",", one.address(), two.address(), three.address());
             commands.succeed(released, "redis init --linearizable-puts --target=" + target);
             assertReleasesExcludeEachOther(released, target, true);
@@ -163,13 +187,14 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("old-releases")
     void shouldLoseNothingWhenNodesAreUpgradedOneByOneAndGoBack() throws Exception {
-        try (MixedCluster cluster = new MixedCluster(temp)) {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
             cluster.succeed(second, "cluster init " + RING + " --linearizable-puts --members=" + cluster.target());
-            for (int number = 0; number < MixedCluster.COUNT; number++) {
-                cluster.start(number, second, RING, "--data=data-" + number);
+            for (int number = 0; number < NodeProcesses.COUNT; number++) {
+                cluster.launch(number, second, RING, "--data=data-" + number);
             }
-            awaitVotes(cluster);
+            cluster.awaitVotes();
             try (MixedLoad load = new MixedLoad(List.of(second, today), cluster.target(), false)) {
                 load.start();
                 cluster.succeed(second, "node backup --data=data-0 backup");
@@ -183,7 +208,7 @@ class UpgradeIT {
                 cluster.stop(0);
                 Files.move(temp.resolve("data-0"), temp.resolve("replaced"));
                 Files.move(temp.resolve("backup"), temp.resolve("data-0"));
-                cluster.start(0, today, RING, "--data=data-0").awaitErr(VOTES);
+                cluster.launch(0, today, RING, "--data=data-0").awaitErr(VOTES);
                 load.awaitProgress();
 
                 restartAll(cluster, second, load);
@@ -194,15 +219,15 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("old-releases")
     void shouldNameTheStepAndThenServeAtomicKeysWhenAClusterIsUpgraded() throws Exception {
         final Path withoutAtomicKeys = second;
-        try (MixedCluster cluster = new MixedCluster(temp)) {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
             final String peers = "--peers=" + cluster.target();
-            for (int number = 0; number < MixedCluster.COUNT; number++) {
-                cluster.start(number, withoutAtomicKeys, peers, "--data=data-" + number);
+            for (int number = 0; number < NodeProcesses.COUNT; number++) {
+                cluster.launch(number, withoutAtomicKeys, peers, "--data=data-" + number);
             }
-            awaitVotes(cluster);
+            cluster.awaitVotes();
             try (QuorateClient client = NodeTransport.GRPC
                     .client(cluster.target())
                     .consistency(Consistency.LINEARIZABLE)
@@ -210,14 +235,15 @@ class UpgradeIT {
                     .connect()) {
                 client.put("key", "plain");
                 assertNamesTheStep(client);
-                for (int number = 0; number < MixedCluster.COUNT; number++) {
+                for (int number = 0; number < NodeProcesses.COUNT; number++) {
                     cluster.stop(number);
-                    cluster.start(number, today, peers, "--data=data-" + number).awaitErr(VOTES + "it has its data");
+                    cluster.launch(number, today, peers, "--data=data-" + number)
+                            .awaitErr(VOTES + "it has its data");
                 }
                 assertNamesTheStep(client);
 
                 cluster.stop(0);
-                cluster.start(0, today, peers, "--data=data-0", "--atomic").awaitErr(VOTES);
+                cluster.launch(0, today, peers, "--data=data-0", "--atomic").awaitErr(VOTES);
 
                 assertTrue(
                         Poll.withinSeconds(PATIENCE_S, () -> errorOf(client) == null),
@@ -229,23 +255,23 @@ class UpgradeIT {
             assertEquals("plain", old.strip());
             cluster.stop(1);
             final Cli.Result back =
-                    cluster.start(1, withoutAtomicKeys, peers, "--data=data-1").end();
+                    cluster.launch(1, withoutAtomicKeys, peers, "--data=data-1").end();
             assertTrue(back.exitCode() != 0 && back.err().contains("has format 2"), back::toString);
         }
     }
 
     @Test
-    @Tag("long")
+    @Tag("old-releases")
     void shouldNameAKeyAndRefuseToHideItWhenItsNameIsNowReserved() throws Exception {
         final String[] alone = {"--replication-factor=1", "--data=data"};
         final String data = temp.resolve("data").toString();
-        try (MixedCluster cluster = new MixedCluster(temp)) {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
             final String[] names = cluster.target().split(",", -1);
             final String options = PATIENT
                     + " --timeout=30s --replication-factor=1 --read-quorum=1 --write-quorum=1 --binary --target="
                     + names[0];
-            cluster.start(1, today, "--replication-factor=1");
-            cluster.start(0, second, alone).awaitErr(VOTES);
+            cluster.launch(1, today, "--replication-factor=1");
+            cluster.launch(0, second, alone).awaitErr(VOTES);
             cluster.succeed(second, "put --key-hex " + RESERVED_HEX + " value" + options);
             cluster.node(1).awaitErr(VOTES);
             assertNames(
@@ -259,32 +285,33 @@ class UpgradeIT {
                             "--checkpoint=" + temp.resolve("checkpoint")));
             cluster.stop(0);
 
-            assertNames(RESERVED_HEX, 2, cluster.start(0, today, alone).end());
+            assertNames(RESERVED_HEX, 2, cluster.launch(0, today, alone).end());
             assertNames(RESERVED_HEX, 2, Cli.run("cluster", "restore", "--dry-run", data));
             assertNames(RESERVED_HEX, 0, Cli.run("cluster", "restore", "--dry-run", "--accept-loss", data));
 
-            cluster.start(0, Release.all().get(2).jar(), alone).awaitErr(VOTES);
+            cluster.launch(0, Release.all().get(2).jar(), alone).awaitErr(VOTES);
             cluster.stop(0);
-            cluster.start(0, today, alone).awaitErr(RESERVED_HEX);
+            cluster.launch(0, today, alone).awaitErr(RESERVED_HEX);
             cluster.node(0).awaitErr(VOTES);
             cluster.stop(0);
 
-            cluster.start(0, second, alone).awaitErr(VOTES);
+            cluster.launch(0, second, alone).awaitErr(VOTES);
             cluster.succeed(second, "delete --key-hex " + RESERVED_HEX + options);
             cluster.stop(0);
             assertNames("0 values and 0 tombstones", 0, Cli.run("cluster", "restore", "--dry-run", data));
-            cluster.start(0, today, alone).awaitErr(VOTES);
+            cluster.launch(0, today, alone).awaitErr(VOTES);
             cluster.stop(0);
             assertNames("0 keys", 0, Cli.run("node", "check", "--data=" + data));
         }
     }
 
     @Test
+    @Tag("old-releases")
     void shouldKeepTheWayBackWhenOldPeersHaveADeletedKeyWithAReservedName() throws Exception {
-        try (MixedCluster cluster = new MixedCluster(temp)) {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
             final String peers = "--peers=" + cluster.target();
             for (int i = 0; i < 3; i++) {
-                cluster.start(i, second, peers, "--data=data" + i);
+                cluster.launch(i, second, peers, "--data=data" + i);
             }
             for (int i = 0; i < 3; i++) {
                 cluster.node(i).awaitErr(VOTES);
@@ -293,7 +320,7 @@ class UpgradeIT {
                     " --key-hex " + RESERVED_HEX + PATIENT + " --timeout=30s --binary --target=" + cluster.target();
             cluster.succeed(second, "delete --write-quorum=3" + options);
             cluster.stop(0);
-            cluster.start(0, today, peers, "--data=pulled").awaitErr(VOTES);
+            cluster.launch(0, today, peers, "--data=pulled").awaitErr(VOTES);
             cluster.stop(0);
             assertTrue(
                     Files.readAllLines(temp.resolve("pulled/store.properties")).contains("format=1"));
@@ -324,31 +351,25 @@ class UpgradeIT {
         }
     }
 
-    private static void restartAll(final MixedCluster cluster, final Path jar, final MixedLoad load)
+    private static void restartAll(final NodeProcesses cluster, final Path jar, final MixedLoad load)
             throws IOException, InterruptedException {
-        for (int number = 0; number < MixedCluster.COUNT; number++) {
+        for (int number = 0; number < NodeProcesses.COUNT; number++) {
             cluster.stop(number);
             // A node that joined would hide that it cannot read its folder.
-            cluster.start(number, jar, RING, "--data=data-" + number).awaitErr(VOTES + "it has its data");
+            cluster.launch(number, jar, RING, "--data=data-" + number).awaitErr(VOTES + "it has its data");
             load.awaitProgress();
         }
     }
 
-    private static void awaitVotes(final MixedCluster cluster) throws InterruptedException {
-        for (int number = 0; number < MixedCluster.COUNT; number++) {
-            cluster.node(number).awaitErr(VOTES);
-        }
-    }
-
     @Test
-    @Tag("long")
+    @Tag("old-releases")
     void shouldAdviseGrpcForAnOldNodeAndUseTheOthersWhenAClientIsDirect() throws Exception {
         final Path withoutDirect = second;
-        try (MixedCluster cluster = new MixedCluster(temp)) {
-            for (int number = 0; number < MixedCluster.COUNT; number++) {
-                cluster.start(number, number == 0 ? withoutDirect : today, "--peers=" + cluster.target());
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
+            for (int number = 0; number < NodeProcesses.COUNT; number++) {
+                cluster.launch(number, number == 0 ? withoutDirect : today, "--peers=" + cluster.target());
             }
-            awaitVotes(cluster);
+            cluster.awaitVotes();
             final String all = " --target=" + cluster.target() + PATIENT + " --timeout=30s";
 
             Commands.expect(ExitCode.OK, "put --transport=direct" + all + " by direct");
@@ -377,12 +398,13 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("old-releases")
     void shouldFallBackToGrpcWhenAnOldNodeHasTls() throws Exception {
-        try (MixedCluster cluster = new MixedCluster(temp)) {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
             final String old = cluster.target().split(",", -1)[0];
             final String host = old.substring(0, old.indexOf(':'));
             Commands.expect(ExitCode.OK, "certs", "--out=" + temp.resolve("tls"), host);
-            cluster.start(
+            cluster.launch(
                             0,
                             second,
                             "--replication-factor=1",
@@ -409,11 +431,12 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("old-releases")
     void shouldLoseNothingWhenOldAndNewProgramsShareAndRebuildRedisServers() throws Exception {
         try (TestRedis one = TestRedis.start(DURABLE);
                 TestRedis two = TestRedis.start(DURABLE);
                 TestRedis three = TestRedis.start(DURABLE);
-                MixedCluster commands = new MixedCluster(temp)) {
+                NodeProcesses commands = NodeProcesses.ofReleases(temp)) {
             final String target = String.join(",", one.address(), two.address(), three.address());
             commands.succeed(second, "redis init --linearizable-puts --target=" + target);
             try (MixedLoad load =
@@ -454,14 +477,14 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("old-releases")
     void shouldServeAClientOfTheFirstReleaseUntilAStoreIsReplacedAndThenTellItToUpgrade() throws Exception {
-        try (MixedCluster cluster = new MixedCluster(temp)) {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
             final String peers = "--peers=" + cluster.target();
-            for (int number = 0; number < MixedCluster.COUNT; number++) {
-                cluster.start(number, today, peers);
+            for (int number = 0; number < NodeProcesses.COUNT; number++) {
+                cluster.launch(number, today, peers);
             }
-            awaitVotes(cluster);
+            cluster.awaitVotes();
             try (MixedLoad load = new MixedLoad(List.of(first, today), cluster.target(), false)) {
                 load.start();
                 load.awaitProgress();
@@ -473,7 +496,7 @@ class UpgradeIT {
             assertTrue(continued.contains("5 of 5 before"), continued);
 
             cluster.stop(0);
-            cluster.start(0, today, peers).awaitErr(VOTES);
+            cluster.launch(0, today, peers).awaitErr(VOTES);
 
             try (ReleasedClient old = ReleasedClient.connect(first, cluster.target(), false, Duration.ofSeconds(2));
                     ReleasedClient upgraded =
@@ -491,11 +514,12 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("old-releases")
     void shouldNotLetAClientOfTheFirstReleaseConnectWhenMembersHaveZones() throws Exception {
-        try (MixedCluster cluster = new MixedCluster(temp)) {
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
             cluster.succeed(
                     today, "cluster init " + RING + " --linearizable-puts --zones=a,a,b --members=" + cluster.target());
-            cluster.start(0, today, RING).awaitOut("listening on ");
+            cluster.launch(0, today, RING).awaitOut("listening on ");
 
             final IOException refusal = assertThrows(
                     IOException.class,
@@ -509,12 +533,13 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("old-releases")
     void shouldUseNodesOfTheFirstReleaseAndMoveTheirKeysOut() throws Exception {
-        try (MixedCluster cluster = new MixedCluster(temp)) {
-            for (int number = 0; number < MixedCluster.COUNT; number++) {
-                cluster.start(number, first, "--peers=" + cluster.target());
+        try (NodeProcesses cluster = NodeProcesses.ofReleases(temp)) {
+            for (int number = 0; number < NodeProcesses.COUNT; number++) {
+                cluster.launch(number, first, "--peers=" + cluster.target());
             }
-            for (int number = 0; number < MixedCluster.COUNT; number++) {
+            for (int number = 0; number < NodeProcesses.COUNT; number++) {
                 cluster.node(number).awaitOut("listening on ");
             }
             try (MixedLoad load = new MixedLoad(List.of(today, first), cluster.target(), false)) {
@@ -523,7 +548,7 @@ class UpgradeIT {
                 load.finish();
             }
             followAdvice(cluster.target(), "get", "loaded-1");
-            try (TestNodes next = TestNodes.start(MixedCluster.COUNT)) {
+            try (TestNodes next = TestNodes.start(NodeProcesses.COUNT)) {
                 cluster.succeed(today, "cluster restore --target=" + next.target() + " --from=" + cluster.target());
 
                 final String get = "get --timeout=30s --dial-timeout=60s --target=" + next.target();
