@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * script on these. {@code quorate.atomic.hunt} makes the simulation try so many seeds on every bug.
  */
 @Tag("slow")
-@Tag("long")
 @ExtendWith(QuietLogs.class)
 final class AtomicBugTest {
 

@@ -48,7 +48,6 @@ class PlantedBugTest {
 
     @ParameterizedTest
     @EnumSource(value = PlantedBug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    @Tag("long")
     void shouldFindBug(final PlantedBug bug) {
         for (long tried = 0; tried < SEEDS; tried++) {
             final long seed = (FIRST_SEEDS.getOrDefault(bug, 0) + tried) % SEEDS;
@@ -75,7 +74,6 @@ class PlantedBugTest {
             value = PlantedBug.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = {"NONE", "REPAIR_OVERWRITES", "QUORUM_WITH_SKEW"})
-    @Tag("long")
     void shouldFindNothingWithoutBug(final PlantedBug bug) {
         for (long seed = 0; seed < 5; seed++) {
             final SimulationOptions with =

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(QuietLogs.class)
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 @Tag("slow")
-@Tag("long")
 class SecondJvmTest {
 
     private static final int SEEDS = 6;

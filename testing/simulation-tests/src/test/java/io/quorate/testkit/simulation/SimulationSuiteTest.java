@@ -41,7 +41,6 @@ class SimulationSuiteTest {
 
     @Tag("slow")
     @Test
-    @Tag("long")
     void shouldAddUpWhatSingleSeedsBring() throws InterruptedException {
         final SuiteReport report = run(100, 21, THREADS, false, UnaryOperator.identity());
 
@@ -88,7 +87,6 @@ class SimulationSuiteTest {
 
     @Tag("slow")
     @Test
-    @Tag("long")
     void shouldTellOfEverySeedWhenItKeepsGoing() throws InterruptedException {
         final List<Long> seeds = new ArrayList<>();
         final Set<Long> failed = new TreeSet<>();
@@ -122,7 +120,6 @@ class SimulationSuiteTest {
 
     @Tag("slow")
     @Test
-    @Tag("long")
     void shouldMeasureWhatIsNotPromised() throws InterruptedException {
         final SuiteReport eventual =
                 run(0, 20, THREADS, false, builder -> builder.quorums(3, 1, 1).consistency(Consistency.EVENTUAL));
@@ -142,7 +139,6 @@ class SimulationSuiteTest {
 
     @Test
     @Tag("slow")
-    @Tag("long")
     void shouldFindSmallerRunThatFailsInTheSameWay() throws InterruptedException {
         final UnaryOperator<SimulationOptions.Builder> settings =
                 builder -> builder.plantedBug(PlantedBug.REPAIR_OVERWRITES);

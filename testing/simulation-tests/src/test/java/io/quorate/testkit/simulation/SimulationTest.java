@@ -223,7 +223,6 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
-    @Tag("long")
     void shouldNotBringBackWhatWasDeletedWhenTombstonesEnd() throws InterruptedException {
         final SeedRuns runs = new SeedRuns(
                 seed -> SimulationOptions.builder(seed)
@@ -240,7 +239,6 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
-    @Tag("long")
     void shouldGiveSameEventsWhenSeedIsSame() {
         final Set<Long> hashes = new TreeSet<>();
         for (long seed = 0; seed < SEEDS; seed += 60) {
