@@ -1,0 +1,53 @@
+# Only calls the project's scripts, so that every job can be repeated on any machine. See CONTRIBUTING.md.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 1 * * *"
+    - cron: "17 4 * * 6"
+  workflow_dispatch:
+    inputs:
+      extent:
+        description: What to run
+        type: choice
+        options: [gate, full, long]
+
+permissions:
+  contents: read
+
+jobs:
+  gate:
+    if: github.event_name == 'push' || github.event_name == 'pull_request' || inputs.extent == 'gate'
+    uses: ./.github/workflows/script.yml
+    with:
+      name: gate
+      command: .ci/run
+
+  full:
+    if: github.event.schedule == '17 1 * * *' || inputs.extent == 'full'
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [quick, timed, loops, allocation, tests, upgrades, races, compatibility, spring, packaging, lint]
+    uses: ./.github/workflows/script.yml
+    with:
+      name: ${{ matrix.stage }}
+      command: .ci/run full ${{ matrix.stage }}
+
+  long:
+    if: github.event.schedule == '17 4 * * 6' || inputs.extent == 'long'
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [seeds, atomic-seeds, purge-seeds, lent-seeds, orders, consistency, atomic, atomic-redis, redis, crashes, operator, redis-operator,
+                soak, scale, growth, export, turnover, fuzzing, races, callers, cassandra, mutation]
+    uses: ./.github/workflows/script.yml
+    with:
+      name: ${{ matrix.suite }}
+      command: testing/long-suite ${{ matrix.suite }}
+      packages: build-essential etcd-server redis-server
+      java: ${{ matrix.suite == 'callers' && '25' || '17' }}
+      minutes: 330
