@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -17,7 +18,8 @@ import org.w3c.dom.NodeList;
  * Lists the tests that every build of this run skipped, and why, from the reports of Surefire and Failsafe. A test that one JDK skips and another runs
  * is not among them.
  *
- * <p>{@code java SkippedTests.java ROOT SINCE} reads the reports below the folder ROOT that are newer than the file SINCE.
+ * <p>{@code java SkippedTests.java ROOT SINCE REQUIRED} reads the reports below the folder ROOT that are newer than the file SINCE. It fails unless each
+ * {@code Class} or {@code Class#method} in the file REQUIRED has run, since Maven passes when a name matches nothing.
  */
 final class SkippedTests {
 
@@ -36,7 +38,14 @@ final class SkippedTests {
         }
         tests.skipped.keySet().removeAll(tests.run);
         tests.skipped.forEach((test, reason) -> System.out.println("SKIPPED " + test + ": " + reason));
-        System.out.println("tests that no build ran: " + tests.skipped.size());
+        System.out.println("tests that were selected, but skipped: " + tests.skipped.size());
+        final List<String> absent = Files.readAllLines(Path.of(args[2])).stream().filter(name -> !tests.hasRun(name)).toList();
+        absent.forEach(name -> System.out.println("FAILED: " + name + " has not run: see above if it was skipped, or correct .ci/fixed-tests"));
+        System.exit(absent.isEmpty() ? 0 : 1);
+    }
+
+    private boolean hasRun(final String name) {
+        return run.stream().anyMatch(Pattern.compile("\\." + Pattern.quote(name.replace('#', ' ')) + "\\b").asPredicate());
     }
 
     private static List<Path> reports(final Path root, final FileTime since) throws IOException {

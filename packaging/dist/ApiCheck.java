@@ -42,8 +42,8 @@ public final class ApiCheck {
     /** This page explains the inside to contributors, and so promises nothing. */
     private static final Path PAGE_OF_INTERNALS = Path.of("docs", "architecture.md");
 
-    /** The classes that this release marked as internal by a list. They are below {@code internal} in all later ones. */
-    private static final String RELEASED_INTERNALS = "target/releases/1b7e5a47/config/api-changes";
+    /** The classes that release 3 marked as internal by a list. They are below {@code internal} in all later ones. */
+    private static final String RELEASED_INTERNALS = "target/release/released-internals";
 
     private static final Pattern CODE_IN_MARKDOWN = Pattern.compile("(?s)```java.*?```|`[^`\n]+`");
     private static final Pattern CLASS_IN_SIGNATURE = Pattern.compile("L(io/quorate/[\\w/$]+)");
@@ -51,6 +51,7 @@ public final class ApiCheck {
     private final Path root;
     private final Set<String> internal;
     private final Set<String> conflicts;
+    private final Set<String> compared = new TreeSet<>();
     private final Set<String> usedConflicts = new TreeSet<>();
     private final Set<String> problems = new TreeSet<>();
 
@@ -75,6 +76,7 @@ public final class ApiCheck {
     }
 
     private void compare(final String release, final String oldJars, final String newJars) {
+        compared.add(release);
         final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
@@ -232,7 +234,7 @@ public final class ApiCheck {
             final String listed = "config/api-conflicts lists " + conflict;
             if (conflict.startsWith(newestRelease + " ")) {
                 problems.add(listed + ", but no newer release contradicts it: keep the old form, as a deprecated forward");
-            } else if (!usedConflicts.contains(conflict)) {
+            } else if (compared.contains(conflict.split(" ")[0]) && !usedConflicts.contains(conflict)) {
                 problems.add(listed + ", which does not break: take it off the list");
             } else if (!upgrading.contains("`" + member + "`")) {
                 problems.add(listed + ", but docs/upgrading.md does not name `" + member + "`: say there what users must change");

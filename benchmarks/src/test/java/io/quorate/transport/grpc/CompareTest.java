@@ -24,7 +24,6 @@ class CompareTest {
 
     @Tag("slow")
     @Test
-    @Tag("long")
     void shouldMeasureEverySideWhenThroughputIsCompared() throws Exception {
         final List<Map<String, Object>> rows = run(
                 "throughput",

@@ -277,7 +277,6 @@ class ExitCodesTest {
     @ParameterizedTest
     @Tag("slow")
     @ValueSource(strings = {"search --from=30k --slo=p99<1s --probe=1s", "sweep --rates=30k --duration=1s"})
-    @Tag("long")
     void shouldSayThatTheGeneratorIsTheLimit(final String command) throws IOException {
         final Path out = temp.resolve("run");
         final Cli.Result result =

@@ -27,7 +27,6 @@ class ComparisonTest {
     /** Noise that is independent from second to second, and noise that lasts. */
     @ParameterizedTest
     @CsvSource({"0.03, 0", "0.03, 0.6"})
-    @Tag("long")
     void shouldTellASlowDownOfATenthFromNone(final double wander, final double memory) {
         final SimulatedRun server = new SimulatedRun(SECONDS, PER_SECOND, wander, memory);
         int found = 0;
@@ -51,7 +50,6 @@ class ComparisonTest {
     }
 
     @Test
-    @Tag("long")
     void shouldHoldTheTrueChangeAsOftenAsItSays() {
         final SimulatedRun server = new SimulatedRun(SECONDS, 300, 0.1, 0.5);
         final int pairs = 60;

@@ -1,5 +1,6 @@
 package io.quorate.system.project;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,18 +20,19 @@ class CiTest {
     private static final Pattern OFF_WHEN_THOROUGH =
             Pattern.compile("@DisabledIfSystemProperty\\(\\s*named = \"quorate\\.thorough\"");
 
-    private static final Pattern TAG = Pattern.compile("@Tag\\(\"(\\w+)\"\\)");
+    private static final String WORKFLOW = ".github/workflows/ci.yml";
+    private static final Pattern TAG = Pattern.compile("@Tag\\(\"([\\w-]+)\"\\)");
     private static final Pattern SUITE_CLASS = Pattern.compile("(?<![\\w*])[A-Z][a-z]\\w+(?:Test|IT)\\b");
 
     @Test
     void shouldRunTheReadmesCommandWhenCiStarts() throws IOException {
         assertTrue(Files.readString(Project.file("README.md")).contains("\nmvn -Dquick verify "));
-        assertTrue(Files.readString(Project.file(".ci/run")).contains("\"${maven[@]}\" -Dquick verify\n"));
+        assertTrue(Files.readString(Project.file(".ci/stages")).contains("\"${maven[@]}\" -Dquick verify\n"));
     }
 
     @Test
     void shouldTestWithFourLoopsWhenAllStagesRun() throws IOException {
-        final String ci = Files.readString(Project.file(".ci/run"));
+        final String ci = Files.readString(Project.file(".ci/run")) + Files.readString(Project.file(".ci/stages"));
 
         assertTrue(Pattern.compile("STAGES=\\(.*\\bloops\\b").matcher(ci).find());
         assertTrue(Pattern.compile("'-Dtest\\.jvm\\.options=[^']*-XX:ActiveProcessorCount=8")
@@ -40,18 +42,19 @@ class CiTest {
 
     @Test
     void shouldRunATestSomewhereWhenItHasATag() throws IOException {
-        final String ci = Files.readString(Project.file(".ci/run"));
+        final String ci = Files.readString(Project.file(".ci/run")) + Files.readString(Project.file(".ci/stages"));
         final List<String> longSuites = classesIn("testing/long-suite");
+        final List<String> inStages = classesIn(".ci/stages");
         final List<String> nowhere = new ArrayList<>();
 
         for (final Path source : Project.filesEndingIn(".java")) {
             TAG.matcher(Files.readString(source))
                     .results()
                     .map(tag -> tag.group(1))
-                    .filter(tag -> !Pattern.compile("-Dgroups=" + tag + "\\s")
+                    .filter(tag -> !Pattern.compile("(-Dgroups=|run_tagged )" + tag + "\\s")
                                     .matcher(ci)
                                     .find()
-                            && !longSuites.contains(classOf(source)))
+                            && !(tag.equals("loops") ? inStages : longSuites).contains(classOf(source)))
                     .forEach(tag -> nowhere.add(classOf(source) + " " + tag));
         }
 
@@ -62,13 +65,27 @@ class CiTest {
     @Test
     void shouldFindAClassWhenAScriptNamesIt() throws IOException {
         final List<String> named = new ArrayList<>(classesIn("testing/long-suite"));
-        named.addAll(classesIn(".ci/run"));
+        named.addAll(classesIn(".ci/stages"));
+        named.addAll(classesIn(".ci/fixed-tests"));
         assertTrue(named.contains("ManySeedsTest"));
 
         named.removeAll(
                 Project.filesEndingIn(".java").stream().map(CiTest::classOf).toList());
 
         assertEquals(List.of(), named);
+    }
+
+    @Test
+    void shouldHaveAJobWhenThereIsAStageOrALongSuite() throws IOException {
+        assertEquals(wordsIn(".ci/run", "STAGES=\\((.*)\\)"), wordsIn(WORKFLOW, "stage: \\[([^]]*)]"));
+        assertEquals(wordsIn("testing/long-suite", "(?m)^    ([a-z-]+)\\)"), wordsIn(WORKFLOW, "suite: \\[([^]]*)]"));
+    }
+
+    private static List<String> wordsIn(final String file, final String pattern) throws IOException {
+        final List<String> words = Pattern.compile(pattern).matcher(Files.readString(Project.file(file))).results()
+                .flatMap(found -> Pattern.compile("[,\\s]+").splitAsStream(found.group(1))).toList();
+        assertFalse(words.isEmpty(), () -> file + " has no " + pattern);
+        return words;
     }
 
     private static List<String> classesIn(final String script) throws IOException {
