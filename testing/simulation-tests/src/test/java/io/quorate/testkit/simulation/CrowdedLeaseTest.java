@@ -3,11 +3,13 @@ package io.quorate.testkit.simulation;
 import static io.quorate.testkit.simulation.Crowd.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.internal.atomic.LeaseHolder;
 import io.quorate.engine.internal.atomic.LeaseWaiter;
+import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
 import io.quorate.quorum.internal.atomic.Changes;
@@ -233,6 +235,31 @@ final class CrowdedLeaseTest {
         waiter.cancel();
 
         assertEquals(Outcome.NOT_APPLIED, outcome.getNow(null));
+    }
+
+    @Test
+    void shouldLeaveNoDoubtWhenAClaimIsRefusedWhileItsWaitIsCancelled() {
+        take(0);
+        crowd.run(2 * crowd.roundTripNs);
+        final LeaseWaiter waiter = crowd.newWaiter(1, LONG_NS, 0);
+        final var failure = waiter.start().handle((none, error) -> error);
+
+        // The refusal queues up behind the end of the wait, and so ahead of the cancellation of the claim.
+        whileMailboxIsTaken(1, () -> {
+            waiter.cancel();
+            crowd.run(2 * crowd.roundTripNs);
+        });
+
+        final var error = assertInstanceOf(OperationCancelledException.class, crowd.await(failure), crowd::toString);
+        assertEquals(Outcome.NOT_APPLIED, error.outcome(), crowd::toString);
+    }
+
+    /** As if another thread were at work for the client's atomic keys. */
+    private void whileMailboxIsTaken(final int client, final Runnable events) {
+        assertTrue(crowd.engine(client).worker().tryTake());
+        events.run();
+        crowd.engine(client).worker().release();
+        crowd.engine(client).tick();
     }
 
     @Test
