@@ -10,6 +10,7 @@ final class TestEnv implements Env {
     private final SplittableRandom random;
     private volatile long wallMs = START_WALL_MS;
     private volatile long nowNs;
+    private volatile Runnable onWallClockRead = () -> {};
 
     TestEnv(final long seed) {
         random = new SplittableRandom(seed);
@@ -17,6 +18,10 @@ final class TestEnv implements Env {
 
     void setWallMs(final long newWallMs) {
         wallMs = newWallMs;
+    }
+
+    void onWallClockRead(final Runnable action) {
+        onWallClockRead = action;
     }
 
     void setNowNs(final long newNowNs) {
@@ -30,6 +35,7 @@ final class TestEnv implements Env {
 
     @Override
     public long wallMs() {
+        onWallClockRead.run();
         return wallMs;
     }
 
