@@ -5,8 +5,14 @@ import static io.quorate.transport.redis.Deployment.assertRefused;
 import static io.quorate.transport.redis.Deployment.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
+import io.quorate.engine.Replication;
+import io.quorate.quorum.Consistency;
+import io.quorate.ring.RingConfig;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +64,19 @@ class RedisSettingsTest {
 
         cluster.rebuild();
         cluster.assertEveryKeyWithout(B);
+    }
+
+    @Test
+    void shouldBlameThePrefixAndNotTheQuorumWhenNamesAreListedWithAnotherPrefix() throws Exception {
+        cluster.init(APP, A, B, C);
+        final Replication replication = new Replication(RingConfig.DEFAULT, 2, 2, Consistency.LINEARIZABLE);
+        final RedisNames names = new RedisNames(replication, USUAL.withKeyPrefix("other:"), cluster.env);
+
+        final String said = assertThrows(
+                        IOException.class, () -> names.scan(cluster.nodes(A, B, C), (name, mayHaveValue) -> {}))
+                .getMessage();
+
+        assertTrue(said.startsWith("the cluster's key prefix is app: and not other:"), said);
     }
 
     @Test
