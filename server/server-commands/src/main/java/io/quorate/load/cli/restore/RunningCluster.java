@@ -194,7 +194,7 @@ final class RunningCluster {
     }
 
     /** The records of a node, page by page. */
-    private static final class Scan implements Records {
+    static final class Scan implements Records {
         private final String member;
         private final RestoreCalls calls;
         private final VoteWatch vote;
