@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
-import io.quorate.system.NodeProcesses;
+import io.quorate.node.DiskOptions;
 import io.quorate.system.NumberedKeys;
+import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -32,9 +35,6 @@ class GrowthIT {
     /** A step that is quadratic would cost ten times as much per key. */
     private static final double MOST_COST_PER_KEY = 3;
 
-    /** The pull's rate limit would hide what the store costs. */
-    private static final String[] OPTIONS = {"--repair-every=0s", "--pull-rate=1G"};
-
     @TempDir
     private Path temp;
 
@@ -51,13 +51,14 @@ class GrowthIT {
     /** Microseconds per key, by step. */
     private Map<String, Double> measure(final String store, final int keys) throws Throwable {
         final Map<String, Double> costs = new LinkedHashMap<>();
+        final String[] options = nodeOptions(store, keys);
         final Path folder = Files.createDirectory(temp.resolve(store + keys));
         try (NodeProcesses cluster =
                 NodeProcesses.withRing(folder, Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4 -Xmx4g"))) {
             if (store.equals("memory")) {
                 cluster.keepDataInMemory();
             }
-            cluster.init(3, OPTIONS);
+            cluster.init(3, options);
             try (QuorateClient client = QuorateClient.connect("quorate://" + cluster.address(0) + "?timeout=30s")) {
                 costs.put("load", microsEach(keys, () -> {
                     NumberedKeys.put(client, keys);
@@ -81,12 +82,22 @@ class GrowthIT {
                 Files.move(cluster.data(2), folder.resolve("lost"));
             }
             costs.put("rebuild", microsEach(keys, () -> {
-                cluster.launch(2, OPTIONS);
+                cluster.launch(2, options);
                 cluster.awaitVote(2);
             }));
             assertEquals(keys, cluster.keyCount(2));
         }
         return costs;
+    }
+
+    private static String[] nodeOptions(final String store, final int keys) {
+        // The pull's rate limit would hide what the store costs.
+        final List<String> options = new ArrayList<>(List.of("--repair-every=0s", "--pull-rate=1G"));
+        if (store.equals("disk")) {
+            // Both stores cache the same share of their keys, or the gets would compare hits with misses.
+            options.add("--data-memory=" + DiskOptions.DEFAULT_MEMORY_BYTES * keys / KEYS);
+        }
+        return options.toArray(String[]::new);
     }
 
     /** The compactions that a load leaves behind are its own cost, not that of the gets. */
