@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.load.cli.Cli;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.ring.RingConfig;
+import io.quorate.server.NodeServer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 
 /** Runs today's command line as the fixtures were made: against one node with one copy of each key. */
 final class Commands {
@@ -16,6 +19,22 @@ final class Commands {
 
     static TestNodes oneNode() throws IOException {
         return TestNodes.start(List.of(RingConfig.DEFAULT.withReplicationFactor(1)));
+    }
+
+    /** For keys and export, which take a bare node for one of a release without atomic keys. */
+    static NodeServer oneServer() throws Exception {
+        final NodeServer server = NodeServer.builder()
+                .listen("127.0.0.1:0")
+                .placement(RingConfig.DEFAULT.withReplicationFactor(1))
+                .warmup(Duration.ZERO)
+                .start();
+        try {
+            server.awaitReady(Duration.ofMinutes(1));
+            return server;
+        } catch (final TimeoutException | InterruptedException e) {
+            server.close();
+            throw e;
+        }
     }
 
     static String ringOptions(final String target) {

@@ -17,6 +17,7 @@ import io.quorate.session.QuorateSessionRepository;
 import io.quorate.shedlock.QuorateLockProvider;
 import io.quorate.testkit.internal.Poll;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.session.Session;
 
 /** Uses what a release has written by {@link LocksAndSessionsWriter}, with today's code. */
@@ -60,6 +63,26 @@ final class LocksAndSessions {
         assertEquals(8, sessions.findById(id).<Integer>getAttribute("visits"));
         sessions.deleteById(id);
         assertNull(sessions.findById(id));
+    }
+
+    static void checkCustomSession(final QuorateClient client, final Path recorded) throws Exception {
+        final String id = Files.readString(recorded.resolve(CustomSessionWriter.ID_FILE));
+        assertNull(LocksAndSessionsWriter.sessions(client).findById(id), "only the custom serializer can read it");
+
+        final Session session = withCustomSerializer(client).findById(id);
+        assertNotNull(session, "the upgrade has logged the user out");
+        assertEquals(CustomSessionWriter.CART, session.getAttribute("cart"));
+    }
+
+    /** The constructor that takes beans needs spring-boot-autoconfigure, which this module lacks. */
+    private static QuorateSessionRepository withCustomSerializer(final QuorateClient client)
+            throws ReflectiveOperationException {
+        final Method find = Class.forName("io.quorate.session.CustomSerializer").getMethod("in", BeanFactory.class);
+        find.setAccessible(true);
+        final QuorateSessionRepository sessions = LocksAndSessionsWriter.sessions(client);
+        new DirectFieldAccessor(sessions)
+                .setPropertyValue("codec.custom", find.invoke(null, CustomSessionWriter.beans()));
+        return sessions;
     }
 
     /** A client never changes a queue that it cannot read. So joining it shows that the format is understood. */

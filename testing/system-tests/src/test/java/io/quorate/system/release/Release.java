@@ -50,6 +50,16 @@ record Release(String name) {
         return all().indexOf(this) >= all().indexOf(new Release("d53313d4"));
     }
 
+    /** From release 5 on, which also brought exports and custom serializers for sessions. */
+    static List<Release> sincePurgeFloors() {
+        final List<Release> all = all();
+        return all.subList(all.indexOf(new Release("0575aace")), all.size());
+    }
+
+    boolean isSincePurgeFloors() {
+        return sincePurgeFloors().contains(this);
+    }
+
     Path jar() {
         return Path.of(System.getProperty(BUILT), name, "lib", "quorate.jar");
     }

@@ -11,6 +11,7 @@ import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
 import io.quorate.load.compare.Comparability;
 import io.quorate.load.recorded.RecordedRun;
+import io.quorate.server.NodeServer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,9 @@ class ReleasedCommandsTest {
     /** With auto, those 5 s of warm-up and the measured operations are the same still. Another load comes before them. */
     private static final String WARMUP_DEFAULT = "sets --warmup to 5s";
 
+    /** A run has this member only if its operations started late, which depends on the machine. */
+    private static final String ONLY_IF_LATE = "timesHoldUpTo";
+
     private record Call(String line, int exitCode, String kept, Cli.Result result) {}
 
     private static final List<Call> CALLS = new ArrayList<>();
@@ -57,14 +61,17 @@ class ReleasedCommandsTest {
     private Path temp;
 
     @BeforeAll
-    static void repeatTheCommands() throws IOException {
-        try (TestNodes node = Commands.oneNode()) {
+    static void repeatTheCommands() throws Exception {
+        try (TestNodes node = Commands.oneNode();
+                NodeServer listed = Commands.oneServer()) {
             for (final String line : Files.readAllLines(Path.of("src/test/resources/releases/commands.txt"))) {
                 if (!line.startsWith("#")) {
                     final String[] parts = line.split(" ", 3);
                     final String[] words = parts[2].replace("NODE", Commands.nodeOptions(node.target()))
+                            .replace("LISTED", Commands.nodeOptions(listed.address()))
                             .replace("RING", Commands.ringOptions(node.target()))
                             .replace("trace.csv", "src/test/resources/releases/trace.csv")
+                            .replace("items.jsonl", "src/test/resources/releases/items.jsonl")
                             .split(" ", -1);
                     for (int i = 1; i < words.length; i++) {
                         words[i] = FOLDERS.contains(words[i])
@@ -201,13 +208,14 @@ class ReleasedCommandsTest {
                 .toList();
     }
 
-    /** The lines, with a mark in place of each address, commit, version and number. */
+    /** The lines, with a mark in place of each address, commit, size, version and number. */
     private static List<String> shapes(final String output) {
         final String text = output.replace(today + File.separator, "");
         // The member of a fixture has a name that is not its address.
         return text.replaceAll(", (reached at|dialled as) \\S+", "")
                 .replaceAll("[\\w.]+:\\d{4,5}\\b", "ADDRESS")
                 .replaceAll("(?m)^(commit +ADDRESS +)\\w+$", "$1COMMIT")
+                .replaceAll("(?m)^(space +ADDRESS +)[\\d.,]+ \\w+ of [\\d.,]+ \\w+", "$1SIZE of SIZE")
                 .replaceAll("\\S+Z\\+\\d+@\\p{XDigit}+", "VERSION")
                 .replaceAll("\\d([\\d,.]*\\d)?", "0")
                 .lines()
@@ -239,7 +247,8 @@ class ReleasedCommandsTest {
                 final JsonElement same = now.getAsJsonObject().get(member.getKey());
                 if (same != null) {
                     findLost(path + "/" + member.getKey(), member.getValue(), same, lost);
-                } else if (!member.getKey().contains("fixture.invalid")) {
+                } else if (!member.getKey().contains("fixture.invalid")
+                        && !member.getKey().equals(ONLY_IF_LATE)) {
                     lost.add(path + "/" + member.getKey());
                 }
             }

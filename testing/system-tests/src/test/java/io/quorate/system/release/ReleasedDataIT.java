@@ -1,5 +1,6 @@
 package io.quorate.system.release;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,16 +9,18 @@ import io.quorate.AtomicKeys;
 import io.quorate.AtomicValue;
 import io.quorate.Lease;
 import io.quorate.QuorateClient;
-import io.quorate.internal.net.FreePorts;
-import io.quorate.load.cli.Program;
 import io.quorate.load.cli.TestNodes;
 import io.quorate.load.cli.program.ExitCode;
+import io.quorate.node.SyncOptions;
 import io.quorate.redis.TestRedis;
+import io.quorate.ring.RingConfig;
+import io.quorate.server.NodeServer;
+import io.quorate.server.NodeServerBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -25,11 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Today's program serves every key of the data folder, the backup and the Redis server in the fixture of each release. */
+/** Today's program serves every key of the data folder, the backup, the export and the Redis server in the fixture of each release. */
 @Tag("slow")
 class ReleasedDataIT {
 
     private static final String RELEASES = "io.quorate.system.release.Release#withStoredData";
+    private static final String SINCE_PURGE_FLOORS = "io.quorate.system.release.Release#sincePurgeFloors";
+    private static final Duration START_LIMIT = Duration.ofMinutes(1);
     private static final String PATIENT = " --timeout 20s --dial-timeout 20s";
     private static final Duration LEASE_TTL = Duration.ofHours(1);
     private static final String SET_FROM_HEX = "local function byte(hex) return string.char(tonumber(hex, 16)) end"
@@ -42,19 +47,17 @@ class ReleasedDataIT {
     @MethodSource(RELEASES)
     void shouldServeEveryKeyWhenANodeStartsOnTheFolderAndRingOfARelease(final Release release) throws Exception {
         final Path fixture = release.unpack(temp);
-        final String address = freeAddress();
         final String ring = Files.readString(fixture.resolve("ring.json"));
         Commands.expect(ExitCode.OK, "node check --data", fixture.resolve("data"));
 
-        try (Program node = start(fixture, address, "--data=data")) {
-            node.awaitOut("listening on ");
-            node.awaitErr(" votes: ");
+        try (NodeServer node = onData(fixture).start()) {
+            node.awaitReady(START_LIMIT);
+            final String address = node.address();
 
-            checkKeys(fixture, address);
+            checkKeys(release, fixture, address);
             checkAtomicKeys(release, fixture.resolve("atomic"), "quorate://" + address);
             // The release was killed with this write in its log only.
             assertEquals("kept", get(ExitCode.OK, address, "after-backup"));
-            node.kill();
         }
         assertEquals(ring, Files.readString(fixture.resolve("ring.json")), "the release must still be able to read it");
     }
@@ -63,18 +66,15 @@ class ReleasedDataIT {
     @MethodSource(RELEASES)
     void shouldServeEveryKeyWhenANodeStartsOnTheBackupOfARelease(final Release release) throws Exception {
         final Path fixture = release.unpack(temp);
-        final String address = freeAddress();
         Commands.expect(ExitCode.OK, "node check --data", fixture.resolve("backup"));
 
-        // No other replica has what was written after the backup.
-        try (Program node = start(fixture, address, "--data=./backup", "--accept-loss")) {
-            node.awaitOut("listening on ");
-            node.awaitErr(" votes: ");
+        try (NodeServer node = onBackup(fixture).start()) {
+            node.awaitReady(START_LIMIT);
+            final String address = node.address();
 
-            checkKeys(fixture, address);
+            checkKeys(release, fixture, address);
             checkAtomicKeys(release, fixture.resolve("atomic"), "quorate://" + address);
             get(ExitCode.FAILED, address, "after-backup");
-            node.kill();
         }
     }
 
@@ -90,7 +90,7 @@ class ReleasedDataIT {
                     temp.resolve("checkpoint"),
                     fixture.resolve("backup"));
 
-            checkKeys(fixture, node.target());
+            checkKeys(release, fixture, node.target());
             checkAtomicKeys(release, fixture.resolve("atomic"), "quorate://" + node.target());
         }
     }
@@ -119,27 +119,90 @@ class ReleasedDataIT {
         }
     }
 
-    private static String freeAddress() throws IOException {
-        return "127.0.0.1:" + FreePorts.find("127.0.0.1", 1).get(0);
+    @ParameterizedTest
+    @MethodSource(SINCE_PURGE_FLOORS)
+    void shouldRefuseBallotsUpToTheFloorWhenANodeStartsOnTheFolderOfARelease(final Release release) throws Exception {
+        final Path fixture = release.unpack(temp);
+        checkFloor(PurgeFloor.in(fixture.resolve("data")), onData(fixture));
     }
 
-    private static Program start(final Path fixture, final String address, final String... more) throws IOException {
-        final List<String> args = new ArrayList<>(List.of(
-                "node",
-                "--listen=" + address,
-                "--advertise=fixture.invalid:7001",
-                "--replication-factor=1",
-                "--ring=file:ring.json"));
-        args.addAll(List.of(more));
-        return Program.start(fixture, args.toArray(String[]::new));
+    @ParameterizedTest
+    @MethodSource(SINCE_PURGE_FLOORS)
+    void shouldRefuseBallotsUpToTheFloorWhenANodeStartsOnTheBackupOfARelease(final Release release) throws Exception {
+        final Path fixture = release.unpack(temp);
+        checkFloor(PurgeFloor.in(fixture.resolve("backup")), onBackup(fixture));
     }
 
-    private static void checkKeys(final Path fixture, final String address) throws IOException {
+    @ParameterizedTest
+    @MethodSource(SINCE_PURGE_FLOORS)
+    void shouldHaveEveryKeyWhenTheExportOfAReleaseIsImported(final Release release) throws Exception {
+        final Path export = release.unpack(temp).resolve("export.jsonl");
+        final byte[] binary = {0, (byte) 0xFF, (byte) 0x80};
+        final byte[] binaryKey = {'m', 'o', 'v', 'e', 'd', '/', 0, (byte) 0xFF};
+        try (NodeServer node = Commands.oneServer();
+                QuorateClient client = connect("quorate://" + node.address())) {
+            final String options = Commands.nodeOptions(node.address()) + PATIENT;
+
+            Commands.expect(ExitCode.OK, "import " + options, export);
+
+            assertEquals("Zoë says \"hi\"\n", client.get("moved/text").text());
+            assertArrayEquals(binary, client.get(binaryKey).value());
+            assertEquals(42, client.atomic().get("moved/counter").number());
+            final AtomicValue expiring = client.atomic().get("moved/expiring");
+            assertArrayEquals(binary, expiring.bytes());
+            assertEquals(Instant.parse("2120-05-06T07:08:09.123Z"), expiring.expiresAt());
+            assertEquals(
+                    Files.readAllLines(export).stream().sorted().toList(),
+                    Commands.expect(ExitCode.OK, "export " + options)
+                            .out()
+                            .lines()
+                            .sorted()
+                            .toList());
+        }
+    }
+
+    /** The builder that {@code quorate node} fills in too. */
+    private static NodeServerBuilder onData(final Path fixture) {
+        return NodeServer.builder()
+                .listen("127.0.0.1:0")
+                .advertise("fixture.invalid:7001")
+                .placement(RingConfig.DEFAULT.withReplicationFactor(1))
+                .ring("file:" + fixture.resolve("ring.json"))
+                .data(fixture.resolve("data"))
+                .warmup(Duration.ZERO);
+    }
+
+    /** Accepts the loss at once, since no other replica has what was written after the backup. */
+    private static NodeServerBuilder onBackup(final Path fixture) {
+        return onData(fixture)
+                .data(fixture.resolve("backup"))
+                .syncOptions(new SyncOptions(0, SyncOptions.defaultBytesPerSecond(), 0));
+    }
+
+    private static QuorateClient connect(final String url) {
+        return QuorateClient.connect(url + "?timeout=20s&dial-timeout=20s");
+    }
+
+    private static void checkFloor(final PurgeFloor floor, final NodeServerBuilder builder) throws Exception {
+        // A node that keeps all tombstones neither raises the floor nor refuses ballots by age, so the date plays no
+        // part.
+        try (NodeServer node = builder.tombstoneGrace(Duration.ZERO).start()) {
+            node.awaitReady(START_LIMIT);
+            floor.checkInForce(node.node());
+        }
+    }
+
+    private static void checkKeys(final Release release, final Path fixture, final String address) throws IOException {
         for (final String record : Files.readAllLines(fixture.resolve("records.txt"))) {
             final String[] keyAndValue = record.split(" ", 2);
             assertEquals(keyAndValue[1], get(ExitCode.OK, address, keyAndValue[0]));
         }
         get(ExitCode.FAILED, address, "greeting");
+        if (release.isSincePurgeFloors()) {
+            for (final String key : PurgeFloor.PURGED_KEYS) {
+                Commands.expect(ExitCode.FAILED, "atomic get " + Commands.nodeOptions(address) + PATIENT, key);
+            }
+        }
         Commands.expect(ExitCode.OK, "verify" + PATIENT + " --target " + address, fixture.resolve("run"));
     }
 
@@ -148,11 +211,14 @@ class ReleasedDataIT {
         if (!release.isSinceAtomicKeys()) {
             return;
         }
-        try (QuorateClient client = QuorateClient.connect(url + "?timeout=20s&dial-timeout=20s")) {
+        try (QuorateClient client = connect(url)) {
             if (release.isSinceLeaseQueues()) {
                 LocksAndSessions.check(client, recorded);
             }
             final AtomicKeys keys = client.atomic();
+            if (release.isSincePurgeFloors()) {
+                LocksAndSessions.checkCustomSession(client, recorded);
+            }
             for (final String key : List.of("owner", "held-lease")) {
                 final AtomicValue value = keys.get(key);
                 assertEquals(
