@@ -9,27 +9,65 @@ import io.quorate.ring.KeyHash;
 import io.quorate.ring.RingConfig;
 import io.quorate.server.NodeServer;
 import java.io.File;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An instance with the jars of d53313d4 beside one with today's, on a real node. */
+/** An instance with the classes of a release beside one with today's, on a real node. */
 class RollingDeployTest {
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final String CLASSES = "target/quick/classes";
+    private static final String FROM_FILE = " file:";
+
     @Test
     void shouldShareSessionsAndLocksWhenOneInstanceIsOfTheLastRelease(@TempDir final Path folder) throws Exception {
+        final List<String> releases = Files.readAllLines(ROOT.resolve("config/releases")).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+        deployBeside(releases.get(releases.size() - 1).split(" ", -1)[0], folder, (old, today) -> {
+            final Visitor user = new Visitor();
+            assertEquals("none", user.ask(old, "/zone"));
+            assertEquals("Europe/Paris", user.ask(today, "/zone"));
+            assertEquals("Europe/Paris", user.ask(old, "/zone"));
+        });
+    }
+
+    @Test
+    @Tag("old-releases")
+    void shouldShareSessionsAndLocksWhenOneInstanceIsOfReleaseFour(@TempDir final Path folder) throws Exception {
+        deployBeside(
+                "d53313d4",
+                folder,
+                (old, today) -> assertEquals(
+                        "500", new Visitor().ask(old, "/zone"), "only the old release refuses a time zone"));
+    }
+
+    /** Checks what holds for every release. {@code ownChecks} gets the ports of its instance and of today's. */
+    private static void deployBeside(final String name, final Path folder, final BiConsumer<Integer, Integer> ownChecks)
+            throws Exception {
         final String releases = System.getProperty("quorate.releases");
         assumeTrue(releases != null, "needs -Dquorate.releases, as in .ci/run spring");
+        assertTrue(Files.isDirectory(Path.of(releases, name, "lib")), "run packaging/dist/build-releases " + name);
+        final Path release = Path.of(releases, name).toRealPath();
         final List<Integer> ports = FreePorts.find("127.0.0.1", 2);
         final String address = "127.0.0.1:" + ports.get(0);
         final String url = "--quorate.url=quorate://" + address;
         final Path log = folder.resolve("old.log");
+        final Path classLog = folder.resolve("classes.log");
 
         try (NodeServer node = NodeServer.builder()
                 .listen(address)
@@ -42,8 +80,9 @@ class RollingDeployTest {
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
                             "-XX:TieredStopAtLevel=1",
+                            "-Xlog:class+load:file=\"" + classLog + "\":none:filecount=0",
                             "-cp",
-                            classPathOf(Path.of(releases, "d53313d4")),
+                            classPathOf(release),
                             Shop.class.getName(),
                             url,
                             "--server.port=" + ports.get(1))
@@ -55,8 +94,7 @@ class RollingDeployTest {
                         .atMost(Duration.ofMinutes(3))
                         .until(() -> !old.isAlive() || Files.readString(log).contains("Started Shop"));
                 assertTrue(old.isAlive(), Files.readString(log));
-                assertEquals(
-                        "500", new Visitor().ask(ports.get(1), "/zone"), "only the old release refuses a time zone");
+                ownChecks.accept(ports.get(1), Shop.portOf(today));
 
                 share(ports.get(1), Shop.portOf(today));
                 share(Shop.portOf(today), ports.get(1));
@@ -67,6 +105,7 @@ class RollingDeployTest {
                 old.destroyForcibly().waitFor();
             }
         }
+        checkOrigins(classLog, release);
     }
 
     private static void share(final int first, final int second) {
@@ -88,16 +127,56 @@ class RollingDeployTest {
         assertEquals("free", user.ask(second, "/unlock"));
     }
 
-    /** This test's class path, with the release's build of each module. */
-    private static String classPathOf(final Path release) {
-        final Path root = Path.of("../..").toAbsolutePath().normalize();
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> !entry.isEmpty())
-                .map(Path::of)
-                .map(entry -> entry.startsWith(root) && !entry.endsWith("test-classes")
-                        ? release.resolve(root.relativize(entry))
-                        : entry)
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
+    /** Checks by the JVM's log that all of Quorate came from the release, since its behaviour may equal today's. */
+    private static void checkOrigins(final Path classLog, final Path release) throws IOException {
+        final List<String> loaded = Files.readAllLines(classLog).stream()
+                .filter(line -> line.startsWith("io.quorate.") && line.contains(FROM_FILE))
+                .filter(line -> !line.startsWith(Shop.class.getPackageName()))
+                .toList();
+        for (final String name :
+                List.of("QuorateClient", "session.QuorateSessionRepository", "shedlock.QuorateLockProvider")) {
+            assertTrue(loaded.stream().anyMatch(line -> line.startsWith("io.quorate." + name + " ")), name);
+        }
+        for (final String line : loaded) {
+            assertTrue(
+                    Path.of(URI.create(line.substring(line.indexOf(FROM_FILE) + 1)))
+                            .startsWith(release),
+                    line);
+        }
+    }
+
+    /** This test's class path, with the release's build of each module. One that the release lacks is left out. */
+    private static String classPathOf(final Path release) throws IOException {
+        final Map<Path, Path> modules = modulesOf(release);
+        final List<String> entries = new ArrayList<>();
+        for (final String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            final Path name = moduleNameOf(Path.of(entry));
+            if (name == null || entry.endsWith("test-classes")) {
+                entries.add(entry);
+            } else if (modules.containsKey(name)) {
+                entries.add(modules.get(name).resolve(CLASSES).toString());
+            }
+        }
+        return String.join(File.pathSeparator, entries);
+    }
+
+    /** By name, since releases keep a module in different folders. */
+    private static Map<Path, Path> modulesOf(final Path release) throws IOException {
+        try (Stream<Path> folders = Files.walk(release, 2)) {
+            return folders.filter(folder -> Files.isDirectory(folder.resolve(CLASSES)))
+                    .collect(Collectors.toMap(Path::getFileName, folder -> folder));
+        }
+    }
+
+    /** Returns null for a library. */
+    private static @Nullable Path moduleNameOf(final Path entry) {
+        for (Path folder = entry;
+                folder != null && folder.startsWith(ROOT) && !folder.equals(ROOT);
+                folder = folder.getParent()) {
+            if (Files.exists(folder.resolve("pom.xml"))) {
+                return folder.getFileName();
+            }
+        }
+        return null;
     }
 }
