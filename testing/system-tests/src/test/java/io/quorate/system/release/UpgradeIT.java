@@ -440,7 +440,7 @@ class UpgradeIT {
             final String target = String.join(",", one.address(), two.address(), three.address());
             commands.succeed(second, "redis init --linearizable-puts --target=" + target);
             try (MixedLoad load =
-                    new MixedLoad(List.of(second, Release.all().get(2).jar(), last, today), target, true)) {
+                    new MixedLoad(Stream.concat(Release.withStoredData().stream().map(Release::jar), Stream.of(today)).toList(), target, true)) {
                 load.start();
                 load.awaitProgress();
 
