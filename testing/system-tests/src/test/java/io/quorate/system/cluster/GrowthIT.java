@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.QuorateClient;
 import io.quorate.node.DiskOptions;
-import io.quorate.system.NumberedKeys;
 import io.quorate.system.NodeProcesses;
+import io.quorate.system.NumberedKeys;
 import io.quorate.testkit.internal.Poll;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -49,7 +49,8 @@ class UrlIT {
             final Cli.Result counted = Cli.run("atomic", "increment", "n", "--target=quorate+grpc://" + patient);
             final Cli.Result tooLong =
                     Cli.run("put", "--target=quorate://" + patient + "&max-value-bytes=2", "k", "abc");
-            final Cli.Result other = Cli.run("ring", "--target=quorate://" + patient, "--replication-factor=3");
+            final Cli.Result other =
+                    Program.run(temp, "ring", "--target=quorate://" + patient, "--replication-factor=3");
             final Cli.Result run = Cli.run("run", "--config", config.toString(), "--timeout=20s", "--print-config");
 
             assertEquals("Zoë", get.out().strip(), get.err());

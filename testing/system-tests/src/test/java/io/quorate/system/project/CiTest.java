@@ -1,7 +1,7 @@
 package io.quorate.system.project;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.system.Project;
@@ -82,8 +82,11 @@ class CiTest {
     }
 
     private static List<String> wordsIn(final String file, final String pattern) throws IOException {
-        final List<String> words = Pattern.compile(pattern).matcher(Files.readString(Project.file(file))).results()
-                .flatMap(found -> Pattern.compile("[,\\s]+").splitAsStream(found.group(1))).toList();
+        final List<String> words = Pattern.compile(pattern)
+                .matcher(Files.readString(Project.file(file)))
+                .results()
+                .flatMap(found -> Pattern.compile("[,\\s]+").splitAsStream(found.group(1)))
+                .toList();
         assertFalse(words.isEmpty(), () -> file + " has no " + pattern);
         return words;
     }

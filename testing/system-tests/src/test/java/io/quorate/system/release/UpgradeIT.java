@@ -439,8 +439,11 @@ class UpgradeIT {
                 NodeProcesses commands = NodeProcesses.ofReleases(temp)) {
             final String target = String.join(",", one.address(), two.address(), three.address());
             commands.succeed(second, "redis init --linearizable-puts --target=" + target);
-            try (MixedLoad load =
-                    new MixedLoad(Stream.concat(Release.withStoredData().stream().map(Release::jar), Stream.of(today)).toList(), target, true)) {
+            try (MixedLoad load = new MixedLoad(
+                    Stream.concat(Release.withStoredData().stream().map(Release::jar), Stream.of(today))
+                            .toList(),
+                    target,
+                    true)) {
                 load.start();
                 load.awaitProgress();
 
