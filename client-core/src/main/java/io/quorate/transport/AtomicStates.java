@@ -53,7 +53,7 @@ public final class AtomicStates {
 
     /**
      * The version of the tombstone that replaces an expired state. This step is never anything else, so whoever finds the
-     * state expired, or releases it, writes the same record. Every later ballot beats it.
+     * state expired writes the same record. Every later ballot beats it.
      *
      * @param state the version of the state
      * @return the next step of its ballot

@@ -9,6 +9,7 @@ import io.quorate.quorum.internal.SearchedClient.Role;
 import io.quorate.quorum.internal.SearchedClient.Told;
 import io.quorate.quorum.internal.atomic.Ballots;
 import io.quorate.quorum.internal.atomic.Changes;
+import io.quorate.quorum.internal.atomic.Envelope;
 import io.quorate.quorum.internal.atomic.Phase;
 import io.quorate.quorum.internal.atomic.PhaseResult;
 import io.quorate.quorum.internal.atomic.Proposer;
@@ -190,7 +191,7 @@ final class AtomicSearchTest {
     @Tag("slow")
     void shouldEndOnlyItsOwnValueWhenAHolderReleasesWithoutAPrepare() {
         assertNull(searchRelease());
-        assertTrue(records.stream().skip(1).anyMatch(AtomicSearchTest::isTombstone));
+        assertTrue(records.stream().skip(1).anyMatch(AtomicSearchTest::isShortRelease));
     }
 
     @Test
@@ -213,10 +214,12 @@ final class AtomicSearchTest {
                 new Role(2, false, 1, 2));
     }
 
-    private static boolean isTombstone(final Phase record) {
+    /** The claim is the ballot's first step, and its tombstone the second. */
+    private static boolean isShortRelease(final Phase record) {
         return record.kind() == ReplicaRequest.ACCEPT
-                && record.state() == null
-                && !record.version().equals(Version.NONE);
+                && record.state() != null
+                && record.version().writerId() - Ballots.writerOf(record.version()) == 3
+                && Envelope.decode(record.state()).entry() == null;
     }
 
     private static boolean isConditional(final Phase phase) {
@@ -426,7 +429,7 @@ final class AtomicSearchTest {
         final OperationState op = new OperationState();
         op.reset(REPLICAS, MAJORITY, MAJORITY, false, 0);
         op.limits(Long.MAX_VALUE / 4, 1, 1, 1, 1, 1);
-        final Version version = (isTombstone(phase) ? recordOf(phase) : phase).version();
+        final Version version = (isShortRelease(phase) ? recordOf(phase) : phase).version();
         PhaseMachine.prepare(op, phase.kind(), version, HybridLogicalClock.MAX_WALL_MS / 2, 0);
         final Effects none = (Effects) Proxy.newProxyInstance(
                 Effects.class.getClassLoader(), new Class<?>[] {Effects.class}, (proxy, method, with) -> null);
@@ -447,9 +450,7 @@ final class AtomicSearchTest {
             reply.setHeld(
                     ReplicaReply.STORED, promise.timestamp(), (hasPromised ? phase.version() : promise).writerId());
             reply.setPrevious(
-                    isTombstone(state)
-                            ? ReplicaReply.TOMBSTONE
-                            : state.state() == null ? ReplicaReply.ABSENT : ReplicaReply.VALUE,
+                    state.state() == null ? ReplicaReply.ABSENT : ReplicaReply.VALUE,
                     state.version().timestamp(),
                     state.version().writerId());
             if (state.state() != null && !isAccept) {
@@ -476,8 +477,8 @@ final class AtomicSearchTest {
         if (isConditional(phase)) {
             return new Phase(ReplicaRequest.PREPARE, Ballots.of(version.timestamp(), version.writerId()), null);
         }
-        return releaseBeatsAll && isTombstone(phase)
-                ? new Phase(phase.kind(), new Version(version.timestamp() + 100, 1), null)
+        return releaseBeatsAll && isShortRelease(phase)
+                ? new Phase(phase.kind(), new Version(version.timestamp() + 100, 1), phase.state())
                 : phase;
     }
 

@@ -45,6 +45,11 @@ record Base(Version step, Envelope state, Version version, Clocks clocks, long o
         return Ballots.max(found.version(), purged);
     }
 
+    /** The same state, with the steps up to this one left out. */
+    Base at(final Version later) {
+        return new Base(later, state, version, clocks, ownMs, preparedNs);
+    }
+
     boolean isUsable(final int steps, final KeyEffects out) {
         // Suspending the machine stops its monotonic clock, which makes the estimate of the replicas' time wrong.
         // Comparing with the wall clock detects that.

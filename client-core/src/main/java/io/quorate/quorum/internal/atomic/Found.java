@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param nowMs by the cluster's clocks it was at least this late
  */
 public record Found(Envelope state, Version version, long nowMs) {
+
+    /** A holder of release 5 releases by a tombstone, at most this long after its ballot. */
+    private static final long LATEST_RELEASE_MS = 10_000;
     /** What a read has found to be chosen. Returns null if that cannot be decoded. */
     static @Nullable Found of(final PhaseResult.Answered read, final KeyEffects out) {
         final byte[] bytes = read.state();
@@ -41,7 +44,7 @@ public record Found(Envelope state, Version version, long nowMs) {
     /** For how long the key has had no value. A tombstone counts as the latest release that it can be. */
     public long absentMs() {
         if (isUndated()) {
-            return nowMs - Ballots.wallMsOf(version) - OwnClaim.LIFE_MS;
+            return nowMs - Ballots.wallMsOf(version) - LATEST_RELEASE_MS;
         }
         return nowMs - state.expiresAtMs() + (state.entry() == null ? Lineage.MEMORY_MS : 0);
     }

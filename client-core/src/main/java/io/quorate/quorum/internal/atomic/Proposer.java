@@ -187,10 +187,11 @@ public final class Proposer implements KeyMachine {
         final Proposal release = waiting.first();
         final Attempt attempt = held.release(List.of(release), out);
         claim = null;
+        open.add(attempt);
         release.addAttempt(attempt.version());
         begin(
                 new ActivePhase(
-                        Phase.accept(attempt.version(), null),
+                        Phase.accept(attempt.version(), attempt.state().encode()),
                         attempt.proposals(),
                         release.deadlineNs,
                         null,
@@ -268,6 +269,7 @@ public final class Proposer implements KeyMachine {
             } else if (ended.attempt() == null) {
                 onPrepared(ended, answered, out);
             } else if (ended.from() == null) {
+                open.clear();
                 answer(ended.attempt(), out);
             } else {
                 onChosen(ended.from(), ended.attempt(), answered, out);
@@ -380,18 +382,18 @@ public final class Proposer implements KeyMachine {
         answer(chosen, out);
         final boolean expires = chosen.state().expiresAtMs() != AtomicStates.NEVER;
         final boolean isClaim = expires && chosen.state().entry() != null && (claim != null || chosen.hasClaimed());
-        claim = isClaim ? new OwnClaim(chosen.version(), chosen.state(), from.preparedNs()) : null;
+        claim = isClaim ? new OwnClaim(baseAfter(from, chosen, answered, out)) : null;
         final boolean mayGoOn = !takesTurns || !isIdle() || contention.isContended(out);
         // A state that expires is not kept as a base, because its next step is reserved for its tombstone.
         if (!expires && mayGoOn && out.isCurrentWriter(chosen.version())) {
-            base = new Base(
-                    chosen.version(),
-                    chosen.state(),
-                    chosen.version(),
-                    answered.clocks(),
-                    out.wallMs(),
-                    from.preparedNs());
+            base = baseAfter(from, chosen, answered, out);
         }
+    }
+
+    private static Base baseAfter(
+            final Base from, final Attempt chosen, final PhaseResult.Answered answered, final KeyEffects out) {
+        return new Base(
+                chosen.version(), chosen.state(), chosen.version(), answered.clocks(), out.wallMs(), from.preparedNs());
     }
 
     private void answer(final Attempt chosen, final KeyEffects out) {
@@ -491,10 +493,12 @@ public final class Proposer implements KeyMachine {
 
     /**
      * Whether its pauses stay short. A claim that paused for long could miss its rival's whole turn, and then win too. It needs
-     * only a read to learn that it has lost.
+     * only a read to learn that it has lost. So does a waiter whose join may have been adopted: it would miss its own turn.
      */
     private boolean isHurried(final Proposal proposal) {
-        return proposal.isUrgent() || (proposal.change.kind() == Change.Kind.CLAIMING && lastError == null);
+        final boolean needsItsFate = proposal.change.kind() == Change.Kind.CLAIMING
+                || (proposal.isRepeatable() && !proposal.attempts.isEmpty());
+        return proposal.isUrgent() || (needsItsFate && lastError == null);
     }
 
     /** An operation in a hurry, or else the oldest. */

@@ -70,7 +70,7 @@ enum AtomicBug {
     // The lineage.
     BLIND_RETRY(0, in("Proposer", "if (lineage.lists(open.get(i).version()))", "if (false)")),
     FLOOR_IGNORED(465, in("Lineage", "return !asked.isEmpty() &&", "return false &&")),
-    ONLY_LAST_ATTEMPT_REMEMBERED(929, in("Proposer", "open.add(attempt);", "open.clear(); open.add(attempt);")),
+    ONLY_LAST_ATTEMPT_REMEMBERED(929, in("Proposer", "open.add(attempt); for", "open.clear(); open.add(attempt); for")),
     GET_ENDS_THE_DOUBT(
             "shouldEndTheChanceOfAnAttemptWhenItIsSettledAsNotApplied",
             in("Changes", "SETTLE = as(Change.Kind.SETTLING,", "SETTLE = as(Change.Kind.GET,")),
@@ -91,7 +91,16 @@ enum AtomicBug {
             0, in("Attempt", "entry, next, latestMs", "entry, Ballots.nextStep(base.step()), latestMs")),
 
     // Short paths.
-    RELEASE_FROM_THE_CLOCK(208, in("OwnClaim", "afterExpiry(step)", "afterExpiry(out.newBallot(0))")),
+    RELEASE_FROM_THE_CLOCK(208, in("OwnClaim", "afterExpiry(chosen.step())", "afterExpiry(out.newBallot(0))")),
+    RELEASE_AS_TOMBSTONE(
+            "shouldKeepTheLineageAndSpareTheTombstonesStepWhenAClaimIsReleased",
+            in(
+                    "Proposer",
+                    "new ActivePhase(Phase.accept(attempt.version(), attempt.state().encode())",
+                    "new ActivePhase(Phase.accept(attempt.version(), null)")),
+    RELEASE_AT_THE_TOMBSTONES_STEP(
+            "shouldKeepTheLineageAndSpareTheTombstonesStepWhenAClaimIsReleased",
+            in("OwnClaim", "AtomicStates.afterExpiry(chosen.step())", "chosen.step()")),
     LOST_RELEASE_COUNTS(
             597,
             in(
@@ -100,14 +109,17 @@ enum AtomicBug {
                     "if (!answered.isWon() && (ended.attempt() == null || ended.from() != null))")),
     RELEASE_NEVER_IN_DOUBT(407, in("Proposer", "release.addAttempt(attempt.version());", "")),
     RELEASE_OF_ANY_VALUE(
-            "shouldFreeTheKeyWhenItsClaimHasNoExpiryOrWasRewritten",
-            in("OwnClaim", "&& change.editOf(state.entry()) != null", "")),
+            "shouldNotSkipTheTombstonesStepWhenAReleaseLeavesTheValue",
+            in("OwnClaim", "&& change.editOf(state().entry()) != null", "")),
+    RELEASE_NOT_LOOKED_FOR(
+            "shouldFindAReleaseInTheLineageWhenItHasLostButWasStored",
+            in("Proposer", "open.add(attempt); release", "release")),
     DELETE_AS_RELEASE(
-            865,
+            "shouldDeleteNothingWhenASweepHasEndedTheClaim",
             in(
                     "OwnClaim",
                     "change.kind() == Change.Kind.RELEASING",
-                    "change.editOf(state.entry()) == Change.Edit.DELETE")),
+                    "change.editOf(state().entry()) == Change.Edit.DELETE")),
     READ_COUNTS_AS_PROMISE(
             0, in("Pairs", "mayWrite() && grants(replica)", "isConditional || mayWrite() && grants(replica)")),
     MIXED_ANSWERS_WIN(

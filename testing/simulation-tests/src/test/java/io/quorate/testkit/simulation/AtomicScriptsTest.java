@@ -332,6 +332,62 @@ final class AtomicScriptsTest {
         }
     }
 
+    @Test
+    void shouldKeepTheLineageAndSpareTheTombstonesStepWhenAClaimIsReleased() {
+        start(0, options -> options);
+        final Version claim = claim();
+        change(Changes.release(KEY));
+
+        final Verdict found = (Verdict) change(Changes.GET);
+        assertNull(found.after());
+        assertEquals(
+                new Version(claim.timestamp(), claim.writerId() + 2),
+                found.found().version());
+        assertFalse(found.lineage().mayHaveDroppedAny(List.of(new Version(claim.timestamp() - 1, 1))));
+    }
+
+    @Test
+    void shouldNotSkipTheTombstonesStepWhenAReleaseLeavesTheValue() {
+        start(0, options -> options);
+        claim();
+        change(Changes.release(new byte[] {'x'}));
+
+        final Verdict found = (Verdict) change(Changes.GET);
+        assertTrue(found.found().version().timestamp() > found.after().version().timestamp(), "it has a new ballot");
+    }
+
+    @Test
+    void shouldDeleteNothingWhenASweepHasEndedTheClaim() {
+        start(0, options -> options);
+        final Version tombstone = AtomicStates.afterExpiry(claim());
+        for (int node = 0; node < 3; node++) {
+            ask(
+                    node,
+                    TestRequest.of(ReplicaRequest.ACCEPT, KEY, NONE, tombstone)
+                            .withFlags(ReplicaRequest.FLAG_TOMBSTONE));
+        }
+        assertNull(get());
+
+        assertFalse(((Verdict) change(Changes.DELETE)).isApplied());
+    }
+
+    @Test
+    void shouldFindAReleaseInTheLineageWhenItHasLostButWasStored() {
+        start(0, options -> options);
+        final Version rival = new Version(claim().timestamp() + 1, 0);
+        for (int node = 0; node < 3; node++) {
+            ask(node, prepare(rival));
+        }
+
+        assertTrue(((Verdict) change(Changes.release(KEY))).isApplied());
+    }
+
+    private Version claim() {
+        return ((Verdict) change(Changes.ifAbsent(Changes.put(KEY, Ttl.of(60_000)))))
+                .after()
+                .version();
+    }
+
     // ---- stores and members
 
     @Test
