@@ -8,6 +8,7 @@ import io.quorate.version.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -279,6 +280,66 @@ public final class AsyncAtomicKeys {
      */
     public CompletableFuture<AtomicFate> fateOf(final byte[] key, final List<Version> attempts) {
         return calls.fateOf(key, attempts);
+    }
+
+    /**
+     * Like {@link AtomicKeys#release}.
+     *
+     * @param key the key
+     * @param owner the value, which no other holder may ever use
+     * @return completes when the key no longer has that value
+     */
+    public CompletableFuture<@Nullable Void> release(final String key, final String owner) {
+        return started(() -> calls.release(key, owner));
+    }
+
+    /**
+     * Like {@link AtomicKeys#acquire(String, Duration, Duration)}. The wait takes no thread. If you cancel or complete this very
+     * future, as {@code orTimeout} does, the wait ends, and a lease that it has won meanwhile is released. If {@code cancel}
+     * returns false, the future's lease is yours to close.
+     *
+     * @param name the atomic key that stands for the lease; write it in no other way
+     * @param ttl how long the lease outlasts its last renewal, 100 ms to 24 hours
+     * @param wait how long to wait while another holds it, 0 to 24 hours
+     * @return the lease; empty if others have held it, or were ahead in its queue, all the time
+     * @throws IllegalArgumentException if a time is out of range
+     */
+    public CompletableFuture<Optional<Lease>> acquire(final String name, final Duration ttl, final Duration wait) {
+        return acquire(name, ttl, wait, Duration.ZERO);
+    }
+
+    /**
+     * Like {@link #acquire(String, Duration, Duration)}, with a minimum hold.
+     *
+     * @param name the atomic key that stands for the lease; write it in no other way
+     * @param ttl how long the lease outlasts its last renewal, 100 ms to 24 hours
+     * @param wait how long to wait while another holds it, 0 to 24 hours
+     * @param atLeast the name stays taken so long, even if the holder closes the lease or dies; 0 to 24 hours
+     * @return the lease; empty if others have held it, or were ahead in its queue, all the time
+     */
+    public CompletableFuture<Optional<Lease>> acquire(
+            final String name, final Duration ttl, final Duration wait, final Duration atLeast) {
+        return new LeaseRequest(calls, name, ttl, wait, atLeast).start();
+    }
+
+    /**
+     * Like {@link AtomicKeys#withLeaseText}.
+     *
+     * @param text one line of up to 256 bytes as UTF-8
+     * @return the view; this one stays as it is
+     */
+    public AsyncAtomicKeys withLeaseText(final String text) {
+        return new AsyncAtomicKeys(calls.withLeaseText(text));
+    }
+
+    /**
+     * Like {@link AtomicKeys#holderOf}.
+     *
+     * @param name the lease
+     * @return what the holder has published; empty if the name is free
+     */
+    public CompletableFuture<Optional<LeaseInfo>> holderOf(final String name) {
+        return started(() -> calls.holderOf(name));
     }
 
     /** Text that cannot be encoded fails the future, like any other invalid key or value. */

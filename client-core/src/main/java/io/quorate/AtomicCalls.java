@@ -5,6 +5,7 @@ import io.quorate.call.internal.Calls;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.AtomicCall;
 import io.quorate.engine.internal.atomic.AtomicEngine;
+import io.quorate.engine.internal.atomic.LeaseValue;
 import io.quorate.engine.internal.slot.WaitingCaller;
 import io.quorate.error.ErrorDetails;
 import io.quorate.error.InDoubtException;
@@ -26,6 +27,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +43,14 @@ import org.jspecify.annotations.Nullable;
  * @param options timeout and executor
  * @param ttl the TTL of writes
  * @param whenFull what they do without capacity
+ * @param leaseText what their leases publish, or null
  */
-record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull) {
+record AtomicCalls(
+        Calls calls,
+        CallOptions options,
+        Ttl ttl,
+        WhenFull whenFull,
+        @Nullable String leaseText) {
     /** What an operation does if the client has no capacity for it. */
     enum WhenFull {
         FAIL,
@@ -55,11 +64,11 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
     private static final int REPLACEMENT = 0xFFFD;
 
     AtomicCalls withTtl(final Duration time) {
-        return new AtomicCalls(calls, options, Ttl.of(checkedMs(time)), whenFull);
+        return new AtomicCalls(calls, options, Ttl.of(checkedMs(time)), whenFull, leaseText);
     }
 
     AtomicCalls withInitialTtl(final Duration time) {
-        return new AtomicCalls(calls, options, new Ttl(checkedMs(time), true), whenFull);
+        return new AtomicCalls(calls, options, new Ttl(checkedMs(time), true), whenFull, leaseText);
     }
 
     AtomicCalls withExpiry(final Instant time) {
@@ -68,7 +77,7 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
                     + " must be in the years 1970 to 2999: leave it out for a value that never expires");
         }
         final long atMs = roundedUpMs(Duration.between(Instant.EPOCH, time));
-        return new AtomicCalls(calls, options, new Ttl(SHORTEST_TTL.toMillis(), false, atMs), whenFull);
+        return new AtomicCalls(calls, options, new Ttl(SHORTEST_TTL.toMillis(), false, atMs), whenFull, leaseText);
     }
 
     private static long checkedMs(final Duration ttl) {
@@ -84,13 +93,18 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
     }
 
     AtomicCalls with(final CallOptions newOptions) {
-        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttl, whenFull);
+        return new AtomicCalls(calls, Objects.requireNonNull(newOptions, "options"), ttl, whenFull, leaseText);
+    }
+
+    AtomicCalls withLeaseText(final String text) {
+        return new AtomicCalls(
+                calls, options, ttl, whenFull, LeaseValue.checkedText(Objects.requireNonNull(text, "text")));
     }
 
     /** A thread that waits needs no executor. */
     AtomicCalls blocking() {
         return new AtomicCalls(
-                calls, CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())), ttl, WhenFull.WAIT);
+                calls, CallOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs())), ttl, WhenFull.WAIT, leaseText);
     }
 
     long timeoutNs() {
@@ -111,6 +125,23 @@ record AtomicCalls(Calls calls, CallOptions options, Ttl ttl, WhenFull whenFull)
 
     CallFuture<AtomicValue> get(final byte[] key) {
         return begin(key, null, Changes.GET, verdict -> valueOf(verdict.after()));
+    }
+
+    CallFuture<Optional<LeaseInfo>> holderOf(final String name) {
+        return begin(key(name), null, Changes.GET, verdict -> Optional.ofNullable(verdict.after())
+                .map(AtomicCalls::infoOf));
+    }
+
+    private static LeaseInfo infoOf(final Entry held) {
+        final LeaseValue.Published published = LeaseValue.publishedIn(held.value());
+        return published == null
+                ? new LeaseInfo("", OptionalLong.empty())
+                : new LeaseInfo(published.text(), OptionalLong.of(published.token()));
+    }
+
+    CallFuture<@Nullable Void> release(final String key, final String owner) {
+        final byte[] value = value(owner);
+        return this.<@Nullable Void>begin(key(key), value, Changes.release(value), verdict -> null);
     }
 
     CallFuture<AtomicResult> put(final byte[] key, final byte[] value, final UnaryOperator<Change> condition) {

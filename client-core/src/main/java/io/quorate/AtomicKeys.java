@@ -240,15 +240,11 @@ public final class AtomicKeys {
      * tell whether it had. In return it takes one round trip if this client has written the value with a TTL in the last
      * 10 s. It is safe to repeat after any error.
      *
-     * <p>As after an expiry, the key forgets its earlier changes. So a rival's {@code putIfAbsent} can end in an
-     * {@link InDoubtException} whose fate is unknown. The rival repeats it, and holds the lock if it finds its own value.
-     *
      * @param key the key
      * @param owner the value, which no other holder may ever use
      */
     public void release(final String key, final String owner) {
-        final byte[] value = calls.value(owner);
-        await("release", () -> calls.change(calls.key(key), value, Changes.release(value)));
+        await("release", () -> calls.release(key, owner));
     }
 
     /**
@@ -359,7 +355,28 @@ public final class AtomicKeys {
      * @return the lease; empty if others have held it, or were ahead in its queue, all the time
      */
     public Optional<Lease> acquire(final String name, final Duration ttl, final Duration wait, final Duration atLeast) {
-        return Lease.acquire(calls, blocking, name, ttl, wait, atLeast);
+        return new LeaseRequest(settings, name, ttl, wait, atLeast).await(blocking);
+    }
+
+    /**
+     * Returns a view whose leases publish a text and their token, for {@link #holderOf}.
+     *
+     * @param text one line of up to 256 bytes as UTF-8, such as the holder's address
+     * @return the view; this one stays as it is
+     * @throws IllegalArgumentException if the text is too long, or has a control character
+     */
+    public AtomicKeys withLeaseText(final String text) {
+        return new AtomicKeys(settings.withLeaseText(text));
+    }
+
+    /**
+     * Tells who holds a lease, by one get. A holder that has died shows until its TTL ends, and any holder until its minimum hold does.
+     *
+     * @param name the lease
+     * @return what the holder has {@linkplain #withLeaseText published}; empty if the name is free
+     */
+    public Optional<LeaseInfo> holderOf(final String name) {
+        return await("holderOf", () -> calls.holderOf(name));
     }
 
     /**

@@ -3,12 +3,8 @@ package io.quorate;
 import io.quorate.call.internal.BlockingCalls;
 import io.quorate.call.internal.ManagedFuture;
 import io.quorate.engine.internal.atomic.LeaseHolder;
-import io.quorate.engine.internal.atomic.LeaseWaiter;
 import io.quorate.error.QuorateException;
 import io.quorate.validation.KeyText;
-import io.quorate.validation.OptionChecks;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -31,67 +27,27 @@ import org.slf4j.LoggerFactory;
  * than the TTL. Another one then holds the lease, and both act on it. Only the resource can prevent that: pass it the
  * {@link #token()} with every request, and let it refuse a token that is lower than one it has seen.
  *
- * <p><b>Threads.</b> Thread-safe. Only {@link #close()} blocks.
+ * <p><b>Threads.</b> Thread-safe. Only {@link #close()} may block.
  */
 public final class Lease implements AutoCloseable {
 
-    private static final Duration SHORTEST_TTL = Duration.ofMillis(100);
-
     private final AtomicCalls calls;
-    private final BlockingCalls blocking;
     private final String name;
     private final LeaseHolder holder;
 
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
+    /** Users never get this future, so none of their code depends on it. */
+    private final ManagedFuture<Lease> released;
+
     /** Null until somebody asks. Guarded by {@link #isClosed}, since users may lock the lease itself. */
     private @Nullable LossFutures loss;
 
-    private Lease(final AtomicCalls calls, final BlockingCalls blocking, final String name, final LeaseHolder holder) {
+    Lease(final AtomicCalls calls, final String name, final LeaseHolder holder) {
         this.calls = calls;
-        this.blocking = blocking;
+        this.released = new ManagedFuture<>(calls.calls(), null);
         this.name = name;
         this.holder = holder;
-    }
-
-    static Optional<Lease> acquire(
-            final AtomicCalls calls,
-            final BlockingCalls blocking,
-            final String name,
-            final Duration ttl,
-            final Duration wait,
-            final Duration atLeast) {
-        OptionChecks.durationNs("ttl", ttl, SHORTEST_TTL);
-        OptionChecks.durationOrZeroNs("atLeast", atLeast);
-        final LeaseWaiter.Request request = new LeaseWaiter.Request(
-                AtomicCalls.roundedUpMs(ttl),
-                AtomicCalls.roundedUpMs(atLeast),
-                OptionChecks.durationOrZeroNs("wait", wait),
-                calls.timeoutNs());
-        blocking.check("acquire");
-        final LeaseWaiter waiter = calls.engine().newWaiter(calls.key(name), request);
-        calls.calls().gate().awaitOpen(calls.calls().env().nowNs() + calls.timeoutNs());
-
-        final ManagedFuture<Optional<LeaseHolder>> future = new ManagedFuture<>(calls.calls(), null);
-        future.onAbort(waiter::cancel);
-        final CompletableFuture<Optional<LeaseHolder>> result = waiter.start();
-        final var unused = result.whenComplete((holder, error) -> end(future, holder, error));
-        try {
-            return blocking.await(future, request.longestNs(), "acquire")
-                    .map(holder -> new Lease(calls, blocking, name, holder));
-        } catch (final RuntimeException e) {
-            // A lease that comes too late for its caller must not be renewed for ever.
-            final var unusedToo = result.thenAccept(late -> late.ifPresent(holder -> holder.release(error -> {})));
-            throw e;
-        }
-    }
-
-    private static <T> void end(final ManagedFuture<T> future, final T result, final @Nullable Throwable error) {
-        if (error == null) {
-            future.resolve(result);
-        } else {
-            future.reject(error);
-        }
     }
 
     /** {@return the name that it was acquired by} */
@@ -132,32 +88,58 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Releases the lease, and waits for that at most the request timeout. If it fails, the lease expires by its TTL.
-     * Idempotent.
-     *
-     * @throws IllegalStateException on a thread that the client itself needs
+     * Ends the renewals, releases the lease, and waits for that at most the request timeout. If it fails, the lease expires by its TTL.
+     * Idempotent, and safe on any thread: on one that the client needs, as in a continuation, it does not wait.
      */
     @Override
     public void close() {
-        blocking.refuseOnOwnThread("close");
-        if (!isClosed.compareAndSet(false, true)) {
+        if (!release() || calls.calls().engine().onTransportThread()) {
             return;
         }
-
         // An interrupt is the usual reason to release, and must not prevent it.
         final boolean wasInterrupted = Thread.interrupted();
         try {
-            final ManagedFuture<Lease> released = new ManagedFuture<>(calls.calls(), null);
-            holder.release(error -> end(released, this, error));
-            blocking.await(released, calls.timeoutNs(), "close");
+            new BlockingCalls(calls.calls(), BlockingCalls.MARGIN_NS).await(released, calls.timeoutNs(), "close");
         } catch (final QuorateException e) {
-            LoggerFactory.getLogger(Lease.class)
-                    .info("lease {} was not released, and expires by itself: {}", this, e.getMessage());
+            logFailure(e);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /**
+     * Like {@link #close()}, but never waits.
+     *
+     * @return completes normally when the release has ended, also if it has failed. Cancelling it does not stop the release
+     */
+    public CompletableFuture<@Nullable Void> closeAsync() {
+        final ManagedFuture<Lease> closed =
+                new ManagedFuture<>(calls.calls(), calls.options().executor());
+        release();
+        final var unused = released.thenRun(() -> holder.complete(() -> closed.resolve(this)));
+        return closed.thenRun(() -> {});
+    }
+
+    /** Begins the release. Returns false if it had begun. */
+    boolean release() {
+        final boolean isFirst = isClosed.compareAndSet(false, true);
+        if (isFirst) {
+            holder.release(error -> {
+                if (error != null) {
+                    // A logger is user code too.
+                    holder.complete(() -> logFailure(error));
+                }
+                released.resolve(this);
+            });
+        }
+        return isFirst;
+    }
+
+    private void logFailure(final Throwable error) {
+        LoggerFactory.getLogger(Lease.class)
+                .info("lease {} was not released, and expires by itself: {}", this, error.getMessage());
     }
 
     @Override

@@ -84,7 +84,8 @@ public final class QuorateClient implements AutoCloseable {
         this.blocking = new BlockingCalls(calls, BlockingCalls.MARGIN_NS);
         this.async = new AsyncQuorateClient(neverBlocking);
         this.callbacks = new CallbackQuorateClient(neverBlocking);
-        this.atomic = new AtomicKeys(new AtomicCalls(calls, CallOptions.DEFAULT, Ttl.NONE, AtomicCalls.WhenFull.FAIL));
+        this.atomic =
+                new AtomicKeys(new AtomicCalls(calls, CallOptions.DEFAULT, Ttl.NONE, AtomicCalls.WhenFull.FAIL, null));
     }
 
     /**
@@ -674,6 +675,7 @@ public final class QuorateClient implements AutoCloseable {
     /**
      * Closes the client: refuses new operations, waits for those in flight, fails the rest with {@link io.quorate.error.ClientClosedException},
      * and closes the transport unless {@link QuorateClientBuilder#closeTransport} says otherwise. Idempotent.
+     * Waits for leases fail at once, and leave their queues within the drain. Leases that are held are not released.
      *
      * @param drain the longest wait for operations in flight, 0 to 24 hours; an interrupt ends it
      * @throws IllegalStateException on a thread that the client itself needs

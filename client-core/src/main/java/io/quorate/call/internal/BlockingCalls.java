@@ -282,7 +282,7 @@ public record BlockingCalls(Calls calls, long marginNs) {
         return new QuorumNotMetException(
                 what + " was not decided " + TimeUnit.NANOSECONDS.toMillis(marginNs) + " ms after its deadline of "
                         + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
-                        + " ms, so the client is stuck: the usual cause is a callback or listener that blocks one of"
+                        + " ms, so the client is stuck: the process lacks CPU, or a callback or listener blocks one of"
                         + " its threads; a write may have been applied",
                 QuorumNotMetException.Reason.DEADLINE,
                 0,

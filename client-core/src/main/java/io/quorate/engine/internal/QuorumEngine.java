@@ -445,6 +445,7 @@ public final class QuorumEngine implements Engine {
         if (!running.compareAndSet(true, false)) {
             return;
         }
+        atomic.endWaits();
         awaitIdle(drainNs);
         window.close();
         atomic.close();
@@ -477,7 +478,7 @@ public final class QuorumEngine implements Engine {
     /** Waits for a limited time until no operation is in progress. An interrupt ends the wait and stays set. */
     private void awaitIdle(final long maxNs) {
         final long deadlineNs = env.nowNs() + maxNs;
-        while (gate.operations() + shards.lingeringCount() > 0
+        while ((!atomic.haveWaitsEnded() || gate.operations() + shards.lingeringCount() > 0)
                 && deadlineNs - env.nowNs() > 0
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(this, DRAIN_POLL_NS);

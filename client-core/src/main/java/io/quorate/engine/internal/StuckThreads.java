@@ -41,7 +41,8 @@ final class StuckThreads {
     private static void log(final Thread thread, final Executor logging) {
         final Throwable stack = new Throwable("the stack of " + thread.getName());
         stack.setStackTrace(thread.getStackTrace());
-        logging.execute(() -> LOG.warn(StuckShards.describe(thread), stack));
+        final String message = StuckShards.describe(thread);
+        logging.execute(() -> LOG.warn(message, stack));
     }
 
     int count() {

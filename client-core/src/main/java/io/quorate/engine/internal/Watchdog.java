@@ -5,7 +5,7 @@ import io.quorate.engine.internal.slot.AdmissionGate;
 import io.quorate.engine.internal.slot.StuckShards;
 import io.quorate.thread.internal.LoopFaults;
 import io.quorate.thread.internal.Pauses;
-import io.quorate.thread.internal.SpareThreads;
+import io.quorate.thread.internal.SparePools;
 import io.quorate.thread.internal.StallWatch;
 import io.quorate.time.Env;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the client's deadlines when user code blocks one of its threads. It has a thread of its own, since the timer
- * runs callbacks too. That thread runs no user code, not even a logger: all of that goes to {@link SpareThreads}.
+ * runs callbacks too. That thread runs no user code, not even a logger: all of that goes to {@link SparePools}.
  *
  * <ul>
  *   <li>A stuck <b>shard</b> gets no new operations, and its overdue callers are answered: {@link StuckShards}.
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Watchdog {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** While it stands in for the timer, or has just replaced a worker. */
+    /** While it stands in for the timer, has just replaced a worker, or may have to add spare threads. */
     private static final long SHORT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Code that has blocked once is likely to block in further calls, and must not cost a whole detection each time. */
@@ -39,18 +39,15 @@ public final class Watchdog {
 
     private final StuckShards shards;
     private final AtomicEngine atomic;
-    private final Heartbeat heartbeat;
     private final AdmissionGate gate;
     private final StuckThreads report;
     private final Env env;
     private final StallWatch timer;
     private final StallWatch atomicWorker;
     private final List<StallWatch> watches = new ArrayList<>();
-    private final SpareThreads spare = new SpareThreads();
-
-    /** Apart from those for answers, so that continuations cannot take all threads. */
-    private final SpareThreads standIns = new SpareThreads();
-
+    private final SparePools spare = new SparePools();
+    private final Runnable leaveStuckShards;
+    private final Runnable timersWork;
     private final LoopFaults faults = new LoopFaults(Watchdog.class);
 
     private volatile @Nullable Thread thread;
@@ -66,7 +63,8 @@ public final class Watchdog {
             final Env env) {
         this.shards = shards;
         this.atomic = atomic;
-        this.heartbeat = heartbeat;
+        this.leaveStuckShards = atomic::leaveStuckShards;
+        this.timersWork = heartbeat::doDueWork;
         this.gate = gate;
         this.report = report;
         this.env = env;
@@ -86,7 +84,9 @@ public final class Watchdog {
 
     private void run() {
         while (!isClosed || hasOpenCalls()) {
-            final long pauseNs = timer.isStuck() || offloadLeftNs > 0 || isClosed ? SHORT_PAUSE_NS : PAUSE_NS;
+            final long pauseNs = timer.isStuck() || offloadLeftNs > 0 || spare.hasWaitingTasks() || isClosed
+                    ? SHORT_PAUSE_NS
+                    : PAUSE_NS;
             Pauses.onOwnThread(pauseNs);
             try {
                 check(pauseNs);
@@ -94,10 +94,11 @@ public final class Watchdog {
                 faults.report("the watchdog continues after a fault", fault, env.nowNs());
             }
         }
+        spare.endWatch();
     }
 
     private boolean hasOpenCalls() {
-        return gate.operations() > 0 || atomic.worker().isTaken() || spare.hasWaitingTasks();
+        return gate.operations() > 0 || atomic.worker().isTaken();
     }
 
     /** One round of checks, after a pause. */
@@ -105,18 +106,21 @@ public final class Watchdog {
         for (int i = 0; i < watches.size(); i++) {
             watches.get(i).check(pauseNs);
         }
-        spare.retry();
-        standIns.retry();
+        final boolean isSpareStalled = spare.growIfStalled();
         final boolean hasStuckShards = shards.rescue(spare);
+        if (offloadLeftNs > 0 && (isSpareStalled || hasStuckShards || timer.isStuck())) {
+            // Otherwise the next continuation could block a stand-in, or a loop that is still free.
+            offloadLeftNs = OFFLOAD_NS;
+        }
         if (evictAtomicWorker(pauseNs)) {
-            standIns.execute(atomic::resumeAfterEviction);
+            spare.standIns().execute(atomic::resumeAfterEviction);
         } else if (hasStuckShards) {
-            standIns.tryExecute(atomic::leaveStuckShards);
+            spare.standIns().executeUnlessWaiting(leaveStuckShards);
         }
         if (timer.isStuck()) {
-            standIns.tryExecute(heartbeat::doDueWork);
+            spare.standIns().executeUnlessWaiting(timersWork);
         }
-        report.update(watches, standIns);
+        report.update(watches, spare.standIns());
     }
 
     private boolean evictAtomicWorker(final long pauseNs) {
@@ -138,8 +142,6 @@ public final class Watchdog {
     /** Its thread ends once every caller has an answer. */
     void close() {
         isClosed = true;
-        spare.keepNoIdleThreads();
-        standIns.keepNoIdleThreads();
         final Thread running = thread;
         if (running != null) {
             LockSupport.unpark(running);

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.engine.OperationView;
+import io.quorate.engine.internal.slot.StuckShards;
 import io.quorate.error.ClientClosedException;
 import io.quorate.error.QuorateException;
 import io.quorate.error.ValidationException;
@@ -159,6 +160,16 @@ class WatchdogTest {
         assertEquals(1, lines.size());
     }
 
+    @Test
+    void shouldBlameUserCodeOnlyWhenTheThreadIsNotRunnable() {
+        rig.start();
+        blockOwner(() -> {}, () -> {});
+
+        final String ofRunnable = StuckShards.describe(Thread.currentThread());
+        assertTrue(ofRunnable.contains("lacks CPU") && !ofRunnable.contains("callback"), ofRunnable);
+        assertTrue(StuckShards.describe(owner).contains("callback"));
+    }
+
     private long put() {
         return rig.engine()
                 .begin(OperationKind.PUT, BYTES, 0, BYTES.length, BYTES, 0, 1, false, TIMEOUT_NS, this::answer, this);
@@ -183,6 +194,10 @@ class WatchdogTest {
         owner = new Thread(this::answerFromTwo, "owner");
         owner.start();
         isBlocked.join();
+        while (owner.getState() != Thread.State.WAITING
+                && !Thread.currentThread().isInterrupted()) {
+            Thread.onSpinWait();
+        }
     }
 
     private void answerFromTwo() {

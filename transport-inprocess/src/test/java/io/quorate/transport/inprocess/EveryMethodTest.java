@@ -65,6 +65,7 @@ class EveryMethodTest {
             "withTtl",
             "withInitialTtl",
             "withExpiry",
+            "withLeaseText",
             "cancel",
             "close",
             "nodes",
@@ -246,7 +247,7 @@ class EveryMethodTest {
                         case "update" -> call.updateDeletes ? null : call.values.get(0);
                         case "delete", "resumeDelete" -> null;
                         case "release" -> call.values.get(0).equals(before) ? null : before;
-                        case "get", "fateOf", "explain", "newVersion", "acquire" -> before;
+                        case "get", "fateOf", "explain", "newVersion", "acquire", "holderOf" -> before;
                         default -> throw new AssertionError("teach the model " + name);
                     };
             model.put(key, applies ? after : before);
@@ -264,6 +265,8 @@ class EveryMethodTest {
             assertEquals(applies, applied);
         } else if (name.equals("get") || name.equals("update")) {
             assertEquals(after, valueOf(result));
+        } else if (name.equals("holderOf")) {
+            assertEquals(before != null, ((Optional<?>) result).isPresent());
         } else if (result instanceof Optional<?> lease) {
             assertEquals(before == null, lease.isPresent());
             lease.map(Lease.class::cast).ifPresent(Lease::close);

@@ -59,7 +59,9 @@ final class Answers {
         if (call.handler.lease() != null || (call.handler.caller() != null && listener.isSilent())) {
             runGuarded(call, method, end);
         } else {
-            mailbox.tell(call.origin, () -> runGuarded(call, method, end));
+            final Mailbox.TaskKind kind =
+                    call.handler.caller() == null ? Mailbox.TaskKind.CONTINUATION : Mailbox.TaskKind.WAKE_UP;
+            mailbox.tell(call.origin, kind, () -> runGuarded(call, method, end));
         }
     }
 
@@ -77,7 +79,7 @@ final class Answers {
         final long tookNs = env.nowNs() - call.beginNs;
         accounting.countEnd(call.kind.code(), error, tookNs);
         if (!listener.isSilent()) {
-            mailbox.tell(call.origin, () -> {
+            mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> {
                 final GuardedTrace trace = call.trace;
                 if (trace != null) {
                     trace.onEnd(error);

@@ -16,10 +16,10 @@ import io.quorate.metrics.Counter;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.Change;
 import io.quorate.thread.internal.Ownership;
+import io.quorate.thread.internal.SparePools;
 import io.quorate.time.Env;
 import io.quorate.validation.KeyValuePolicy;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -99,20 +99,29 @@ public final class AtomicEngine {
     /** Starts an operation on a key of the library's own, to which the user's policy does not apply. */
     AtomicCall beginUnchecked(
             final byte[] key, final Change change, final long timeoutNs, final AtomicCall.Handler handler) {
-        return begin(key, null, change, timeoutNs, handler, running.get() ? null : AtomicErrors.closed());
+        // Others wait for an urgent one, so it may still begin while the client drains.
+        return begin(
+                key,
+                null,
+                change,
+                timeoutNs,
+                handler,
+                running.get() || handler.isUrgent() ? null : AtomicErrors.closed());
     }
 
     /** Prepares a wait for a lease. Throws if the policy refuses the name, or the holder's value. */
     public LeaseWaiter newWaiter(final byte[] key, final LeaseWaiter.Request request) {
         final UUID id = new UUID(stamps.clock().writerId(), env.random());
-        final byte[] detailed = LeaseValue.of(id, env.wallMs());
-        final byte[] value = refusalOf(key, detailed) == null ? detailed : LeaseValue.shortOf(id);
-        final QuorateException refusal = refusalOf(key, value);
+        final LeaseValue detailed = new LeaseValue(id, request.text(), true);
+        final byte[] longest = detailed.encode(env.wallMs(), Long.MAX_VALUE);
+        final boolean fits = longest.length <= LeaseValue.MAX_BYTES && invalid(longest) == null;
+        final LeaseValue value = fits ? detailed : new LeaseValue(id, request.text(), false);
+        final QuorateException refusal = refusalOf(key, fits ? longest : value.encode(0, Long.MAX_VALUE));
         if (refusal != null) {
             accounting.refused(OperationKind.ATOMIC_GET.code(), refusal);
             throw refusal;
         }
-        return new LeaseWaiter(new LeaseCalls(this, lanes, request.timeoutNs()), key, id, value, request);
+        return new LeaseWaiter(new LeaseCalls(this, lanes, request.timeoutNs()), lanes.waiters, key, value, request);
     }
 
     private AtomicCall begin(
@@ -127,6 +136,9 @@ public final class AtomicEngine {
         final long bytes = (long) key.length + (value == null ? 0 : value.length);
         final AtomicCall call = new AtomicCall(kind, key, bytes, change, env.nowNs(), timeoutNs, handler);
         QuorateException error = refusal;
+        if (error == null && handler.caller() == null && lanes.mailbox.isCongested()) {
+            error = AtomicErrors.congested();
+        }
         final boolean isOpen = gate.isOpen();
         if (error == null && !(isOpen && gate.enter(bytes, handler.caller()))) {
             if (WaitingCaller.tryDefer(handler.caller())) {
@@ -140,7 +152,7 @@ public final class AtomicEngine {
             if (lease == null) {
                 accounting.refused(kind.code(), refused);
             } else {
-                lanes.mailbox.tell(lease, () -> accounting.refused(kind.code(), refused));
+                lanes.mailbox.tell(lease, Mailbox.TaskKind.EVENT, () -> accounting.refused(kind.code(), refused));
             }
             handler.onError(error);
             return call;
@@ -154,7 +166,7 @@ public final class AtomicEngine {
         if (lease == null) {
             call.trace = listener.onStart(kind);
         } else if (listener.hearsReplies()) {
-            lanes.mailbox.tell(call.origin, () -> call.trace = listener.onStart(kind));
+            lanes.mailbox.tell(call.origin, Mailbox.TaskKind.EVENT, () -> call.trace = listener.onStart(kind));
         }
         lanes.mailbox.postAsCaller(call.origin, () -> lanes.begin(call));
         return call;
@@ -204,6 +216,16 @@ public final class AtomicEngine {
         return worker().isMine();
     }
 
+    /** Fails all waits for leases, which then leave their queues. */
+    public void endWaits() {
+        lanes.mailbox.postAsCaller(this, lanes.waiters::close);
+    }
+
+    /** Whether {@link #endWaits} has finished, and so every release that was asked for before it has begun. */
+    public boolean haveWaitsEnded() {
+        return lanes.waiters.haveLeft();
+    }
+
     /** Fails all operations that have not ended. */
     public void close() {
         lanes.mailbox.postLast(lanes::close);
@@ -218,9 +240,9 @@ public final class AtomicEngine {
 
     /**
      * Frees the atomic keys from a worker that is in user code; false if it is not. {@link #resumeAfterEviction} must
-     * follow. Until {@link #endOffloading}, user code runs on the executor.
+     * follow. Until {@link #endOffloading}, user code runs on spare threads.
      */
-    public boolean evictWorker(final Executor spare) {
+    public boolean evictWorker(final SparePools spare) {
         return lanes.mailbox.evict(spare);
     }
 

@@ -12,6 +12,7 @@ import io.quorate.error.UnsupportedException;
 import io.quorate.error.internal.KeyAttempts;
 import io.quorate.metrics.OperationKind;
 import io.quorate.quorum.internal.atomic.KeyEffects;
+import io.quorate.thread.internal.SpareThreads;
 import io.quorate.validation.KeyText;
 import io.quorate.version.Version;
 import java.util.List;
@@ -38,7 +39,7 @@ final class AtomicErrors {
                     ErrorDetails.PERMANENT);
         }
         final String why = reason == KeyEffects.Reason.OVERTAKEN
-                ? " was overtaken by a release, an expiry or many changes, so the key no longer remembers it: read the key"
+                ? " was overtaken by an expiry, many changes, or an unlock of release 5, so the key no longer remembers it: read the key"
                 : " was not chosen within " + TimeUnit.NANOSECONDS.toMillis(nowNs - call.beginNs)
                         + " ms, because other clients change the key or replicas are slow: raise the timeout";
         return new QuorumNotMetException(
@@ -106,6 +107,14 @@ final class AtomicErrors {
                 QuorumNotMetException.Reason.DEADLINE,
                 0,
                 0,
+                ErrorDetails.TRANSIENT);
+    }
+
+    static QuorateException congested() {
+        return new OverloadedException(
+                "the call was not started: " + SpareThreads.MAX_WAITING
+                        + " results wait behind continuations that block;"
+                        + " give those an executor (CallOptions.withExecutor)",
                 ErrorDetails.TRANSIENT);
     }
 

@@ -32,6 +32,7 @@ final class Lanes {
     final Answers answers;
     final Backlog backlog;
     final ClientMetrics metrics;
+    final LeaseWaiters waiters = new LeaseWaiters();
     final PresentKeys present = new PresentKeys();
 
     /** Apart, because only writes wait for disks. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The operations and timers of a lease. They are exempt from the limit of operations in flight, or a busy client would lose its
  * leases. A lease has only a few at a time.
  *
- * <p><b>Threads.</b> Only {@link #post} and {@link #env} outside the {@link Mailbox}. Operations end within it.
+ * <p><b>Threads.</b> Only {@link #post}, {@link #complete} and {@link #env} outside the {@link Mailbox}. Operations end within it.
  */
 final class LeaseCalls {
     private final AtomicEngine engine;
@@ -43,9 +43,14 @@ final class LeaseCalls {
         lanes.mailbox.postAsCaller(this, task);
     }
 
-    /** Runs user code, which may block. */
-    void tell(final Runnable code) {
-        lanes.mailbox.tell(this, code);
+    /** Runs a task that completes a user's future, whose continuations may block. */
+    void complete(final Runnable task) {
+        post(() -> lanes.mailbox.tell(this, Mailbox.TaskKind.CONTINUATION, task));
+    }
+
+    /** Runs the user's reaction to a loss, which may block. */
+    void tellLoss(final Runnable code) {
+        lanes.mailbox.tell(this, Mailbox.TaskKind.LOSS_NOTICE, code);
     }
 
     /** Runs a task after a time, or when the client is closed. */

@@ -5,6 +5,7 @@ import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Entry;
 import io.quorate.quorum.internal.atomic.Verdict;
 import io.quorate.time.Env;
+import io.quorate.version.Version;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,7 +33,7 @@ public final class LeaseHolder {
     private final LeaseCalls calls;
     private final Env env;
     private final byte[] key;
-    private final byte[] value;
+    private final LeaseValue own;
     private final long ttlMs;
     private final long ttlNs;
     private final long atLeastMs;
@@ -45,6 +46,10 @@ public final class LeaseHolder {
     private boolean hasLapsed;
 
     private volatile boolean isOver;
+
+    @SuppressWarnings("NullAway.Init") // set by begin
+    private byte[] value;
+
     private long token;
     private long claimedNs;
 
@@ -71,11 +76,12 @@ public final class LeaseHolder {
     }
 
     /** Create it right before its {@link #claim}. */
-    LeaseHolder(final LeaseCalls calls, final byte[] key, final byte[] value, final long ttlMs, final long atLeastMs) {
+    LeaseHolder(
+            final LeaseCalls calls, final byte[] key, final LeaseValue own, final long ttlMs, final long atLeastMs) {
         this.calls = calls;
         this.env = calls.env();
         this.key = key;
-        this.value = value;
+        this.own = own;
         this.ttlMs = ttlMs;
         this.ttlNs = TimeUnit.MILLISECONDS.toNanos(ttlMs);
         this.atLeastMs = atLeastMs;
@@ -83,20 +89,20 @@ public final class LeaseHolder {
     }
 
     /** Frees the key if it is this waiter's, and ends the chances of claims and renewals that are in doubt. */
-    static Change free(final byte[] value) {
-        return Changes.as(
-                Change.Kind.SETTLING, present -> LeaseValue.isOwn(present, value) ? Change.Edit.DELETE : null);
+    static Change free(final LeaseValue own) {
+        return Changes.as(Change.Kind.SETTLING, present -> own.isIn(present) ? Change.Edit.DELETE : null);
     }
 
     /** The claim's edit; null if somebody else holds the lease. */
-    Change.@Nullable Edit claim(final @Nullable Entry present) {
-        return present == null || LeaseValue.isOwn(present, value)
-                ? new Change.Edit(value, Math.max(ttlMs, atLeastMs))
+    Change.@Nullable Edit claim(final @Nullable Entry present, final Version version) {
+        return present == null || own.isIn(present)
+                ? new Change.Edit(own.encode(env.wallMs(), version.timestamp()), Math.max(ttlMs, atLeastMs))
                 : null;
     }
 
     /** Begins to renew what the claim has written. A release also waits for {@code leaving}, since the process may end next. */
     void begin(final Entry claimed, final LeaseCalls.@Nullable Operation leaving) {
+        value = claimed.value();
         token = claimed.version().timestamp();
         claimedNs = env.nowNs();
         notBeforeMs = atLeastMs == 0 ? 0 : claimed.expiresAtMs() - Math.max(ttlMs, atLeastMs) + atLeastMs;
@@ -129,12 +135,16 @@ public final class LeaseHolder {
         });
     }
 
+    /** Runs a task that completes a user's future. */
+    public void complete(final Runnable task) {
+        calls.complete(task);
+    }
+
     private Change releasing() {
         if (TimeUnit.NANOSECONDS.toMillis(env.nowNs() - claimedNs) < atLeastMs) {
             return Changes.ifValue(value, present -> new Change.Edit(value, 1, notBeforeMs));
         }
-        // Others tell dead waiters by the date of the release, which only a full round writes.
-        return leavingQueue == null ? Changes.release(value) : free(value);
+        return Changes.release(value);
     }
 
     private synchronized long ageNs() {
@@ -186,7 +196,7 @@ public final class LeaseHolder {
     private void lose(final String reason) {
         if (!isOver) {
             isOver = true;
-            calls.tell(() -> loss.complete(reason));
+            calls.tellLoss(() -> loss.complete(reason));
         }
     }
 }

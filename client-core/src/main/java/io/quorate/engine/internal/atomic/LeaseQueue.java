@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * it. So clients that know no queue are still excluded, and a lease works while its queue does not.
  *
  * <p>It is an atomic key beside the lease's. Its value is, big-endian: {@link #FORMAT}, and for each waiter its ID and
- * its deadline. It expires with the last deadline.
+ * its deadline. It expires with the last deadline. The nominee of a {@link Vacancy} has a second entry, whose deadline is
+ * negative and names the change that has freed the lease. Releases 4 and 5 take that for a waiter who has given up.
  */
 public final class LeaseQueue {
     /**
@@ -29,7 +30,12 @@ public final class LeaseQueue {
      * @param id its upper half names the client
      * @param untilMs when it gives up, by the cluster's clocks. So giving up needs no write
      */
-    record Place(UUID id, long untilMs) {}
+    record Place(UUID id, long untilMs) {
+
+        boolean isNomination() {
+            return untilMs < 0;
+        }
+    }
 
     static final int CAPACITY = 1_000;
 
@@ -114,10 +120,45 @@ public final class LeaseQueue {
             if (places == null || indexOf(places, place.id()) >= 0) {
                 return null;
             }
-            places.removeIf(other -> other.untilMs() <= nowMs);
+            final List<UUID> gone = places.stream()
+                    .filter(other -> !other.isNomination() && other.untilMs() <= nowMs)
+                    .map(Place::id)
+                    .toList();
+            places.removeIf(other -> gone.contains(other.id()));
             places.add(place);
-            return places.size() > CAPACITY ? null : editOf(places);
+            return places.stream().filter(other -> !other.isNomination()).count() > CAPACITY ? null : editOf(places);
         });
+    }
+
+    /** The nominee for the vacancy after this change of the lease, or null. */
+    static @Nullable UUID nomineeFor(final Version freed, final List<Place> places) {
+        for (final Place place : places) {
+            if (place.untilMs() == markOf(freed)) {
+                return place.id();
+            }
+        }
+        return null;
+    }
+
+    private static long markOf(final Version freed) {
+        return (freed.timestamp() ^ freed.writerId()) | Long.MIN_VALUE;
+    }
+
+    /** Makes a waiter the nominee, unless that is one of those ahead of it, and not {@code dead}. */
+    static Change nominate(final UUID id, final Version freed, final List<Place> ahead, final @Nullable UUID dead) {
+        return present -> {
+            final List<Place> places = decode(present);
+            if (places == null || indexOf(places, id) < 0) {
+                return null;
+            }
+            final UUID nominee = nomineeFor(freed, places);
+            if (nominee != null && !nominee.equals(dead) && indexOf(ahead, nominee) >= 0) {
+                return null;
+            }
+            places.removeIf(Place::isNomination);
+            places.add(new Place(id, markOf(freed)));
+            return editOf(places);
+        };
     }
 
     static Change remove(final Collection<UUID> ids) {

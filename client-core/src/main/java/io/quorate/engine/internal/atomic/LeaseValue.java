@@ -6,54 +6,77 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a lease's key: {@code lease of process 42, on web-1 since 2031-05-06T07:08:09Z, ID}. Only the ID at its
- * end identifies the holder, in every release. The rest is for operators.
+ * end identifies the holder, in every release. A holder with a text has {@code token 123, text TEXT, } before the ID.
+ * The rest is for operators.
+ *
+ * @param id the waiter's
+ * @param text null if it publishes none
+ * @param hasHost false where a limit on values leaves no room for host and time
  */
-public final class LeaseValue {
+public record LeaseValue(UUID id, @Nullable String text, boolean hasHost) {
+
+    /** A full node renews no longer value. */
+    static final int MAX_BYTES = 512;
+
+    private static final int MAX_TEXT_BYTES = 256;
     private static final int ID_CHARS = 36;
     private static final String START = "lease of process ";
     private static final String PROCESS = START + ProcessHandle.current().pid() + ", ";
     private static final byte[] START_BYTES = START.getBytes(StandardCharsets.US_ASCII);
+    private static final Pattern PUBLISHED =
+            Pattern.compile(", token (\\d{1,18}|[1-8]\\d{18}), text (.*), .{36}\\z", Pattern.DOTALL);
+
+    /** What a holder tells its followers. */
+    public record Published(String text, long token) {}
 
     /** Formatting a time costs more than the rest of a claim, so the claims of one second share it. */
     private record Prefix(long second, String text) {}
 
     private static volatile Prefix latest = new Prefix(Long.MIN_VALUE, "");
 
-    private LeaseValue() {}
+    /** Returns the text, or throws {@link IllegalArgumentException}. */
+    public static String checkedText(final String text) {
+        final int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > MAX_TEXT_BYTES) {
+            throw new IllegalArgumentException("the lease's text has " + bytes + " bytes, but at most " + MAX_TEXT_BYTES
+                    + " fit: put it into a key of its own, and publish that key's name");
+        }
+        for (final int letter : text.codePoints().toArray()) {
+            if (Character.isISOControl(letter) || Character.getType(letter) == Character.SURROGATE) {
+                throw new IllegalArgumentException(String.format(
+                        "the lease's text has the character U+%04X, but must be one printable line: remove it",
+                        letter));
+            }
+        }
+        return text;
+    }
 
-    /** The value of a claim that begins now. */
-    static byte[] of(final UUID id, final long nowMs) {
+    /** The value of a claim. */
+    byte[] encode(final long nowMs, final long token) {
+        final String published = text == null ? "" : "token " + token + ", text " + text + ", ";
+        return ((hasHost ? prefixAt(nowMs) : PROCESS) + published + id).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String prefixAt(final long nowMs) {
         final long second = TimeUnit.MILLISECONDS.toSeconds(nowMs);
         Prefix prefix = latest;
         if (prefix.second() != second) {
-            prefix = new Prefix(
-                    second, PROCESS + "on " + HostName.LOCAL + " since " + Instant.ofEpochSecond(second) + ", ");
+            final String host = HostName.LOCAL.replaceAll("\\P{ASCII}", "?");
+            prefix = new Prefix(second, PROCESS + "on " + host + " since " + Instant.ofEpochSecond(second) + ", ");
             latest = prefix;
         }
-        return (prefix.text() + id).getBytes(StandardCharsets.US_ASCII);
+        return prefix.text();
     }
 
-    /** Without host and time, for a client whose limit on values has no room for them. */
-    static byte[] shortOf(final UUID id) {
-        return (PROCESS + id).getBytes(StandardCharsets.US_ASCII);
-    }
-
-    /** The value for a later claim of the same waiter. */
-    static byte[] redated(final byte[] value, final UUID id, final long nowMs) {
-        return value.length == PROCESS.length() + ID_CHARS ? value : of(id, nowMs);
-    }
-
-    /** Whether the entry is from a claim of the waiter that has the value {@code own}, at whatever time. */
-    static boolean isOwn(final @Nullable Entry present, final byte[] own) {
-        if (present == null || present.value().length < ID_CHARS) {
-            return false;
-        }
-        final byte[] held = present.value();
-        return Arrays.equals(held, held.length - ID_CHARS, held.length, own, own.length - ID_CHARS, own.length);
+    /** Whether the entry is from a claim of this waiter, at whatever time. */
+    boolean isIn(final @Nullable Entry present) {
+        return present != null && id.equals(idOf(present.value()));
     }
 
     /** Returns null if the value is no holder's. */
@@ -64,6 +87,12 @@ public final class LeaseValue {
         } catch (final IllegalArgumentException e) {
             return null;
         }
+    }
+
+    /** Returns null unless the value is that of a holder with a text. */
+    public static @Nullable Published publishedIn(final byte[] value) {
+        final Matcher found = PUBLISHED.matcher(new String(value, StandardCharsets.UTF_8));
+        return isLease(value) && found.find() ? new Published(found.group(2), Long.parseLong(found.group(1))) : null;
     }
 
     /** Whether a client of any release has written this value for a lease. */

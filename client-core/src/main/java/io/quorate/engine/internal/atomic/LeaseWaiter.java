@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Unless its client has seen waiters, it begins with a claim, and reads the queue beside the claim's prepare. So a lease
  * that nobody wants takes two round trips.
  *
- * <p><b>Dead waiters.</b> There are no heartbeats. Each client that has waiters ahead gets one grace period in which the
- * lease stays free. After these, this waiter claims it, and removes them. One that was only paused joins again.
+ * <p>{@link LeasePace} says how often it reads. Behind another waiter of its own client, it does not read at all until that
+ * one has ended. {@link Vacancy} says when it may pass dead waiters. It then removes them, and one that was only paused joins again.
  *
  * <p><b>Threads.</b> The public methods on any; the rest within the {@link Mailbox}.
  */
@@ -40,8 +40,14 @@ public final class LeaseWaiter {
      * @param atLeastMs the minimum hold
      * @param waitNs how long to wait
      * @param timeoutNs for each operation
+     * @param text what the holder publishes, or null
      */
-    public record Request(long ttlMs, long atLeastMs, long waitNs, long timeoutNs) {
+    public record Request(
+            long ttlMs,
+            long atLeastMs,
+            long waitNs,
+            long timeoutNs,
+            @Nullable String text) {
         /** The operations that may be left when the wait is over: two reads and a claim, twice. */
         private static final int LAST_OPERATIONS = 6;
 
@@ -57,26 +63,22 @@ public final class LeaseWaiter {
     /** A failed wait gives its clean-up this long, since the caller may close the client next. */
     private static final long CLEAN_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Several reads fit into a grace period, so a live waiter is in time. */
-    private static final int READS_PER_GRACE = 4;
-
-    /** The longer one holder has had the lease, the less a late handover matters. A pause is this share of that time. */
-    private static final int HOLD_SHARE = 16;
-
-    private static final long LONGEST_PAUSE_PER_PLACE_NS = TimeUnit.MILLISECONDS.toNanos(50);
-
     /**
      * A waiter's queue entry expires this much early, so that the next caller does not wait behind one that has just
      * timed out.
      */
     private static final long EARLY_MS = 10;
 
+    /** Behind so many others, a waiter does not read the queue at every handover. */
+    private static final int FAR_BACK = 4;
+
     private final LeaseCalls calls;
+    private final LeaseWaiters siblings;
     private final Env env;
     private final byte[] key;
     private final byte[] queueKey;
     private final UUID id;
-    private final byte[] value;
+    private final LeaseValue value;
     private final Request request;
     private final long endNs;
     private final CompletableFuture<Optional<LeaseHolder>> result = new CompletableFuture<>();
@@ -84,7 +86,18 @@ public final class LeaseWaiter {
     /** The waiters before this one, as far as it knows. */
     private final List<Place> ahead = new ArrayList<>();
 
-    private boolean isQueued;
+    /** The waiters of this client that pause until this one ends, or loses its place. */
+    private final List<LeaseWaiter> followers = new ArrayList<>();
+
+    private final LeasePace pace = new LeasePace();
+    private final Vacancy vacancy;
+
+    /** Null unless it pauses. */
+    private Timers.@Nullable Timer nextPoll;
+
+    /** 0 while it has no place. It follows only a lower ticket, so no two waiters follow each other. */
+    private long ticket;
+
     private boolean mayBeQueued;
 
     /** Whether somebody who was not ahead has got the lease, and so may have removed this waiter from the queue. */
@@ -107,26 +120,19 @@ public final class LeaseWaiter {
     private long holderSinceNs;
     private long readNs;
 
-    /** The latest change of the lease, if the last read has found it free. */
-    private @Nullable Version lastChange;
-
-    private @Nullable UUID head;
-
-    /** For how long the lease was seen to be free since {@link #head} is first in the queue. */
-    private long freeNs;
-
-    /**
-     * How many grace periods to wait: the most clients that were ahead while the lease was free. If this number shrank,
-     * two waiters could claim the lease at once.
-     */
-    private long graceCount;
-
-    LeaseWaiter(final LeaseCalls calls, final byte[] key, final UUID id, final byte[] value, final Request request) {
+    LeaseWaiter(
+            final LeaseCalls calls,
+            final LeaseWaiters siblings,
+            final byte[] key,
+            final LeaseValue value,
+            final Request request) {
         this.calls = calls;
         this.env = calls.env();
         this.key = key;
         this.queueKey = LeaseQueue.keyOf(key);
-        this.id = id;
+        this.siblings = siblings;
+        this.id = value.id();
+        this.vacancy = new Vacancy(id);
         this.value = value;
         this.request = request;
         this.holderSinceNs = env.nowNs();
@@ -150,7 +156,13 @@ public final class LeaseWaiter {
         return joined;
     }
 
+    /** Runs a task that completes a user's future. */
+    public void complete(final Runnable task) {
+        calls.complete(task);
+    }
+
     private void begin() {
+        siblings.add(id, this);
         final Operation queue = read(queueKey);
         if (calls.hadValue(queueKey)) {
             poll(queue);
@@ -176,10 +188,19 @@ public final class LeaseWaiter {
         if (id.equals(holder)) {
             // A claim that was in doubt has been adopted late.
             claim(null);
+        } else if (lease.after() != null && isQueued() && mayBeSkipped && leftNs() > 0) {
+            keepWaitingAfter(read(queueKey), lease);
         } else if (lease.after() != null) {
             keepWaiting(lease);
-        } else if (!hasQueue || (isQueued && !mayBeSkipped && ahead.isEmpty())) {
+        } else if (!hasQueue || (isQueued() && !mayBeSkipped && ahead.isEmpty())) {
             claim(null);
+        } else if (isQueued()
+                && !mayBeSkipped
+                && ahead.size() >= FAR_BACK
+                && leftNs() > 0
+                && vacancy.isHandover(graceNs())) {
+            // The next holder's ID will tell its place.
+            pause();
         } else {
             then(
                     queue == null ? read(queueKey) : queue,
@@ -191,7 +212,8 @@ public final class LeaseWaiter {
                         // The queue is another key, with its own replicas. The lease must stay available if those are
                         // down.
                         hasQueue = mayPass(error);
-                        onFree(lease, isQueued ? clientsAhead() : hasQueue && leftNs() > 0 ? 1 : 0);
+                        vacancy.onQueue(ahead, List.of());
+                        onFree(lease, isQueued() ? clientsAhead() : hasQueue && leftNs() > 0 ? 1 : 0);
                     });
         }
     }
@@ -199,21 +221,20 @@ public final class LeaseWaiter {
     private void observe(final Verdict lease) {
         final long nowNs = env.nowNs();
         final Entry held = lease.after();
-        if (held == null && lease.found().lastChange().equals(lastChange)) {
-            // During an outage, the waiters ahead could not claim it either.
-            freeNs += Math.min(nowNs - readNs, graceNs() / 2);
-        }
-        lastChange = held == null ? lease.found().lastChange() : null;
+        vacancy.onLease(lease, nowNs - readNs, graceNs());
         readNs = nowNs;
 
-        final UUID present = held == null ? null : LeaseValue.idOf(held.value());
+        onHolder(held == null ? null : LeaseValue.idOf(held.value()));
+        ahead.removeIf(place -> place.untilMs() <= lease.found().nowMs());
+    }
+
+    private void onHolder(final @Nullable UUID present) {
         if (!Objects.equals(present, holder)) {
             holder = present;
             mayBeSkipped |= present != null && LeaseQueue.indexOf(ahead, present) < 0;
-            holderSinceNs = nowNs;
+            holderSinceNs = env.nowNs();
         }
         ahead.subList(0, LeaseQueue.indexOf(ahead, present) + 1).clear();
-        ahead.removeIf(place -> place.untilMs() <= lease.found().nowMs());
     }
 
     private void onQueue(final Verdict queue) {
@@ -223,10 +244,24 @@ public final class LeaseWaiter {
         mayBeSkipped = false;
         if (places != null) {
             final int own = LeaseQueue.indexOf(places, id);
-            isQueued = own >= 0;
-            ahead.addAll(isQueued ? places.subList(0, own) : places);
+            onPlace(own >= 0);
+            ahead.addAll(isQueued() ? places.subList(0, own) : places);
             ahead.removeIf(place -> place.untilMs() <= queue.found().nowMs());
         }
+        vacancy.onQueue(ahead, Objects.requireNonNullElse(places, List.of()));
+    }
+
+    private void onPlace(final boolean hasPlace) {
+        if (!hasPlace) {
+            ticket = 0;
+            wakeFollowers();
+        } else if (!isQueued()) {
+            ticket = siblings.nextTicket();
+        }
+    }
+
+    private boolean isQueued() {
+        return ticket != 0;
     }
 
     private long clientsAhead() {
@@ -237,20 +272,38 @@ public final class LeaseWaiter {
     }
 
     private void onFree(final Verdict lease, final long clientsAhead) {
-        final UUID first = ahead.isEmpty() ? null : ahead.get(0).id();
-        if (!Objects.equals(first, head)) {
-            head = first;
-            freeNs = 0;
-            graceCount = 0;
+        if (leftNs() <= 0) {
+            tryLast(lease, vacancy.isAbandoned(ahead, clientsAhead, graceNs()));
+            return;
         }
-        graceCount = Math.max(graceCount, clientsAhead);
-        // A caller that does not wait cannot watch the lease, so it goes by the date of the release.
-        final long unusedNs = leftNs() > 0
-                ? freeNs
-                : TimeUnit.MILLISECONDS.toNanos(lease.found().absentMs());
-        if (clientsAhead == 0 || unusedNs >= graceCount * graceNs()) {
+        final Vacancy.Step step = vacancy.next(ahead, clientsAhead, graceNs());
+        if (step == Vacancy.Step.CLAIM) {
             claim(null);
-        } else if (leftNs() <= 0 && lease.found().isUndated()) {
+        } else if (step == Vacancy.Step.NOMINATE && isQueued() && hasQueue) {
+            nominate(lease);
+        } else {
+            keepWaiting(lease);
+        }
+    }
+
+    private void nominate(final Verdict lease) {
+        keepWaitingAfter(calls.runUrgently(queueKey, vacancy.nomination(ahead, graceNs()), graceNs() / 2), lease);
+    }
+
+    private void keepWaitingAfter(final Operation ofQueue, final Verdict lease) {
+        then(
+                ofQueue,
+                queue -> {
+                    onQueue(queue);
+                    keepWaiting(lease);
+                },
+                error -> keepWaiting(lease));
+    }
+
+    private void tryLast(final Verdict lease, final boolean isAbandoned) {
+        if (isAbandoned) {
+            claim(null);
+        } else if (lease.found().isUndated()) {
             // So that the next such caller has a date.
             then(calls.run(key, Changes.SETTLE, Long.MAX_VALUE), this::keepWaiting, error -> keepWaiting(lease));
         } else {
@@ -261,7 +314,7 @@ public final class LeaseWaiter {
     private void keepWaiting(final Verdict lease) {
         final long nowMs = lease.found().nowMs();
         final long placeMs = TimeUnit.NANOSECONDS.toMillis(leftNs()) - EARLY_MS;
-        if (isQueued || !hasQueue || placeMs <= 0 || env.nowNs() - nextJoinNs < 0) {
+        if (isQueued() || !hasQueue || placeMs <= 0 || env.nowNs() - nextJoinNs < 0) {
             pause();
             return;
         }
@@ -287,19 +340,57 @@ public final class LeaseWaiter {
     private void pause() {
         if (leftNs() <= 0) {
             undoClaim();
-            result.complete(Optional.empty());
+            end(Optional.empty());
             return;
         }
-        final long byPlaceNs = 2L * Math.max(0, ahead.size() - 1) * calls.roundTripNs();
-        final long byHoldNs =
-                Math.min((env.nowNs() - holderSinceNs) / HOLD_SHARE, (ahead.size() + 1) * LONGEST_PAUSE_PER_PLACE_NS);
-        final long pauseNs = Math.min(Math.max(byPlaceNs, byHoldNs - calls.roundTripNs()), graceNs() / READS_PER_GRACE);
-        pollAfter(pauseNs);
+        final LeaseWaiter sibling = siblingAhead();
+        if (sibling != null) {
+            sibling.followers.removeIf(LeaseWaiter::hasEnded);
+            sibling.followers.add(this);
+            pollIn(leftNs());
+            return;
+        }
+        final long nowNs = env.nowNs();
+        final long pauseNs = pace.pauseNs(ahead.size(), nowNs - holderSinceNs, nowNs, calls.roundTripNs());
+        pollAfter(Math.min(pauseNs, vacancy.longestPauseNs(graceNs())));
+    }
+
+    /** The nearest waiter of this client that is ahead, or null. */
+    private @Nullable LeaseWaiter siblingAhead() {
+        for (int i = ahead.size() - 1; i >= 0 && !mayHold; i--) {
+            final LeaseWaiter other = siblings.find(ahead.get(i).id());
+            if (other != null && other.isQueued() && other.ticket < ticket) {
+                return other;
+            }
+        }
+        return null;
+    }
+
+    private void wakeFollowers() {
+        for (final LeaseWaiter follower : followers) {
+            if (follower.nextPoll != null) {
+                // It has read nothing meanwhile. Unless this one holds the lease, it must look up its place.
+                if (id.equals(holder)) {
+                    follower.onHolder(id);
+                } else {
+                    follower.mayBeSkipped = true;
+                }
+                follower.pollIn(0);
+            }
+        }
+        followers.clear();
     }
 
     private void pollAfter(final long pauseNs) {
-        final long jitteredNs = pauseNs - Math.floorMod(env.random(), pauseNs / 2 + 1);
-        calls.after(Math.min(jitteredNs, leftNs()), () -> poll(null));
+        pollIn(Math.min(pauseNs - Math.floorMod(env.random(), pauseNs / 2 + 1), leftNs()));
+    }
+
+    private void pollIn(final long delayNs) {
+        calls.cancel(nextPoll);
+        nextPoll = calls.after(delayNs, () -> {
+            nextPoll = null;
+            poll(null);
+        });
     }
 
     /** A claim, which with a read of the queue applies only if that has found no waiter. */
@@ -316,14 +407,17 @@ public final class LeaseWaiter {
 
         @Override
         public @Nullable Edit editOf(final @Nullable Entry present) {
-            return queue == null || LeaseQueue.isEmpty(queue.verdict()) ? lease.claim(present) : null;
+            return editOf(present, Version.NONE);
+        }
+
+        @Override
+        public @Nullable Edit editOf(final @Nullable Entry present, final Version version) {
+            return queue == null || LeaseQueue.isEmpty(queue.verdict()) ? lease.claim(present, version) : null;
         }
     }
 
     private void claim(final @Nullable Operation queue) {
-        // Only the first claim comes with a read of the queue. Any other may follow a long wait.
-        final byte[] dated = queue == null ? LeaseValue.redated(value, id, env.wallMs()) : value;
-        final Claim claim = new Claim(new LeaseHolder(calls, key, dated, request.ttlMs(), request.atLeastMs()), queue);
+        final Claim claim = new Claim(new LeaseHolder(calls, key, value, request.ttlMs(), request.atLeastMs()), queue);
         final boolean mayHaveHeld = mayHold;
         mayHold = true;
 
@@ -342,7 +436,8 @@ public final class LeaseWaiter {
             onLease(verdict, claim.queue());
         } else if (lease.isHeld()) {
             lease.begin(Objects.requireNonNull(verdict.after()), leave(ahead));
-            result.complete(Optional.of(lease));
+            holder = id;
+            end(Optional.of(lease));
         } else {
             // The claim took most of the TTL. The next one renews it.
             pause();
@@ -365,13 +460,13 @@ public final class LeaseWaiter {
 
     private void onError(final QuorateException error) {
         if (mayPass(error) && leftNs() > 0) {
-            pollAfter(graceNs() / READS_PER_GRACE);
+            pollAfter(graceNs() / Vacancy.LATE_SHARE);
         } else {
             fail(error);
         }
     }
 
-    private void fail(final Throwable error) {
+    void fail(final Throwable error) {
         if (hasEnded()) {
             return;
         }
@@ -385,15 +480,31 @@ public final class LeaseWaiter {
         final boolean isInDoubt = mayHold && (onlyClaim == null || onlyClaim.mayHaveApplied());
         final Throwable told =
                 isInDoubt && error instanceof QuorateException cause ? AtomicErrors.ofClaimInDoubt(cause) : error;
-        final Timers.Timer timer = calls.after(CLEAN_UP_NS, () -> result.completeExceptionally(told));
+        final Timers.Timer timer = calls.after(CLEAN_UP_NS, () -> endBy(told));
         // Also ends a round that was only prepared, for which others would wait.
         final Operation undoing = undoClaim();
         final Operation leaving = leave(List.of());
         final Runnable tell = () -> {
             calls.cancel(timer);
-            result.completeExceptionally(told);
+            endBy(told);
         };
         LeaseCalls.whenEnded(isInDoubt ? undoing : null, () -> LeaseCalls.whenEnded(leaving, tell));
+    }
+
+    private void end(final Optional<LeaseHolder> lease) {
+        result.complete(lease);
+        retire();
+    }
+
+    private void endBy(final Throwable error) {
+        result.completeExceptionally(error);
+        retire();
+    }
+
+    private void retire() {
+        calls.cancel(nextPoll);
+        siblings.remove(id);
+        wakeFollowers();
     }
 
     private boolean hasEnded() {

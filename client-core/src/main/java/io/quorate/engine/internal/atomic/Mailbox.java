@@ -2,6 +2,7 @@ package io.quorate.engine.internal.atomic;
 
 import io.quorate.quorum.internal.atomic.StepAborted;
 import io.quorate.thread.internal.Ownership;
+import io.quorate.thread.internal.SparePools;
 import io.quorate.time.Env;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -38,7 +39,18 @@ final class Mailbox {
         private static final long serialVersionUID = 1L;
     }
 
-    private record UserTask(@Nullable Object origin, Runnable code) {}
+    /** Decides where a task runs while user code is offloaded. */
+    enum TaskKind {
+        CONTINUATION,
+        /** For a listener. It is dropped while the mailbox {@linkplain #isCongested is congested}. */
+        EVENT,
+        UPDATE_FUNCTION,
+        LOSS_NOTICE,
+        /** It only wakes a blocked caller, and so needs no thread. */
+        WAKE_UP
+    }
+
+    private record UserTask(@Nullable Object origin, TaskKind kind, Runnable code) {}
 
     /** Made ahead, since an evicted thread must leave even without memory. */
     private final Evicted evicted = new Evicted();
@@ -60,7 +72,7 @@ final class Mailbox {
     private @Nullable Object workerOrigin;
 
     /** Runs all user code for a while after an eviction. */
-    private volatile @Nullable Executor offload;
+    private volatile @Nullable SparePools offload;
 
     private volatile boolean needsTick;
     private volatile boolean isClosing;
@@ -110,7 +122,7 @@ final class Mailbox {
     }
 
     /** Takes the mailbox from its worker, if that is in user code. A task must follow that resumes its work. */
-    boolean evict(final Executor spare) {
+    boolean evict(final SparePools spare) {
         if (userCode.getAndSet(0) == 0) {
             return false;
         }
@@ -121,6 +133,12 @@ final class Mailbox {
 
     void endOffloading() {
         offload = null;
+    }
+
+    /** Whether so much user code waits for a thread that no more futures should be started. */
+    boolean isCongested() {
+        final SparePools spare = offload;
+        return spare != null && spare.callbacks().isFull();
     }
 
     // ---- within a task
@@ -141,8 +159,8 @@ final class Mailbox {
     }
 
     /** Runs user code after the present task, possibly on another thread. In order, unless some has blocked. */
-    void tell(final @Nullable Object origin, final Runnable code) {
-        userTasks.add(new UserTask(origin, code));
+    void tell(final @Nullable Object origin, final TaskKind kind, final Runnable code) {
+        userTasks.add(new UserTask(origin, kind, code));
     }
 
     boolean mayRunUserCode(final @Nullable Object origin) {
@@ -239,17 +257,29 @@ final class Mailbox {
     private void runAndTell(final Runnable task) {
         run(task);
         while (!userTasks.isEmpty()) {
-            final Executor spare = offload;
+            final SparePools spare = offload;
             if (spare == null && !isOwnOrigin(userTasks.element().origin())) {
                 return;
             }
-            final Runnable code = userTasks.remove().code();
+            final UserTask next = userTasks.remove();
             if (spare == null) {
-                runUserCode(code);
+                runUserCode(next.code());
             } else {
-                spare.execute(() -> run(code));
+                offload(next, spare);
             }
         }
+    }
+
+    private void offload(final UserTask task, final SparePools spare) {
+        final Executor executor =
+                switch (task.kind()) {
+                    case CONTINUATION -> spare.callbacks();
+                    case EVENT -> isCongested() ? dropped -> {} : spare.callbacks();
+                    case UPDATE_FUNCTION -> spare.functions();
+                    case LOSS_NOTICE -> spare.losses();
+                    case WAKE_UP -> Runnable::run;
+                };
+        executor.execute(() -> run(task.code()));
     }
 
     private void run(final Runnable task) {

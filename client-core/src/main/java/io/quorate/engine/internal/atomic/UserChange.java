@@ -69,7 +69,7 @@ final class UserChange implements Change {
         Objects.requireNonNull(call.lane).lastFunction = this;
         isRunning = true;
         if (!mailbox.mayRunUserCode(call.origin)) {
-            mailbox.tell(call.origin, () -> {
+            mailbox.tell(call.origin, Mailbox.TaskKind.UPDATE_FUNCTION, () -> {
                 apply(present);
                 resumeLane();
             });

@@ -887,7 +887,11 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
 
     @Override
     protected void answerFromOutside(
-            final long operationId, final int decision, final String cause, final Executor executor) {
+            final long operationId,
+            final int decision,
+            final String cause,
+            final Executor executor,
+            final Executor standIn) {
         for (long seen = right.read(); AnswerRight.isOpen(seen) && id() == operationId; seen = right.read()) {
             final long nowNs = env.nowNs();
             if (decision == Decision.DEADLINE && !right.isOverdue(nowNs)) {
@@ -911,6 +915,9 @@ public final class OperationSlot extends Slot implements Effects, OperationFacts
                 } finally {
                     if (call instanceof WaitingCaller caller && caller.isOnlyWoken()) {
                         answer.run();
+                    } else if (call instanceof WaitingCaller || OperationCodes.isPhase(kind)) {
+                        // Blocking batches and atomic keys must not wait behind continuations.
+                        standIn.execute(answer);
                     } else {
                         executor.execute(answer);
                     }

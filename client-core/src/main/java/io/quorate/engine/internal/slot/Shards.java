@@ -390,7 +390,7 @@ public final class Shards implements ReplyReceiver {
     public void cancelNow(final long operationId) {
         final long id = slots.presentId(operationId);
         if (id != Slot.FREE && !tryDeliver(Messages.CANCEL, id)) {
-            slots.get(Correlation.slot(id)).answerFromOutside(id, Decision.CANCELLED, "", Runnable::run);
+            slots.get(Correlation.slot(id)).answerFromOutside(id, Decision.CANCELLED, "", Runnable::run, Runnable::run);
             cancel(id);
         }
     }

@@ -123,7 +123,8 @@ public abstract class Slot {
 
     /**
      * For any thread: fails the call of an operation without its owner, unless it has its answer. A deadline does so only
-     * once it has passed. User code runs on the executor.
+     * once it has passed. User code runs on the executor, and the client's own on {@code standIn}.
      */
-    protected abstract void answerFromOutside(long operationId, int decision, String cause, Executor executor);
+    protected abstract void answerFromOutside(
+            long operationId, int decision, String cause, Executor executor, Executor standIn);
 }

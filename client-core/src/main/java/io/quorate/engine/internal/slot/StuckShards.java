@@ -2,10 +2,10 @@ package io.quorate.engine.internal.slot;
 
 import io.quorate.engine.internal.node.Correlation;
 import io.quorate.quorum.internal.Decision;
+import io.quorate.thread.internal.SparePools;
 import io.quorate.thread.internal.StallWatch;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
 
 /**
@@ -39,8 +39,12 @@ public final class StuckShards {
                 .toList();
     }
 
-    /** For messages. */
+    /** For messages. A thread that is runnable may be waiting only for a processor. */
     public static String describe(final Thread thread) {
+        if (thread.getState() == Thread.State.RUNNABLE) {
+            return "thread " + thread.getName() + " is runnable, but late: check whether the process lacks CPU;"
+                    + " if not, the logged stack shows what takes so long";
+        }
         return "thread " + thread.getName()
                 + " is stuck, usually in a callback, continuation, listener or update function:"
                 + " move code that blocks to a thread of your own, for example with CallOptions.withExecutor";
@@ -79,7 +83,7 @@ public final class StuckShards {
     }
 
     /** Acts on what the {@link #watches} have just found. Returns whether any shard is stuck. */
-    public boolean rescue(final Executor spare) {
+    public boolean rescue(final SparePools spare) {
         int found = 0;
         for (int i = 0; i < all.length; i++) {
             found |= watches.get(i).isStuck() ? 1 << i : 0;
@@ -88,7 +92,7 @@ public final class StuckShards {
         for (int rest = found; rest != 0; rest &= rest - 1) {
             final int shard = Integer.numberOfTrailingZeros(rest);
             moveStarts(shard);
-            all[shard].passRefusalsTo(spare);
+            all[shard].passRefusalsTo(spare.callbacks());
             answerCallers(shard, spare);
         }
         return found != 0;
@@ -106,14 +110,14 @@ public final class StuckShards {
         }
     }
 
-    private void answerCallers(final int shard, final Executor spare) {
+    private void answerCallers(final int shard, final SparePools spare) {
         final int decision = all[shard].shard.isClosed() ? Decision.CLOSED : Decision.DEADLINE;
         final String cause = describe(watches.get(shard).thread());
         for (int i = 0; i < slots.size(); i++) {
             final Slot slot = slots.find(i);
             final long id = slot == null ? Slot.FREE : slot.id();
             if (slot != null && id != Slot.FREE && Correlation.shard(id) == shard) {
-                slot.answerFromOutside(id, decision, cause, spare);
+                slot.answerFromOutside(id, decision, cause, spare.callbacks(), spare.standIns());
             }
         }
     }

@@ -87,7 +87,7 @@ record Attempt(Version version, Envelope state, List<Proposal> proposals, Verdic
             final Found found) {
         final Change.Edit edit;
         try {
-            edit = change.editOf(present);
+            edit = change.editOf(present, step);
         } catch (final StepAborted aborted) {
             throw aborted;
         } catch (final Throwable fault) {

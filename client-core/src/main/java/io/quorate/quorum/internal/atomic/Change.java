@@ -1,5 +1,6 @@
 package io.quorate.quorum.internal.atomic;
 
+import io.quorate.version.Version;
 import org.jspecify.annotations.Nullable;
 
 /** What an operation does to the value that it finds. It may be asked several times, so it has no side effects. */
@@ -40,6 +41,11 @@ public interface Change {
     /** Returns null to leave the key as it is: the condition has failed. */
     @Nullable
     Edit editOf(@Nullable Entry present);
+
+    /** The same, for a value that names the version that it will have. */
+    default @Nullable Edit editOf(final @Nullable Entry present, final Version version) {
+        return editOf(present);
+    }
 
     /**
      * What to write.

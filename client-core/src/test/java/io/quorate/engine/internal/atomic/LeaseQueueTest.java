@@ -75,6 +75,31 @@ final class LeaseQueueTest {
     }
 
     @Test
+    void shouldNominateTheFirstLiveWaiterWhenAllTryInAnyOrder() {
+        final Version freed = new Version(random.nextLong(), random.nextLong());
+        final List<Place> places = new ArrayList<>();
+        Entry queue = null;
+        for (int i = 0; i < 10; i++) {
+            places.add(new Place(new UUID(seed, i), 100));
+            queue = apply(LeaseQueue.join(places.get(i), 0), queue);
+        }
+        final int[] live = random.ints(5, 1, places.size()).toArray();
+        for (final int i : live) {
+            queue = apply(LeaseQueue.nominate(places.get(i).id(), freed, places.subList(0, i), null), queue);
+        }
+        queue = apply(LeaseQueue.join(new Place(new UUID(seed, 10), 100), 50), queue);
+
+        final UUID first = places.get(Arrays.stream(live).min().orElseThrow()).id();
+        assertEquals(first, LeaseQueue.nomineeFor(freed, LeaseQueue.decode(queue)), "seed " + seed);
+        assertEquals(11, LeaseQueue.waiterCount(queue.value(), 0), "seed " + seed);
+        assertEquals(
+                10,
+                LeaseQueue.decode(apply(LeaseQueue.remove(List.of(first)), queue))
+                        .size(),
+                "seed " + seed);
+    }
+
+    @Test
     void shouldKeepQueuesApartAndWithinTheLimitWhenNamesAreLong() {
         final byte[] name = new byte[256];
         final byte[] first = LeaseQueue.keyOf(name);

@@ -153,7 +153,11 @@ class SlotPoolTest {
 
         @Override
         protected void answerFromOutside(
-                final long operationId, final int decision, final String cause, final Executor executor) {}
+                final long operationId,
+                final int decision,
+                final String cause,
+                final Executor executor,
+                final Executor standIn) {}
 
         @Override
         protected boolean claim(final long correlationId) {

@@ -27,24 +27,33 @@ final class Crowd {
     static final long TIMEOUT_NS = EngineConfig.Timing.DEFAULT.requestTimeoutNs();
     private static final long SEED = Long.getLong("quorate.crowd.seed", 1);
 
-    /**
-     * The strict order of a hundred waiters depends on the run's timing: one whose join takes over a second is taken for
-     * dead. Seed 1 shows that with 3 loops.
-     */
-    private static final int LOOPS = Integer.getInteger("quorate.crowd.loops", 0);
+    private static final int LOOPS = Integer.getInteger("quorate.crowd.loops", 3);
 
-    final SimulatedWorld world = new SimulatedWorld(SEED, null);
+    final SimulatedWorld world;
     final SimulatedCluster cluster;
     final List<ClientProcess> clients;
     final long roundTripNs;
+    private final long seed;
 
     Crowd(final int clientCount, final int roundTripMs, final long skewMs) {
         this(clientCount, roundTripMs, skewMs, TimeUnit.MILLISECONDS.toNanos(roundTripMs) / 2);
     }
 
     Crowd(final int clientCount, final int roundTripMs, final long skewMs, final long jitterNs) {
+        this(SEED, LOOPS, clientCount, roundTripMs, skewMs, jitterNs);
+    }
+
+    Crowd(
+            final long seed,
+            final int loops,
+            final int clientCount,
+            final int roundTripMs,
+            final long skewMs,
+            final long jitterNs) {
+        this.seed = seed;
+        world = new SimulatedWorld(seed, null);
         roundTripNs = TimeUnit.MILLISECONDS.toNanos(roundTripMs);
-        final SimulationOptions options = SimulationOptions.builder(SEED)
+        final SimulationOptions options = SimulationOptions.builder(seed)
                 .quorums(3, 2, 2)
                 .spareNodes(0)
                 .load(clientCount, 1, 1, 1)
@@ -52,7 +61,7 @@ final class Crowd {
                 .maxSkewMs(skewMs)
                 .faults(EnumSet.noneOf(FaultClass.class))
                 .build()
-                .withEventLoops(LOOPS);
+                .withEventLoops(loops);
         cluster = new SimulatedCluster(
                 world, options, List.of(), KeyValuePolicy.original(), EngineConfig.Reads.DEFAULT, Protocol.QUORATE);
         clients = cluster.newCrowd(jitterNs);
@@ -111,7 +120,7 @@ final class Crowd {
     }
 
     LeaseWaiter newWaiter(final int client, final long waitNs, final long atLeastMs) {
-        return engine(client).newWaiter(KEY, new LeaseWaiter.Request(10_000, atLeastMs, waitNs, TIMEOUT_NS));
+        return engine(client).newWaiter(KEY, new LeaseWaiter.Request(10_000, atLeastMs, waitNs, TIMEOUT_NS, null));
     }
 
     CompletableFuture<Optional<LeaseHolder>> acquire(final int client, final long waitNs) {
@@ -156,6 +165,6 @@ final class Crowd {
 
     @Override
     public String toString() {
-        return clients.size() + " clients, " + TimeUnit.NANOSECONDS.toMillis(roundTripNs) + " ms, seed " + SEED;
+        return clients.size() + " clients, " + TimeUnit.NANOSECONDS.toMillis(roundTripNs) + " ms, seed " + seed;
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.engine.internal.atomic.LeaseWaiter;
 import io.quorate.error.OperationCancelledException;
 import io.quorate.error.Outcome;
 import io.quorate.error.QuorateException;
+import io.quorate.metrics.Counter;
 import io.quorate.quorum.internal.atomic.Changes;
 import io.quorate.quorum.internal.atomic.Ttl;
 import io.quorate.version.Version;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,11 +63,12 @@ final class CrowdedLeaseTest {
             crowd.run(ROUND_TRIPS * crowd.roundTripNs);
             System.out.printf(
                     Locale.ROOT,
-                    "lease, %s, held %d: %d turns; free for %.1f round trips%n",
+                    "lease, %s, held %d: %d turns; free for %.1f round trips; %.1f phases a turn%n",
                     crowd,
                     holdRoundTrips,
                     turns,
-                    (double) freeNs / (turns - 1) / crowd.roundTripNs);
+                    (double) freeNs / (turns - 1) / crowd.roundTripNs,
+                    (double) phasesOf(crowd) / turns);
         }
 
         private void ask(final int client) {
@@ -124,13 +127,94 @@ final class CrowdedLeaseTest {
         assertTrue(3 * new Rotation(new Crowd(100, 50, 0), 5 * SECOND_NS, 1).turns >= few);
     }
 
-    /** A release leaves no lineage, so a claim that has lost its round must find its fate by its name. */
     @Test
     void shouldLeaveNobodyInDoubtWhenCallersThatDoNotWaitTakeShortTurns() {
         assertTrue(new Rotation(new Crowd(5, 10, 100), 0, 0).turns > 100);
     }
 
-    private final Crowd crowd = new Crowd(5, 10, 0);
+    private static long phasesOf(final Crowd crowd) {
+        return IntStream.range(0, crowd.clients.size())
+                .mapToLong(client -> crowd.count(client, Counter.ATOMIC_PHASES))
+                .sum();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, 1.3", "20, false, 1.9", "20, true, 4.5"})
+    void shouldServeTheLiveWaitersSoonAndInOrderWhenThoseAheadHaveDied(
+            final int dead, final boolean nomineeDies, final double limitS) {
+        crowd = new Crowd(dead + 11, 10, 100);
+        final LeaseHolder first = take(0);
+        final var waits = queue(LONG_NS, IntStream.rangeClosed(1, dead + 10).toArray());
+        crowd.run(20 * SECOND_NS);
+        IntStream.rangeClosed(1, dead).forEach(client -> crowd.cut(client, 1));
+        crowd.await(release(first));
+        final long releasedNs = crowd.world.nowNs();
+        if (nomineeDies) {
+            crowd.run(SECOND_NS * 9 / 10);
+            crowd.cut(dead + 1, 1);
+        }
+
+        final var live = waits.subList(nomineeDies ? dead + 1 : dead, waits.size());
+        crowd.await(() -> live.stream().anyMatch(CompletableFuture::isDone));
+        final double tookS = (double) (crowd.world.nowNs() - releasedNs) / SECOND_NS;
+        System.out.println(dead + " dead waiters, " + crowd + ": " + tookS + " s");
+        assertTrue(tookS < limitS, () -> tookS + " s");
+        for (final var next : live) {
+            assertTrue(secondsUntilHeld(next) < 0.6, crowd::toString);
+            crowd.await(release(next.join().orElseThrow()));
+        }
+    }
+
+    @Test
+    void shouldPassDeadWaitersTogetherWhenTheirDeadlinesFollowEachOther() {
+        crowd = new Crowd(22, 10, 0);
+        final LeaseHolder first = take(0);
+        IntStream.rangeClosed(1, 20).forEach(client -> queue(2 * SECOND_NS + client * SECOND_NS * 4 / 10, client));
+        final var live = queue(LONG_NS, 21).get(0);
+        IntStream.rangeClosed(1, 20).forEach(client -> crowd.cut(client, 1));
+        crowd.await(release(first));
+
+        assertEquals(1.5, secondsUntilHeld(live), 0.5);
+    }
+
+    @Test
+    void shouldHandOverAtOnceWhenWaitersOfOneClientReleaseAtOnce() {
+        final LeaseHolder first = take(0);
+        final var waits = queue(LONG_NS, IntStream.generate(() -> 1).limit(50).toArray());
+        waits.forEach(wait -> crowd.then(wait, (won, error) -> won.orElseThrow().release(none -> {})));
+        crowd.await(release(first));
+
+        assertTrue(secondsUntilHeld(waits.get(49)) * SECOND_NS < 50 * 6 * crowd.roundTripNs);
+    }
+
+    @Test
+    void shouldJoinOnceMoreBeforeTheLeaseIsFreeWhenAWaiterWasPassed() {
+        final LeaseHolder first = take(0);
+        final var waits = queue(LONG_NS, 1, 2);
+        crowd.cut(1, 1);
+        crowd.await(release(first));
+        final LeaseHolder second = crowd.await(waits.get(1)).orElseThrow();
+        crowd.cut(1, -1);
+        crowd.run(10 * SECOND_NS);
+        queue(LONG_NS, 3);
+        crowd.await(release(second));
+
+        assertEquals(0, secondsUntilHeld(waits.get(0)), 0.3);
+    }
+
+    @Test
+    void shouldReadRarelyWhenManyWaitersOfOneClientAreFarBack() {
+        crowd = new Crowd(12, 10, 0);
+        take(0);
+        queue(LONG_NS, IntStream.range(1, 100).map(place -> Math.min(place, 11)).toArray());
+        final long before = crowd.count(11, Counter.ATOMIC_PHASES);
+
+        crowd.run(10 * SECOND_NS);
+
+        assertEquals(26, (double) (crowd.count(11, Counter.ATOMIC_PHASES) - before), 6);
+    }
+
+    private Crowd crowd = new Crowd(5, 10, 0);
 
     private LeaseHolder take(final int client) {
         return crowd.await(crowd.acquire(client, 0)).orElseThrow();
@@ -152,14 +236,14 @@ final class CrowdedLeaseTest {
     }
 
     @Test
-    void shouldLoseASecondForEachClientWhenWaitersHaveDied() {
+    void shouldLoseASecondForAllWhenWaitersHaveDied() {
         final LeaseHolder first = take(0);
         final var waits = queue(LONG_NS, 1, 1, 1, 2, 3, 4);
         crowd.cut(1, 1);
         crowd.cut(2, 1);
         crowd.await(release(first));
 
-        assertEquals(2.25, secondsUntilHeld(waits.get(4)), 0.3);
+        assertEquals(1.25, secondsUntilHeld(waits.get(4)), 0.3);
 
         crowd.await(release(waits.get(4).join().orElseThrow()));
         assertEquals(0, secondsUntilHeld(waits.get(5)), 0.3);
@@ -222,7 +306,7 @@ final class CrowdedLeaseTest {
         assertEquals(
                 Optional.empty(),
                 crowd.await(crowd.engine(2)
-                        .newWaiter(Crowd.KEY, new LeaseWaiter.Request(500, 0, 0, SECOND_NS))
+                        .newWaiter(Crowd.KEY, new LeaseWaiter.Request(500, 0, 0, SECOND_NS, null))
                         .start()));
     }
 

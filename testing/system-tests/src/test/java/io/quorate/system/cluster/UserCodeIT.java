@@ -12,6 +12,7 @@ import io.quorate.QuorateClient;
 import io.quorate.QuorateClientBuilder;
 import io.quorate.load.cli.Cli;
 import io.quorate.metrics.ClientListener;
+import io.quorate.metrics.OperationKind;
 import io.quorate.redis.TestRedis;
 import io.quorate.system.NodeProcesses;
 import io.quorate.testkit.internal.Poll;
@@ -184,6 +185,61 @@ class UserCodeIT {
                             .text());
             mayReturn.complete(null);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldBoundItsThreadsAndKeepDeadlinesWhenThousandsOfContinuationsBlock(final int loops) throws Exception {
+        // With a listener, the answers of blocking calls take the way of user code.
+        final ClientListener listener = new ClientListener() {
+            @Override
+            public void onSuccess(final OperationKind operation, final long latencyNs) {}
+        };
+        Poll.until("other clients have no spare threads", () -> spareThreads() == 0);
+        try (QuorateClient client = direct(loops).listener(listener).connect();
+                Lease lease = client.atomic()
+                        .acquire("bound-" + loops, Duration.ofSeconds(2), Duration.ofSeconds(5))
+                        .orElseThrow()) {
+            final List<CompletableFuture<?>> calls = new ArrayList<>();
+            whileNodesPause(() -> IntStream.range(0, 2_000)
+                    .forEach(i -> calls.add(
+                            client.atomic().async().increment("bound", 1).handle((result, error) -> {
+                                mayReturn.join();
+                                return result;
+                            }))));
+            Poll.until("the pool is at its limit", () -> spareThreads() >= 64);
+
+            final CallOptions options = CallOptions.DEFAULT.withTimeout(UserCodeRun.TIMEOUT);
+            final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
+            while (System.nanoTime() - untilNs < 0) {
+                for (final Runnable call : List.<Runnable>of(
+                        () -> client.put(new byte[] {'k'}, new byte[] {'v'}, options),
+                        () -> client.putAll(Map.of("a", "v", "b", "v"), options)
+                                .get("a")
+                                .orElseThrow(),
+                        () -> client.atomic().with(options).increment("beside", 1),
+                        () -> client.atomic().with(options).update("beside", same -> same))) {
+                    final Throwable error = CompletableFuture.runAsync(call, threads)
+                            .handle((none, fault) -> fault)
+                            .get(UserCodeRun.TIMEOUT.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS);
+                    assertTrue(error == null || loops == 1, () -> "although a loop is free: " + error);
+                }
+                assertTrue(spareThreads() <= 128);
+            }
+            if (loops == 1) {
+                lease.lost().get(1, TimeUnit.SECONDS);
+            }
+            assertEquals(loops > 1, lease.isHeld());
+
+            mayReturn.complete(null);
+            calls.forEach(CompletableFuture::join);
+        }
+    }
+
+    private static long spareThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("quorate-spare"))
+                .count();
     }
 
     @Test

@@ -37,15 +37,19 @@ final class ReleasedClient implements AutoCloseable {
 
     static ReleasedClient connect(final Path jar, final String target, final boolean onRedis, final Duration timeout)
             throws IOException, ReflectiveOperationException {
+        return new ReleasedClient(load(jar, ClientOfAnyRelease.class, target, onRedis, timeout));
+    }
+
+    /** Calls the only constructor of a test's class, which then uses the library in the jar. */
+    static Object load(final Path jar, final Class<?> type, final Object... arguments)
+            throws IOException, ReflectiveOperationException {
         final ClassLoader loader = loaderOf(jar);
         final Thread thread = Thread.currentThread();
         final ClassLoader before = thread.getContextClassLoader();
         // The library's threads inherit it, and look for services with it.
         thread.setContextClassLoader(loader);
         try {
-            return new ReleasedClient(loader.loadClass(ClientOfAnyRelease.class.getName())
-                    .getConstructor(String.class, boolean.class, Duration.class)
-                    .newInstance(target, onRedis, timeout));
+            return loader.loadClass(type.getName()).getConstructors()[0].newInstance(arguments);
         } catch (final InvocationTargetException e) {
             throw new IOException("the client of " + jar + " cannot connect: " + e.getCause(), e);
         } finally {

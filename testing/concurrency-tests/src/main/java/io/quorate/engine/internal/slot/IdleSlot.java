@@ -39,7 +39,11 @@ class IdleSlot extends Slot {
 
     @Override
     protected void answerFromOutside(
-            final long operationId, final int decision, final String cause, final Executor executor) {}
+            final long operationId,
+            final int decision,
+            final String cause,
+            final Executor executor,
+            final Executor standIn) {}
 
     @Override
     protected boolean claim(final long correlationId) {

@@ -1,0 +1,102 @@
+package io.quorate;
+
+import io.quorate.call.internal.BlockingCalls;
+import io.quorate.call.internal.ManagedFuture;
+import io.quorate.engine.internal.atomic.LeaseHolder;
+import io.quorate.engine.internal.atomic.LeaseWaiter;
+import io.quorate.error.QuorateException;
+import io.quorate.validation.OptionChecks;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of {@code acquire}, blocking or with a future. A lease that comes too late for its caller is released, or it
+ * would be renewed for ever.
+ *
+ * <p><b>Threads.</b> Immutable.
+ */
+final class LeaseRequest {
+
+    private static final Duration SHORTEST_TTL = Duration.ofMillis(100);
+
+    private final AtomicCalls calls;
+    private final String name;
+    private final LeaseWaiter.Request request;
+
+    LeaseRequest(
+            final AtomicCalls calls,
+            final String name,
+            final Duration ttl,
+            final Duration wait,
+            final Duration atLeast) {
+        OptionChecks.durationNs("ttl", ttl, SHORTEST_TTL);
+        OptionChecks.durationOrZeroNs("atLeast", atLeast);
+        this.calls = calls;
+        this.name = name;
+        this.request = new LeaseWaiter.Request(
+                AtomicCalls.roundedUpMs(ttl),
+                AtomicCalls.roundedUpMs(atLeast),
+                OptionChecks.durationOrZeroNs("wait", wait),
+                calls.timeoutNs(),
+                calls.leaseText());
+    }
+
+    Optional<Lease> await(final BlockingCalls blocking) {
+        blocking.check("acquire");
+        final LeaseWaiter waiter = calls.engine().newWaiter(calls.key(name), request);
+        calls.calls().gate().awaitOpen(calls.calls().env().nowNs() + calls.timeoutNs());
+        final ManagedFuture<Optional<Lease>> future = new ManagedFuture<>(calls.calls(), null);
+        future.onAbort(waiter::cancel);
+        final var unused = waiter.start().whenComplete((holder, error) -> end(future, leaseOf(holder), error));
+        try {
+            return blocking.await(future, request.longestNs(), "acquire");
+        } catch (final RuntimeException e) {
+            final var unusedToo = future.thenAccept(late -> late.ifPresent(Lease::release));
+            throw e;
+        }
+    }
+
+    CompletableFuture<Optional<Lease>> start() {
+        final ManagedFuture<Optional<Lease>> future =
+                new ManagedFuture<>(calls.calls(), calls.options().executor());
+        final LeaseWaiter waiter;
+        try {
+            waiter = calls.engine().newWaiter(calls.key(name), request);
+        } catch (final QuorateException refusal) {
+            future.reject(refusal);
+            return future;
+        }
+        future.onAbort(waiter::cancel);
+        final CompletableFuture<Optional<Lease>> won = waiter.start().handle((holder, error) -> {
+            final Optional<Lease> lease = leaseOf(holder);
+            waiter.complete(() -> end(future, lease, error));
+            return lease;
+        });
+        // The caller may end the future too, for example by orTimeout.
+        final var unused = future.whenComplete((told, error) -> {
+            waiter.cancel();
+            final var unusedToo = won.thenAccept(lease -> {
+                if (!lease.equals(told)) {
+                    lease.ifPresent(Lease::release);
+                }
+            });
+        });
+        return future;
+    }
+
+    @SuppressWarnings("NullableOptional") // the result of a future that has failed
+    private Optional<Lease> leaseOf(final @Nullable Optional<LeaseHolder> holder) {
+        return holder == null ? Optional.empty() : holder.map(held -> new Lease(calls, name, held));
+    }
+
+    private static void end(
+            final ManagedFuture<Optional<Lease>> future, final Optional<Lease> lease, final @Nullable Throwable error) {
+        if (error == null) {
+            future.resolve(lease);
+        } else {
+            future.reject(error);
+        }
+    }
+}
