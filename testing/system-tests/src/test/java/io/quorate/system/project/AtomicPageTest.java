@@ -18,7 +18,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of docs/atomic.md as they stand, twice, on an embedded cluster. */
+/** Runs the examples of docs/atomic.md and docs/locks.md as they stand, twice, on an embedded cluster. */
 final class AtomicPageTest {
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```java\\n(.*?)```");
@@ -28,14 +28,15 @@ final class AtomicPageTest {
 
     @Test
     void shouldPrintWhatThePageImpliesWhenItsExamplesRunTwice() throws Exception {
-        final String examples = BLOCK.matcher(Files.readString(Project.file("docs/atomic.md")))
+        final String examples = BLOCK.matcher(Files.readString(Project.file("docs/atomic.md"))
+                        + Files.readString(Project.file("docs/locks.md")))
                 .results()
                 .map(block -> "{" + block.group(1).replace("System.out.println", "lines.add") + "}")
                 .collect(Collectors.joining());
         final Path source = Files.writeString(
                 folder.resolve("Page.java"),
                 "import io.quorate.*; import io.quorate.error.*; import java.time.*; import java.util.*;"
-                        + " public class Page { public static void run(QuorateClient client, List<String> lines) {"
+                        + " import java.util.concurrent.*; public class Page { public static void run(QuorateClient client, List<String> lines) {"
                         + examples + "}}");
         assertEquals(
                 0,
@@ -73,6 +74,9 @@ final class AtomicPageTest {
                         "replaced",
                         "go on",
                         "hello, user-17",
+                        "working on order/17",
+                        "the leader is 10.0.0.4:8080",
+                        "the job runs here",
                         "written by the leader",
                         "the lock is mine, for at most five minutes",
                         "taken by user-17",
@@ -80,6 +84,8 @@ final class AtomicPageTest {
                         "replaced",
                         "go on",
                         "hello, user-17",
+                        "working on order/17",
+                        "the leader is 10.0.0.4:8080",
                         "written by the leader",
                         "the lock is mine, for at most five minutes"),
                 lines);
