@@ -88,7 +88,9 @@ final class LeaseRequest {
 
     @SuppressWarnings("NullableOptional") // the result of a future that has failed
     private Optional<Lease> leaseOf(final @Nullable Optional<LeaseHolder> holder) {
-        return holder == null ? Optional.empty() : holder.map(held -> new Lease(calls, name, held));
+        return holder == null || holder.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Lease(calls, name, holder.get()));
     }
 
     private static void end(

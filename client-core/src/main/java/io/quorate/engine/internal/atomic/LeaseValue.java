@@ -15,11 +15,9 @@ import org.jspecify.annotations.Nullable;
  * end identifies the holder, in every release. A holder with a text has {@code token 123, text TEXT, } before the ID.
  * The rest is for operators.
  *
- * @param id the waiter's
- * @param text null if it publishes none
- * @param hasHost false where a limit on values leaves no room for host and time
+ * <p><b>Threads.</b> One at a time; the static methods on any.
  */
-public record LeaseValue(UUID id, @Nullable String text, boolean hasHost) {
+public final class LeaseValue {
 
     /** A full node renews no longer value. */
     static final int MAX_BYTES = 512;
@@ -40,6 +38,26 @@ public record LeaseValue(UUID id, @Nullable String text, boolean hasHost) {
 
     private static volatile Prefix latest = new Prefix(Long.MIN_VALUE, "");
 
+    private final UUID id;
+    private final @Nullable String text;
+    private final boolean hasHost;
+
+    /** Without a text, the bytes that the policy has checked serve for the claim too. */
+    private byte @Nullable [] encoded;
+
+    private String encodedPrefix = "";
+
+    /** {@code hasHost} is false where a limit on values leaves no room for host and time. */
+    LeaseValue(final UUID id, final @Nullable String text, final boolean hasHost) {
+        this.id = id;
+        this.text = text;
+        this.hasHost = hasHost;
+    }
+
+    UUID id() {
+        return id;
+    }
+
     /** Returns the text, or throws {@link IllegalArgumentException}. */
     public static String checkedText(final String text) {
         final int bytes = text.getBytes(StandardCharsets.UTF_8).length;
@@ -59,8 +77,13 @@ public record LeaseValue(UUID id, @Nullable String text, boolean hasHost) {
 
     /** The value of a claim. */
     byte[] encode(final long nowMs, final long token) {
-        final String published = text == null ? "" : "token " + token + ", text " + text + ", ";
-        return ((hasHost ? prefixAt(nowMs) : PROCESS) + published + id).getBytes(StandardCharsets.UTF_8);
+        final String prefix = hasHost ? prefixAt(nowMs) : PROCESS;
+        if (encoded == null || text != null || !prefix.equals(encodedPrefix)) {
+            final String published = text == null ? "" : "token " + token + ", text " + text + ", ";
+            encoded = (prefix + published + id).getBytes(StandardCharsets.UTF_8);
+            encodedPrefix = prefix;
+        }
+        return encoded;
     }
 
     private static String prefixAt(final long nowMs) {

@@ -89,8 +89,10 @@ public final class LeaseWaiter {
     /** The waiters of this client that pause until this one ends, or loses its place. */
     private final List<LeaseWaiter> followers = new ArrayList<>();
 
-    private final LeasePace pace = new LeasePace();
-    private final Vacancy vacancy;
+    /** Both are made only when needed, since most callers never wait. */
+    private @Nullable LeasePace pace;
+
+    private @Nullable Vacancy vacancy;
 
     /** Null unless it pauses. */
     private Timers.@Nullable Timer nextPoll;
@@ -132,7 +134,6 @@ public final class LeaseWaiter {
         this.queueKey = LeaseQueue.keyOf(key);
         this.siblings = siblings;
         this.id = value.id();
-        this.vacancy = new Vacancy(id);
         this.value = value;
         this.request = request;
         this.holderSinceNs = env.nowNs();
@@ -198,7 +199,7 @@ public final class LeaseWaiter {
                 && !mayBeSkipped
                 && ahead.size() >= FAR_BACK
                 && leftNs() > 0
-                && vacancy.isHandover(graceNs())) {
+                && vacancy().isHandover(graceNs())) {
             // The next holder's ID will tell its place.
             pause();
         } else {
@@ -212,7 +213,7 @@ public final class LeaseWaiter {
                         // The queue is another key, with its own replicas. The lease must stay available if those are
                         // down.
                         hasQueue = mayPass(error);
-                        vacancy.onQueue(ahead, List.of());
+                        vacancy().onQueue(ahead, List.of());
                         onFree(lease, isQueued() ? clientsAhead() : hasQueue && leftNs() > 0 ? 1 : 0);
                     });
         }
@@ -221,7 +222,7 @@ public final class LeaseWaiter {
     private void observe(final Verdict lease) {
         final long nowNs = env.nowNs();
         final Entry held = lease.after();
-        vacancy.onLease(lease, nowNs - readNs, graceNs());
+        vacancy().onLease(lease, nowNs - readNs, graceNs());
         readNs = nowNs;
 
         onHolder(held == null ? null : LeaseValue.idOf(held.value()));
@@ -248,7 +249,7 @@ public final class LeaseWaiter {
             ahead.addAll(isQueued() ? places.subList(0, own) : places);
             ahead.removeIf(place -> place.untilMs() <= queue.found().nowMs());
         }
-        vacancy.onQueue(ahead, Objects.requireNonNullElse(places, List.of()));
+        vacancy().onQueue(ahead, Objects.requireNonNullElse(places, List.of()));
     }
 
     private void onPlace(final boolean hasPlace) {
@@ -273,10 +274,10 @@ public final class LeaseWaiter {
 
     private void onFree(final Verdict lease, final long clientsAhead) {
         if (leftNs() <= 0) {
-            tryLast(lease, vacancy.isAbandoned(ahead, clientsAhead, graceNs()));
+            tryLast(lease, vacancy().isAbandoned(ahead, clientsAhead, graceNs()));
             return;
         }
-        final Vacancy.Step step = vacancy.next(ahead, clientsAhead, graceNs());
+        final Vacancy.Step step = vacancy().next(ahead, clientsAhead, graceNs());
         if (step == Vacancy.Step.CLAIM) {
             claim(null);
         } else if (step == Vacancy.Step.NOMINATE && isQueued() && hasQueue) {
@@ -287,7 +288,7 @@ public final class LeaseWaiter {
     }
 
     private void nominate(final Verdict lease) {
-        keepWaitingAfter(calls.runUrgently(queueKey, vacancy.nomination(ahead, graceNs()), graceNs() / 2), lease);
+        keepWaitingAfter(calls.runUrgently(queueKey, vacancy().nomination(ahead, graceNs()), graceNs() / 2), lease);
     }
 
     private void keepWaitingAfter(final Operation ofQueue, final Verdict lease) {
@@ -351,8 +352,9 @@ public final class LeaseWaiter {
             return;
         }
         final long nowNs = env.nowNs();
+        pace = Objects.requireNonNullElseGet(pace, LeasePace::new);
         final long pauseNs = pace.pauseNs(ahead.size(), nowNs - holderSinceNs, nowNs, calls.roundTripNs());
-        pollAfter(Math.min(pauseNs, vacancy.longestPauseNs(graceNs())));
+        pollAfter(Math.min(pauseNs, vacancy().longestPauseNs(graceNs())));
     }
 
     /** The nearest waiter of this client that is ahead, or null. */
@@ -367,7 +369,8 @@ public final class LeaseWaiter {
     }
 
     private void wakeFollowers() {
-        for (final LeaseWaiter follower : followers) {
+        for (int i = 0; i < followers.size(); i++) {
+            final LeaseWaiter follower = followers.get(i);
             if (follower.nextPoll != null) {
                 // It has read nothing meanwhile. Unless this one holds the lease, it must look up its place.
                 if (id.equals(holder)) {
@@ -533,6 +536,13 @@ public final class LeaseWaiter {
                 fail(fault);
             }
         });
+    }
+
+    private Vacancy vacancy() {
+        if (vacancy == null) {
+            vacancy = new Vacancy(id);
+        }
+        return vacancy;
     }
 
     private long leftNs() {
