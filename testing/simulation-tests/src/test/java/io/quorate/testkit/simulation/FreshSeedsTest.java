@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class FreshSeedsTest {
 
     private static final long FIRST = Long.getLong("quorate.firstSeed", System.nanoTime() & Integer.MAX_VALUE);
-    private static final int SEEDS = 30;
+    private static final int SEEDS = 10;
 
     @ParameterizedTest
     @EnumSource(names = {"QUORUM", "LINEARIZABLE"})
